@@ -127,7 +127,7 @@ cat >"$work/agreement.yaml" <<END
 agreement: Police cooperation
 parties: [self, $B]
 clauses: [{from: any, to: any, label_max: TLP:RED, reshare: with-permission}]
-hit_no_hit: {kinds: [domain]}
+hit_no_hit: {kinds: [domain, person, phone]}
 END
 act $A agreement propose "$work/agreement.yaml" --json
 soon "$B signs the agreement" as $B agreement sign "$(jq -r .id "$work/act.out")"
@@ -136,6 +136,7 @@ for node in $A $B; do
     act "$node" case open Nightfall --tlp amber "${grounds[@]}" --text "Attacks on energy suppliers."
     act "$node" case add Nightfall --value nightfall-panel.example --value "+43 660 555 0123"
 done
+act $B case add Nightfall --value "Anna Example 1980-03-04"
 soon "$B offers its case" as $B hit offer Nightfall --to $A
 soon "$A gets a hit" as $A hit ask Nightfall nightfall-panel.example
 act $B publish - --format csv --tlp amber --to $A --personal "${grounds[@]}" \
@@ -157,7 +158,7 @@ tries="**Things to try in this demo**
 - Read the report on Nightfall, and open a bundle in its graph
 - Answer the open request, and decide on the quarantine
 - Share two values with a title, then recall them under Sent
-- Open the case Nightfall, and ask hit/no-hit
+- Add Anna Example, born 1980-03-04, to the case Nightfall, and ask hit/no-hit
 - Print The week"
 act $C alert send --kind warning --tlp green --to "$A,$B" --text "$tries"
 soon "$A has its alerts" has_matter $A alert

@@ -115,13 +115,15 @@ struct ask_newest {
 SCHEMA_FOR(ask_newest);
 
 /* Selects the ledger rows before row `before` (0: from the newest) that have this kind and whose user's name contains `by`, that
-   concern `partner`, and that lie in the period. An empty text or a 0 matches all. */
+   concern `partner`, that lie in the period, and that record a query for `value` or its disclosure as personal data. An empty text
+   or a 0 matches all. */
 struct ask_rows {
     uint64_t before;
     struct bytes kind;
     struct bytes by;
     struct bytes partner;
     uint64_t since_ms, until_ms;
+    struct bytes value;
 };
 SCHEMA_FOR(ask_rows);
 

@@ -7,6 +7,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/ledger/ledger_export.h"
+#include "node/engine/ledger/subject_rules.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -61,8 +62,9 @@ struct reading {
     uint8_t partner[AGENCY_ID_BYTES];
     uint64_t from;
     const struct principal *asker;
-    struct buf shortened;        /* the details of a disclosure, without its cases */
-    struct buf rows[BATCH_ROWS]; /* the batch's rows in order; those that do not match the filter are empty */
+    struct subject_meanings meanings; /* of the value by which the rows are filtered */
+    struct buf shortened;             /* the details of a disclosure, without its cases */
+    struct buf rows[BATCH_ROWS];      /* the batch's rows in order; those that do not match the filter are empty */
 };
 
 static const char *agency_named(void *context, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -90,7 +92,11 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     if (row.time_ms < ask->since_ms || (ask->until_ms != 0 && row.time_ms >= ask->until_ms)) return true;
     if (ask->kind.size > 0 && !bytes_equal_text(ask->kind, disclosure_kind_name(row.kind))) return true;
     struct bytes details = record->details_state == DISCLOSURE_GOOD ? bytes_of_buf(&record->details) : bytes_of(NULL, 0);
-    if (case_hidden(reading->engine, reading->asker, number, record)) {
+    const bool hidden = case_hidden(reading->engine, reading->asker, number, record);
+    if (ask->value.size > 0 &&
+        (hidden || details.size == 0 || subject_in_row(&reading->meanings, details, record->salt) != SUBJECT_EXACT))
+        return true;
+    if (hidden) {
         buf_clear(&reading->shortened);
         if (row.kind == DISCLOSURE_OUT) ledger_details_without(&reading->shortened, details, "cases");
         details = reading->shortened.failed ? bytes_of(NULL, 0) : bytes_of_buf(&reading->shortened);
@@ -124,28 +130,44 @@ static enum err batch_read(struct reading *reading, uint64_t *before, struct doc
     return err;
 }
 
+/* The filter by value tells what an export's hashes do, so it takes the same right. It is recorded like any search. */
+static enum err value_take(struct reading *reading, struct client *client) {
+    const struct subject_meanings *meanings = &reading->meanings;
+    if (reading->ask->value.size == 0) return OK;
+    if ((client->principal.rights & RIGHT_EVIDENCE) == 0)
+        return server_refuse(client, ERR_DENIED, "searching the ledger for a value needs the right evidence");
+    if (!subject_meanings_guess(&reading->meanings, reading->ask->value))
+        return server_refuse(client, ERR_RANGE, "the value is too long");
+    ledger_access(reading->engine, client, "ledger");
+    for (size_t i = 0; i < meanings->count; i++)
+        ledger_access_asked(reading->engine, client, (uint8_t)meanings->list[i].kind, meanings->list[i].value);
+    return OK;
+}
+
 enum err ledger_pages_ask_rows(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_rows *ask = frame->record;
     struct reading *reading = calloc(1, sizeof *reading);
     struct document_rows rows = {0};
     uint8_t hash[HASH_BYTES];
     uint64_t before = ask->before, last = store_disclosure_last(engine->store, hash);
-    enum err err = OK;
     if (!reading) return ERR_MEMORY;
     if (before == 0 || before > last + 1) before = last + 1;
     reading->engine = engine;
     reading->ask = ask;
     reading->asker = &client->principal;
     if (!engine_agency_of_name(engine, ask->partner, reading->partner)) memset(reading->partner, 0, sizeof reading->partner);
+    const enum err refusal = value_take(reading, client);
+    enum err err = refusal;
     for (int i = 0; err == OK && i < BATCHES_MAX && before > 1 && rows.count < ROWS_MAX; i++)
         err = batch_read(reading, &before, &rows);
-    ledger_access(engine, client, "ledger");
+    if (ask->value.size == 0) ledger_access(engine, client, "ledger");
     ledger_client_of(client)->look.shown += rows.count;
     if (err == OK) reply(client, frame, KEY("before", before > 1 ? before : 0), KEY("rows", &rows));
     buf_free(&rows.values);
     buf_free(&reading->shortened);
+    arena_free(&reading->meanings.arena);
     free(reading);
-    return err == OK ? OK : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
+    return err == refusal ? err : server_refuse(client, err, "the ledger cannot be read: %s", err_text(err));
 }
 
 /* --- an export --- */

@@ -1,4 +1,6 @@
 /* The requests that list and show publications (node/control/requests_publications.h). */
+#include "gossip/statements/alert.h"
+#include "node/control/answer.h"
 #include "node/engine/publications/asking.h"
 
 #include "gossip/core/delivery.h"
@@ -14,13 +16,16 @@
 #include "node/engine/sharing/reply.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/observable.h"
+#include "node/engine/query/why.h"
+#include "node/engine/sharing/exchange.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define WINDOW_FIRST 16384 /* cursors */
-#define TITLE_BYTES  200
-#define ROW_KEYS     15
+#define WINDOW_FIRST      16384 /* cursors */
+#define SIGHTED_PARTS_MAX 2000  /* the parts of a publication whose sightings are looked up */
+#define TITLE_BYTES       200
+#define ROW_KEYS          15
 
 enum err publication_asking_begin(struct client *client, const struct frame *frame) {
     struct publication_asking *asking = publication_asking_of(client);
@@ -63,14 +68,16 @@ static void shown_record(struct engine *engine, struct client *client, uint64_t 
 
 /* --- a row --- */
 
-/* The object's name, or else its first value. With `cover`, the title of its MISP event comes first, and *cover gets the id of the
-   event or report. */
+/* The object's name or an alert's text, or else its first value. With `cover`, the title of its MISP event comes first, and
+   *cover gets the id of the event or report. */
 static void name_put(struct buf *out, const struct item *item, struct buf *cover) {
     struct jsontree tree;
     struct subject subject;
     out->failed |= jsontree_init(&tree) != OK;
     if (!out->failed && subject_read(&subject, &tree, item)) {
         buf_put(out, cover && subject.title.size > 0 ? subject.title : jsontree_string(&tree, subject.root, "name"));
+        if (bytes_equal_text(item->type, ALERT_TYPE) && out->size == 0)
+            buf_put(out, jsontree_string(&tree, subject.root, "description"));
         if (cover && subject.class == SUBJECT_REPORT) buf_put(cover, subject.id);
     }
     if (out->size == 0 && item->observable_count > 0) observable_text(out, item->observables[0]);
@@ -233,6 +240,7 @@ struct answers {
         const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
         bool awaited;
         enum recall_state reached;
+        bool received, seen;
     } * by_name;
 };
 
@@ -252,7 +260,8 @@ static void answer_note(void *context, const struct recall_reader *reader) {
         struct answer_of *answer = &answers->by_name[i];
         if (strcmp(answers->engine->names[i].name, reader->agency) != 0) continue;
         const bool behind = reader->awaited != answer->awaited ? reader->awaited : reader->receipt.state < answer->reached;
-        if (!answer->state || behind) *answer = (struct answer_of){reader->state, reader->awaited, reader->receipt.state};
+        if (!answer->state || behind)
+            *answer = (struct answer_of){.state = reader->state, .awaited = reader->awaited, .reached = reader->receipt.state};
     }
 }
 
@@ -284,6 +293,37 @@ static void later_find(struct engine *engine, const struct row *row, struct hold
     holders_of(engine, held_versions(engine, name), modified_ms, NULL, out);
 }
 
+static void sighters_note(struct answers *answers, const struct object_view *view) {
+    struct sightings_told sightings;
+    struct sighter_told told;
+    struct buf sighters = {0};
+    sighting_totals(answers->engine, &sightings, &sighters, view);
+    struct pack_reader reader = pack_reader_of(sightings.by.values);
+    for (uint32_t i = 0; i < sightings.by.count && schema_next(&told, sighter_told_schema(), &reader); i++)
+        for (size_t k = 0; k < answers->engine->name_count && told.counts[SIGHTING_SEEN] > 0; k++)
+            answers->by_name[k].seen |= bytes_equal_text(told.name, answers->engine->names[k].name);
+    buf_free(&sighters);
+}
+
+/* An agency has received a publication once it has the newest part, and has seen it once it reports a sighting of any. */
+static void progress_note(struct answers *answers, const struct sorting *sorting) {
+    struct engine *engine = answers->engine;
+    const struct member *members = (const void *)sorting->members.data;
+    struct object_view view;
+    uint8_t id[ITEM_ID_BYTES_MAX];
+    uint64_t newest = 0;
+    for (size_t i = 0; i < sorting->members.size / sizeof *members; i++) {
+        if (members[i].cursor > newest) newest = members[i].cursor;
+        if (i < SIGHTED_PARTS_MAX && object_view_at(engine, &view, members[i].cursor) == OK) sighters_note(answers, &view);
+    }
+    for (size_t i = 0; newest != 0 && i < engine->name_count && object_view_at(engine, &view, newest) == OK; i++) {
+        const uint8_t *agency_id = engine->names[i].agency_id;
+        const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
+        const struct sent sent = why_sent(engine, agency_id, name, &view);
+        answers->by_name[i].received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
+    }
+}
+
 static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,
                             struct document_rows *out) {
     struct answers answers = {engine, row->id, .by_name = calloc(engine->name_count + 1, sizeof *answers.by_name)};
@@ -292,6 +332,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
     struct buf readers = {0};
     const bool recalled = row->id != 0 && register_find(engine, row->id, NULL)->recalled_ms != 0;
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
+    if (err == OK && !recalled) progress_note(&answers, sorting);
     later_find(engine, row, &later);
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < engine->name_count; i++) {
@@ -303,7 +344,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
         if (!state) state = recalled ? "nothing recalled" : is_waiting(engine, sorting, agency_id) ? "waits" : "sent";
         document_row(out, KEY("agency", engine->names[i].name),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
-                     KEY("state", state));
+                     KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state));
     }
     holders_free(&later);
     buf_free(&readers);

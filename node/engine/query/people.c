@@ -6,6 +6,7 @@
 #include "node/engine/query/words.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/particulars.h"
 
 /* items that one step of a scan checks if the filter tests scores; fewer than LOOKED_MAX, because computing a score reads other
    objects */
@@ -36,7 +37,10 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
     while (shown < limit && walk_next(&walk, &view)) {
         if (!words_take(&words, &view.item) || !sight_allows(&sight, &view)) continue;
         if (!selection_matches(&selection, &sight, &view) || versions_superseded(engine, &view)) continue;
-        query_object_answer(engine, client, frame->tag, &view);
+        if (person_record_type(view.item.type))
+            query_counted_answer(&sight, client, frame->tag, &view); /* with the alerts about the person */
+        else
+            query_object_answer(engine, client, frame->tag, &view);
         shown++;
     }
     walk_leave(&walk);

@@ -49,6 +49,7 @@ static const char *text_read(struct adding *adding, const struct console_ask *as
     struct survey survey = {0};
     struct intake_options options = {.now_ms = clock_wall_ms(),
                                      .marks = console_field(ask, "personal").size > 0 ? &marks : NULL,
+                                     .own_records = true,
                                      .context = adding,
                                      .accept = on_accept,
                                      .refuse = on_refuse};

@@ -9,7 +9,13 @@ def unfiltered(data, wide, deep):
     before = bytearray(wide * deep)
     for at in range(0, len(data), wide * deep + 1):
         kind, row = data[at], bytearray(data[at + 1:at + 1 + wide * deep])
+        if kind == 2 and not any(row):  # as the line above
+            yield bytes(before)
+            continue
         for i, value in enumerate(row) if kind else ():
+            if kind == 2:
+                row[i] = value + before[i] & 255
+                continue
             left, up, corner = row[i - deep] if i >= deep else 0, before[i], before[i - deep] if i >= deep else 0
             paeth = min((abs(up - corner), 0, left), (abs(left - corner), 1, up), (abs(left + up - 2 * corner), 2, corner))[2]
             row[i] = value + (0, left, up, (left + up) // 2, paeth)[kind] & 255

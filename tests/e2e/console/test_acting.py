@@ -279,13 +279,21 @@ def requests(page, node, police):
     made = asked("In words? " + MARKUP)
     page.judge("request")
     page.click("Answer in words")
-    page.fill("Your answer", "Rented since October. " * 30 + "Do NOT contact the provider.")
+    page.fill("Your answer", "Rented since October. " * 400)
     page.click("Send")
-    page.sees("longer than 512 bytes")
+    page.sees("longer than 8,192 bytes")
     page.fill("Your answer", HOSTILE)
     page.click("Send")
     must(lambda: (request_of(police, made).get("state"), request_of(police, made)["reason"]) == ("answered", HOSTILE), 20,
          "words answer")
+    made, long = asked("At length? " + MARKUP), "Rented since October. " * 30 + "Do NOT contact the provider."
+    page.click("Answer in words")
+    page.fill("Your answer", long)
+    page.click("Send")
+    must(lambda: not page.all("dialog") and long in page.text(), 20, "a long answer stands in the conversation", page.text)
+    note, = must(lambda: request_of(police, made).get("objects"), 20, "it is an object")
+    must(lambda: [each["object"]["description"] for each in police.feed() if each["object"]["id"] == note] == [long], 20,
+         "which arrives whole")
     made = asked("Any record? " + HOSTILE)
     page.click("No record")
     page.click("Send")

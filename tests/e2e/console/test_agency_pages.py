@@ -97,7 +97,8 @@ def invitation(page, place, node):
     page.click("Make the code")
     code = handed(page)[0]
     page.judge("invite")
-    joining = subprocess.Popen([COMITY, "join", code, "--yes", "--dir", guest.dir], stdout=subprocess.DEVNULL, stderr=subprocess.PIPE)
+    joining = subprocess.Popen([COMITY, "join", code, "--yes", "--dir", guest.dir], stdout=subprocess.DEVNULL,
+                               stderr=subprocess.PIPE)
     try:
         page.sees("An agency has used the code", "agency.d", guest.fingerprint())
         check(b"customs" not in node("trust", "list").out, "nothing is pinned before a person has seen who came")
@@ -169,6 +170,14 @@ def ledger(page, place, node):
     page.sees("No row matches")
     page.open(node, "#ledger?by=olga&from=%s" % time.strftime("%Y-%m-%d"))
     page.sees("olga asked for a token for edge")
+    carl = Asker(node).enter("carl", "officer")
+    check_equal([carl("search", value="green[.]example")[0], carl("ledger", value="green.example")[0]], [200, 403],
+                "an officer searches; to learn who did, the right to export evidence is needed")
+    page.open(node, "#ledger?by=carl&value=GREEN.example")
+    page.sees("carl searched")
+    page.judge("ledger-value")
+    page.open(node, "#ledger?by=carl&value=amber.example")
+    page.sees("No row matches")
     page.open(node, "#ledger?to=2020-01-01")
     page.sees("No row matches")
     page.open(node, "#ledger")
@@ -321,7 +330,8 @@ def joins(place):
         page.close()
     check(re.search(r"partner\s+police.*user olga", node("grant", "list").text), "the pin is recorded under her name",
           lambda: node("grant", "list"))
-    check("introduced by police" in node("trust", "list").text, "the other one rests on the host's word", lambda: node("trust", "list"))
+    check("introduced by police" in node("trust", "list").text, "the other one rests on the host's word",
+          lambda: node("trust", "list"))
     host.publish_good([indicator("welcome.example")], "TLP:GREEN", [node])
     must(lambda: node.finds("welcome.example"), 30, "the new partner's objects arrive", node.log_tail)
 

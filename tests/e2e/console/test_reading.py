@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """An analyst's reading tasks in Chromium, with real reports and with hostile texts: the morning's overview, an alert, a value, 200
-values, a campaign. With COMITY_README_PICTURE=1 it also writes deploy/manual/console.png."""
+values, a campaign."""
 import base64
 import csv
 import glob
@@ -12,7 +12,6 @@ import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-import png  # noqa: E402
 import web  # noqa: E402
 from browser import HOSTILE, PICTURES, Asker, Browser, Keys  # noqa: E402
 from lib import ROOT, check, check_equal, indicator, main, must, skip, story  # noqa: E402
@@ -275,12 +274,6 @@ def readme(page, node, police):
     page.open(node, "#dossier?id=" + report["id"])
     page.sees("Since Monday", "Who has this publication", "police.example")
     page.judge("own-report")
-    if os.environ.get("COMITY_README_PICTURE"):
-        page.size(1200, 960)
-        page.driver.refresh()
-        page.sees("Who has this publication")
-        with open(os.path.join(ROOT, "deploy", "manual", "console.png"), "wb") as file:
-            file.write(png.small(page.driver.get_screenshot_as_png()))
 
 
 def week(page, node):

@@ -3,10 +3,13 @@ import "./alerts.words.js";
 import { may, request } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { area, button, check, choice, field, toast } from "./forms.js";
+import { markdown } from "./markdown.js";
 import { newest } from "./newest.js";
+import { object_link } from "./object.js";
 import { reach_of } from "./reach.js";
 import { new_object, one_sent, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { conditions } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 const TYPE = "x-comity-alert";
@@ -55,7 +58,12 @@ function alert_card(answer, unseen, page) {
   const alert = answer.object,
     own = answer.author === page.user.agency;
   const kind = t_or("alert.kind." + alert.alert_kind, t("matter.alert"));
-  const conditions = Object.entries(answer.conditions ?? {}).map(([name, value]) => name + ": " + JSON.stringify(value));
+  const terms = conditions(answer.conditions ?? {}),
+    text = typeof alert.description === "string" ? alert.description : "";
+  const about = () =>
+    /^[a-z0-9-]+--[0-9a-f-]{36}$/.test(alert.about)
+      ? object_link(alert.about, unseen || page.fields.id, page.signal)
+      : el("a", { href: address("search", { value: alert.about }) }, foreign(alert.about));
   return card(
     el(
       "div",
@@ -66,11 +74,10 @@ function alert_card(answer, unseen, page) {
       unseen ? badge(t("alerts.unseen"), "warn") : null,
       el("span", { class: "quiet" }, when(answer.arrived)),
     ),
-    el("p", { class: "words" }, foreign(alert.description, 2000)),
-    alert.about &&
-      el("p", {}, t("alerts.about"), ": ", el("a", { href: address("search", { value: alert.about }) }, foreign(alert.about))),
+    text.length > 2000 ? el("p", { class: "words" }, foreign(text, 2000)) : markdown(text),
+    typeof alert.about === "string" && el("p", {}, t("alerts.about"), ": ", about()),
     alert.valid_until && el("p", { class: "quiet" }, t("alerts.until"), " ", when(alert.valid_until)),
-    conditions.length > 0 && el("p", {}, el("small", {}, t("conditions"), ": ", foreign(conditions.join(", ")))),
+    terms.length > 0 && el("p", {}, el("small", {}, t("conditions"), ": ", terms)),
     el(
       "div",
       { class: "buttons" },

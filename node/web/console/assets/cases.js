@@ -3,7 +3,7 @@ import "./cases.words.js";
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
-import { status_badges } from "./object.js";
+import { record_title, status_badges } from "./object.js";
 import { address, badge, card, el, empty, facts, foreign, head, person, put, section, table, tlp, when } from "./show.js";
 import { cut, joined, link_to, long_table, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
@@ -11,6 +11,8 @@ import { number, t, t_or } from "./words.js";
 const NOT_LISTED = 0, // enum listing_mode
   OFFERED = 1;
 const PERSON = ["name", "date_of_birth", "phone", "passport", "iban", "plate"]; // columns of a table of persons
+
+const ROLES = ["witness", "victim", "minor"];
 
 const state = (file) => badge(t_or("case." + file.state, file.state), file.state === "open" ? "info" : "");
 
@@ -46,13 +48,23 @@ async function records_add(file, title, fields, text_of, page) {
 
 function person_add(file, page) {
   const props = { name: { required: true }, date_of_birth: { type: "date" }, phone: { placeholder: "+43 …" } };
-  const fields = PERSON.map((name) => field(t("person.field." + name), { name, autocomplete: "off", ...props[name] }));
-  const text_of = (values) => {
-    const given = PERSON.filter((name) => values[name].trim()),
+  const fields = PERSON.map((name) =>
+    field(
+      t("person.field." + name),
+      { name, autocomplete: "off", ...props[name] },
+      name === "date_of_birth" && t("person.born.note"),
+    ),
+  );
+  const boxes = ROLES.map((name) => check(t("person.role." + name), { name })),
+    note = el("small", {}, t("person.roles.note"));
+  const roles = el("fieldset", { class: "recipients" }, el("legend", {}, t("person.roles")), el("div", {}, boxes), note);
+  const text_of = (typed) => {
+    const values = { ...typed, role: ROLES.filter((name) => typed[name]).join(", ") },
+      given = [...PERSON, "role"], // also the empty ones: a name alone would not look like a table of persons
       cell = (name) => '"' + values[name].trim().replaceAll('"', '""') + '"';
     return { text: given.join(",") + "\n" + given.map(cell).join(",") + "\n", personal: "yes" };
   };
-  return records_add(file, t("case.add.person"), fields, text_of, page);
+  return records_add(file, t("case.add.person"), [fields, roles], text_of, page);
 }
 
 function values_add(file, page) {
@@ -115,12 +127,6 @@ function list({ cases }) {
 function part(title, columns, rows, count, none) {
   const rest = count > rows.length && el("p", { class: "quiet" }, t("case.rest", { count: count - rows.length }));
   return section([title, el("small", {}, number(count))], rows.length > 0 ? long_table(title, columns, rows) : none, rest);
-}
-
-// A record without a name is summed up by its pattern. Of a pattern for one plain value, the value says enough.
-function record_title(summary) {
-  const value = /^\[[\w-]+:value = '([^'\\]+)'\]$/.exec(summary)?.[1];
-  return value ? el("span", { class: "value" }, foreign(value, 160)) : foreign(summary, 160);
 }
 
 function dossier(file, offers, page) {

@@ -95,8 +95,7 @@ export const sentences = {
   "disk.full": "Auf dem Datenträger des Speichers sind nur {1} MiB frei: Veröffentlichungen werden abgelehnt, und Sendungen warten",
   "disk.low":
     "Auf dem Datenträger des Speichers sind nur {1} MiB frei: Schaffen Sie Platz, sonst werden Veröffentlichungen abgelehnt",
-  "group.joined":
-    "{1} hat diese Behörde in die Gruppe {2} aufgenommen: Stimmen Sie zu, oder treten Sie mit `comity group leave {3}` aus",
+  "group.joined": "{1} hat diese Behörde in die Gruppe {2} aufgenommen: Stimmen Sie zu, oder treten Sie aus",
   "group.lapsed": "Die Änderung „{1:en}“ dieser Behörde ist verfallen, weil eine andere zuvorkam: Wiederholen Sie sie bei Bedarf",
   "group.to-sign": "Ein Vorschlag von {1} wartet auf die Unterschrift dieser Behörde: {2:en}",
   "held.errors": "Viele Meldungen von {3} sind als falsch bekannt. Objekte in Quarantäne, die nicht gesperrt werden: {4}",

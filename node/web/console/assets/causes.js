@@ -5,7 +5,7 @@ import "./matter_deeds.words.js";
 import "./requests.words.js";
 import { often, sentences } from "./causes.de.js";
 import { date, el, foreign, person } from "./show.js";
-import { has, language, t } from "./words.js";
+import { has, language, sentence, t } from "./words.js";
 
 // The node puts a command between backticks.
 const with_commands = (text, draw) =>
@@ -28,6 +28,9 @@ function shown(value = "", kind = "") {
 /** @param {{cause: string, cause_id?: string, values?: string[]}} matter a row of api/matters */
 export function cause({ cause, cause_id, values }) {
   if (language === "en" && cause_id === "act.waits") return [person(values[0]), english(cause.slice(values[0].length))];
+  // The node's sentence names a command, where the console has a button.
+  if (language === "en" && cause_id === "group.joined")
+    return sentence("settle.joined", { by: as_it_is(values[0]), group: as_it_is(values[1]) });
   if (language !== "de" || !Object.hasOwn(sentences, cause_id)) return english(cause);
   const filled = (text) =>
     text.split(/\{([^}]+)\}/).map((piece, at) => {

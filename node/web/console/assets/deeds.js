@@ -3,8 +3,9 @@ import "./deeds.words.js";
 import { may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
-import { address, el, foreign, plain, put, table, tlp } from "./show.js";
+import { address, badge, el, foreign, plain, put, table, tlp } from "./show.js";
 import { text_address } from "./terms.js";
 import { t, t_or } from "./words.js";
 
@@ -192,7 +193,7 @@ async function hold(object) {
 // A partner's object goes on if its label or its author allows that. Otherwise the same dialog asks the author.
 /** @param {Shown} object @param {Page} page */
 async function pass_on(object, page) {
-  const { agencies } = await told("reach partners", {}, page.signal),
+  const { agencies } = await reach_told(object, page),
     others = agencies.filter((each) => each.agency !== object.author).map((each) => [each.agency, plain(each.agency, 80)]);
   if (others.length === 0) throw new Error(t("pass.nobody"));
   const author = plain(object.author, 60),
@@ -200,10 +201,27 @@ async function pass_on(object, page) {
       ["share", t("pass.now")],
       ["ask", t("pass.ask", { author })],
     ];
+  const whom = choice(t("pass.to"), "reader", others),
+    what = choice(t("pass.how"), "how", how, "share", t("pass.note")),
+    status = el("p", { role: "status" });
+  // What the node would decide now chooses the action.
+  const judge = () => {
+    const row = agencies.find((each) => each.agency === whom.querySelector("select").value);
+    what.querySelector("select").value = row.may ? "share" : "ask";
+    put(
+      status,
+      badge(t(row.may ? "pass.may" : "pass.may.not"), row.may ? "good" : "warn"),
+      " ",
+      el("small", { lang: "en" }, foreign(row.reason, 200)),
+    );
+  };
+  whom.addEventListener("change", judge);
+  judge();
   const fields = [
     el("p", {}, el("strong", {}, foreign(object.title, 160)), " ", tlp(object.tlp)),
-    choice(t("pass.to"), "reader", others),
-    choice(t("pass.how"), "how", how, "share", t("pass.note")),
+    whom,
+    status,
+    what,
     field(t("pass.reason"), { name: "reason", maxlength: 200 }),
   ];
   const submit = async ({ reader, how, reason }) => {
@@ -249,6 +267,7 @@ export function value_buttons({ value, objects }, page) {
     may("requests") && leads(t("deed.ask"), "requests", { about: value }),
     may("requests") && may("records") && leads(t("deed.hit"), "hits", { value }),
     may("share") && leads(t("deed.alert"), "alerts", { about: value }),
+    may("evidence") && pages.ledger.may(page.user) && leads(t("deed.lookers"), "ledger", { value }),
   ];
 }
 

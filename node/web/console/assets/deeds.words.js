@@ -8,6 +8,7 @@ words({
   "deed.evidence": ["Export evidence", "Beweis exportieren"],
   "deed.ask": ["Ask a partner", "Partner fragen"],
   "deed.hit": ["Ask hit/no-hit", "Treffer abfragen"],
+  "deed.lookers": ["Who looked for it", "Wer danach suchte"],
   "deed.alert": ["Send an alert", "Alarm senden"],
   "deed.share.unknown": [
     ["Share the unknown one", "Share the {count} unknown ones"],
@@ -128,6 +129,8 @@ words({
   "pass.nobody": ["There is no other partner.", "Es gibt keinen weiteren Partner."],
   "pass.to": ["To", "An"],
   "pass.how": ["What to do", "Was geschehen soll"],
+  "pass.may": ["may have it", "darf es erhalten"],
+  "pass.may.not": ["may not have it now", "darf es zurzeit nicht erhalten"],
   "pass.now": ["Pass it on now", "Jetzt weitergeben"],
   "pass.ask": ["Ask {author} for permission", "{author} um Erlaubnis bitten"],
   "pass.note": [

@@ -96,7 +96,12 @@ const concern = (row) =>
       joined(
         [
           foreign(row.agency, 60),
-          row.list && (row.list === "this-node" ? t("this.node") : foreign(row.list, 64)),
+          row.list &&
+            (row.list === "this-node"
+              ? t("this.node")
+              : row.list === "never-block.txt"
+                ? t("concerns.ours")
+                : foreign(row.list, 64)),
           row.seen_last ? el("strong", {}, t("seen.here", { when: date(row.seen_last) })) : when(row.since),
         ],
         " · ",

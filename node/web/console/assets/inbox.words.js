@@ -34,6 +34,7 @@ words({
   "arrived": ["What arrived", "Was einging"],
   "nothing.new": ["Nothing arrived in this period.", "In diesem Zeitraum ging nichts ein."],
   "concerns": ["What concerns us", "Was uns betrifft"],
+  "concerns.ours": ["names something of ours", "nennt etwas von uns"],
   "concerns.none": ["Nothing names us or was seen here.", "Nichts nennt uns oder wurde hier gesehen."],
   "this.node": ["our name", "unser Name"],
   "seen.here": ["seen here on {when}", "hier gesehen am {when}"],

@@ -12,7 +12,11 @@ let awaited = false; // the page has shown an exchange under way, and so says th
 async function begin(reload) {
   const fields = [
     el("p", {}, t("join.how")),
-    field(t("join.code"), { name: "code", required: true, maxlength: 400, autocomplete: "off", spellcheck: "false" }, t("join.like")),
+    field(
+      t("join.code"),
+      { name: "code", required: true, maxlength: 400, autocomplete: "off", spellcheck: "false" },
+      t("join.like"),
+    ),
     field(t("invite.as"), { ...name_props, name: "as" }, t("invite.as.note")),
   ];
   // The inviting side may have sent the whole command.
@@ -34,11 +38,11 @@ function card(state, reload) {
     ];
   const who = [el("h2", {}, t("join.came")), identity(state.title, state.name, state.fingerprint)],
     own = handover(t("join.own"), state.own);
-  if (state.step === "agreed")
-    return [who, own, el("p", {}, t("invite.accepted")), el("div", { class: "buttons" }, end("cancel"))];
+  if (state.step === "agreed") return [who, own, el("p", {}, t("invite.accepted")), el("div", { class: "buttons" }, end("cancel"))];
   const others = check(t("join.others", { count: state.others.length }), { checked: true }),
     other = (each) => el("li", {}, foreign(each.title, 120), " ", el("small", { class: "foreign" }, each.fingerprint));
-  const accept = () => send("join accept", { fingerprint: state.fingerprint, alone: !others.control.checked }).then(reload);
+  const accept = () =>
+    send("join accept", { fingerprint: state.fingerprint, alone: !others.querySelector("input").checked }).then(reload);
   return [
     who,
     state.removed && el("p", { class: "notice" }, t("join.removed")),

@@ -24,7 +24,7 @@ function subject(act, about) {
   const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
   if (has("ledger.grant." + kind)) {
     const origin = [
-      by && sentence("ledger.grant.by", { who: person(by) }),
+      by && sentence("ledger.grant.by", { who: person(by, true) }),
       where === "from" && t("ledger.that.node", { name: node }),
     ].filter(Boolean);
     return [sentence("ledger.grant." + kind, { name: strong(foreign(name, 80)) }), origin.map((each) => [", ", each])];
@@ -140,11 +140,16 @@ function sieve(fields, partners) {
     choice(
       t("kind"),
       "kind",
-      [["", t("ledger.no.looks")], ["all", any[1]], ...kinds.map((each) => [each, t("ledger.kind." + each)])],
+      [
+        ["", fields.value ? any[1] : t("ledger.no.looks")],
+        ...(fields.value ? [] : [["all", any[1]]]),
+        ...kinds.map((each) => [each, t("ledger.kind." + each)]),
+      ],
       fields.kind,
     ),
     choice(t("ledger.partner"), "partner", [any, ...names.map((each) => [each, each])], fields.partner),
     field(t("ledger.person"), { name: "by", value: fields.by ?? "", autocomplete: "off", spellcheck: "false" }),
+    may("evidence") && field(t("ledger.value"), { name: "value", value: fields.value ?? "", autocomplete: "off", class: "value" }),
     field(t("ledger.from"), { name: "from", type: "date", value: fields.from ?? "" }),
     field(t("ledger.to"), { name: "to", type: "date", value: fields.to ?? "" }),
     el("button", {}, t("filter")),
@@ -160,7 +165,8 @@ function sieve(fields, partners) {
 export async function show({ main, fields, signal }) {
   const kind = kinds.includes(fields.kind) ? fields.kind : "",
     period = { since: (fields.from && +new Date(fields.from + "T00:00")) || 0, until: day_end(fields.to) || 0 },
-    filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", ...period };
+    value = (fields.value ?? "").trim(),
+    filter = { kind, by: (fields.by ?? "").trim(), partner: fields.partner ?? "", value, ...period };
   const notes = el("div", { role: "status", hidden: true }),
     body = el("div", {}),
     foot = el("div", { class: "buttons" }),
@@ -174,7 +180,7 @@ export async function show({ main, fields, signal }) {
     try {
       do {
         const answer = await ask("ledger", { before, ...filter }, bar.signal);
-        rows.push(...answer.rows.filter((row) => fields.kind || row.kind !== "look"));
+        rows.push(...answer.rows.filter((row) => fields.kind || value || row.kind !== "look"));
         before = answer.before;
       } while (before > 0 && rows.length < wanted);
     } finally {
@@ -207,6 +213,19 @@ export async function show({ main, fields, signal }) {
       : null,
   ];
   const partners = (await request("partners", {}, signal)).documents.map((each) => each.agency);
-  put(main, head(t("page.ledger"), el("div", { class: "buttons" }, buttons)), notes, sieve(fields, partners), body, foot);
+  const note = el(
+    "p",
+    { class: "quiet" },
+    value ? sentence("ledger.of.value", { value: strong(foreign(value, 120)) }) : t("ledger.hashed"),
+  );
+  put(
+    main,
+    head(t("page.ledger"), el("div", { class: "buttons" }, buttons)),
+    notes,
+    sieve(fields, partners),
+    (value || kind === "look") && note,
+    body,
+    foot,
+  );
   await more().catch((error) => error.name === "AbortError" || toast(error));
 }

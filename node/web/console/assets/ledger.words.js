@@ -132,6 +132,19 @@ words({
   "ledger.act.join": ["{who} used an invitation code of {about}.", "{who} verwendete einen Einladungscode von {about}."],
   "ledger.act.join accept": ["{who} agreed to pin the inviting agency {about}.", "{who} nahm die Einladung von {about} an."],
   "ledger.act.join end": ["{who} stopped joining by a code.", "{who} beendete den Beitritt mit einem Code."],
+  "ledger.value": ["Value", "Wert"],
+  "ledger.of.value": [
+    "Who looked for {value} at this node, and when it was sent as personal data.",
+    "Wer an diesem Knoten nach {value} suchte, und wann es als personenbezogenes Datum gesendet wurde.",
+  ],
+  "ledger.hashed": [
+    "The ledger keeps no values in clear. With the right to export evidence, the field Value finds who looked for one.",
+    "Das Protokoll hält keine Werte im Klartext. Wer Beweise exportieren darf, findet mit dem Feld Wert, wer nach einem suchte.",
+  ],
+  "ledger.act.publication recall": [
+    "{who} asked to recall a publication.",
+    "{who} verlangte, eine Veröffentlichung zurückzurufen.",
+  ],
   "ledger.act.trust": ["{who} changed a pin: {about}", "{who} änderte einen Partnereintrag: {about}"],
   "ledger.act.group create": ["{who} asked to create the group {about}.", "{who} verlangte, die Gruppe {about} zu gründen."],
   "ledger.act.group add": ["{who} asked to add members to a group: {about}", "{who} verlangte, Mitglieder aufzunehmen: {about}"],

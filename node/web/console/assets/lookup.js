@@ -3,6 +3,7 @@ import "./search.words.js";
 import { ask } from "./ask.js";
 import { csv, download } from "./files.js";
 import { button, progress } from "./forms.js";
+import { status_badges } from "./object.js";
 import { address, badge, el, empty, head, put } from "./show.js";
 import { slots } from "./slots.js";
 import { cut, joined, kind_name, link_to, long_table, patiently, sources, verdict_badge } from "./terms.js";
@@ -36,6 +37,17 @@ async function inside(row, signal) {
     row.authors.push(...answer.objects.map((each) => ({ agency: each.author })));
   } while (before !== 0 && row.inside < INSIDE_MOST);
   row.searched = true;
+}
+
+// A row that has met a person's record says what is in force about that person. A doubtful match makes that doubtful too.
+async function alerts_note(row, signal) {
+  const records = row.matched.filter((each) => each.record).map((each) => [each.id, each.doubt !== "none"]),
+    alerts = [];
+  if (row.found > 0 && row.kind === "text") records.push([row.value, false]);
+  for (const [value, doubtful] of records)
+    for (const each of (await asked("search", { value }, signal)).objects.flatMap((object) => object.alerts ?? []))
+      alerts.push({ kind: each.kind, possibly: each.possibly || doubtful });
+  row.alerts = [...new Map(alerts.map((each) => [each.kind + each.possibly, each])).values()];
 }
 
 // Texts in pieces that one request can take.
@@ -72,6 +84,7 @@ async function look(values, rows, bar) {
     bar.step(at, networks.length, t("pasted.networks", { count: networks.length }));
     await inside(row, bar.signal);
   }
+  for (const row of rows) await alerts_note(row, bar.signal);
 }
 
 // A line with other words gets a row for what is found in it beyond the values that have rows. If there is nothing, and it gave no
@@ -113,6 +126,7 @@ export const match_badge = (each) =>
   each.record && each.verdict === "context" ? badge(t("pasted.record"), "info") : verdict_badge(each);
 
 function state(row) {
+  if (row.alerts?.length > 0 && !row.never_block && strongest(row).verdict !== "block") return status_badges(row);
   const said = row.never_block ? verdict_badge(row) : known(row) && match_badge(strongest(row));
   const inner =
     row.inside > 0 && badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
@@ -125,7 +139,8 @@ const named = (row) => [
 ];
 
 function results(rows, page) {
-  const rank = (row) => (strongest(row).verdict === "block" && !row.never_block ? 0 : 1 + GROUPS.indexOf(group_of(row)));
+  const grave = (row) => row.alerts?.length > 0 || (strongest(row).verdict === "block" && !row.never_block);
+  const rank = (row) => (grave(row) ? 0 : 1 + GROUPS.indexOf(group_of(row)));
   rows.sort((a, b) => rank(a) - rank(b) || strongest(b).score - strongest(a).score);
   const columns = [
     { head: t("pasted.value"), cell: named },

@@ -12,6 +12,7 @@ import { t, t_or } from "./words.js";
 function place_of(matter) {
   const [, command, verb, id] = matter.command.split(" ");
   if (command === "group" && verb === "join") return address("groups", { name: id });
+  if (command === "search") return address("search", { value: matter.command.split(" ").slice(2).join(" ") });
   if (command !== matter.kind) return null;
   if (command === "request") return address("requests", { id });
   if (command === "alert") return address("alerts", { id });

@@ -8,6 +8,11 @@ words({
   "settle.open.held": ["Review the values", "Werte prüfen"],
   "settle.open.case": ["Open the case", "Vorgang öffnen"],
   "settle.open.group": ["Open the group", "Gruppe öffnen"],
+  "settle.open.search": ["Look it up", "Nachschlagen"],
+  "settle.joined": [
+    "{by} made this agency a member of the group {group}: agree, or leave",
+    "{by} hat diese Behörde in die Gruppe {group} aufgenommen",
+  ],
   "settle.open.hit": ["See the hits", "Treffer ansehen"],
   "settle.seen": ["Mark as seen", "Als gesehen markieren"],
   "settle.acknowledge": ["Acknowledge", "Zur Kenntnis nehmen"],

@@ -1,11 +1,12 @@
 // object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
 import "./alerts.words.js";
 import "./cases.words.js";
+import { ask } from "./ask.js";
 import { markdown } from "./markdown.js";
-import { address, badge, el, facts, foreign, plain, tlp, when } from "./show.js";
+import { address, badge, el, facts, foreign, put, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { conditions, cut, joined, title_of, type_name } from "./terms.js";
-import { number, t, t_or } from "./words.js";
+import { conditions, cut, headline, joined, title_of, type_name } from "./terms.js";
+import { has, number, t, t_or } from "./words.js";
 
 // A partner may put anything into any property.
 const string = (value) => (typeof value === "string" ? value : "");
@@ -26,7 +27,7 @@ export const title = (object) =>
     type: string(object.type),
     title: [object.name, object.value, misp(object)?.attribute?.value, [...new Set(quoted(object.pattern))].join(", ")]
       .concat(object.pattern, object.abstract, Object.values(object.hashes || {})[0])
-      .concat(object.type === "x-comity-alert" && plain(string(object.description), 80))
+      .concat(["x-comity-alert", "x-comity-note"].includes(object.type) && headline(string(object.description)))
       .find(string),
   });
 
@@ -50,6 +51,15 @@ export const status_badges = ({ alerts = [] }) =>
     ),
   ]);
 
+/** An own record without a name is summed up by its pattern or identifier. @param {string} summary */
+export function record_title(summary) {
+  const value = /^\[[\w-]+:value = '([^'\\]+)'\]$/.exec(summary)?.[1],
+    [, kind, identifier] = /^([a-z]+):(\S+)$/.exec(summary) ?? [];
+  if (has("person.field." + kind))
+    return [t("person.field." + kind), " ", el("span", { class: "value" }, foreign(identifier, 160))];
+  return value ? el("span", { class: "value" }, foreign(value, 160)) : foreign(summary, 160);
+}
+
 /** An answer of the node as the slots want it. @param {any} answer @param {any} user */
 export const shown = (answer, user) => ({
   id: answer.object.id,
@@ -66,6 +76,17 @@ function sightings(told) {
     .map((each) => t("sighting." + each, { count: told[each] }));
   const names = (told?.by || []).map((each) => each.agency);
   return counts.length > 0 && [counts.join(", "), names.length > 0 && [" (", foreign(names.join(", ")), ")"]];
+}
+
+/** A link to an object. Its title takes a query, which the ledger records, so only `titled` ones get it. */
+export function object_link(id, titled, signal) {
+  const link = el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]));
+  const name = ({ objects }) => {
+    const found = objects.find((each) => each.object.id === id);
+    if (found) put(link, cut(person_of(found)?.names[0] ?? title(found.object), 120));
+  };
+  if (titled) ask("search", { value: id }, signal).then(name, () => {});
+  return link;
 }
 
 const moment = (value) => string(value) && when(value);
@@ -105,7 +126,10 @@ export function stored_facts(answer, of_event = false) {
         [t("aliases"), words(strings(said.aliases, said.x_mitre_aliases).filter((each) => each !== said.name))],
         [t("pattern"), string(said.pattern) && el("span", { class: "value" }, foreign(said.pattern, 200))],
         [t("labels"), words(labels.filter((each) => !/^(misp-galaxy|tlp):/i.test(each)))],
-        [t("published.on"), moment(said.published)],
+        [
+          t("published.on"),
+          /T00:00:00(\.0+)?Z$/.test(string(said.published)) ? said.published.slice(0, 10) : moment(said.published),
+        ],
         [t("first.seen"), moment(said.first_seen || said.first_observed)],
         [t("last.seen"), moment(said.last_seen || said.last_observed)],
         [t("valid.until"), moment(said.valid_until)],

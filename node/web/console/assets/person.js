@@ -3,7 +3,7 @@ import "./cases.words.js";
 import "./inbox.words.js";
 import "./requests.words.js";
 import { may, request, told } from "./act.js";
-import { person_of, shown, status_badges, stored_facts } from "./object.js";
+import { person_of, record_title, shown, status_badges, stored_facts } from "./object.js";
 import { photographs } from "./photograph.js";
 import { address, badge, card, el, empty, facts, foreign, head, section, table, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
@@ -45,7 +45,7 @@ async function own_records(values, signal) {
     }
   const columns = [
     { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.case }) }, foreign(row.case, 80)) },
-    { head: t("case.ours"), cell: (row) => foreign(row.summary || type_name(row.type), 160) },
+    { head: t("case.ours"), cell: (row) => record_title(row.summary || type_name(row.type)) },
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
   ];
   return found.size > 0 ? table(t("page.cases"), columns, [...found.values()]) : empty(t("person.no.case"));

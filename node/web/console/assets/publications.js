@@ -6,7 +6,7 @@ import { correct, recall, whole_recall } from "./deeds.js";
 import { button } from "./forms.js";
 import { publication_reach } from "./reach.js";
 import { address, badge, el, empty, foreign, head, person, put, section, table, tlp, when } from "./show.js";
-import { cut, joined, title_of, type_name } from "./terms.js";
+import { cut, headline, joined, title_of, type_name } from "./terms.js";
 import { number, t } from "./words.js";
 
 /** @typedef {import("./app.js").Page} Page */
@@ -14,14 +14,18 @@ import { number, t } from "./words.js";
 const ROWS = 20,
   PARTS = 100;
 
-const is_alert = (row) => row.parts === 1 && row.types[0].type === "x-comity-alert"; // its title would be the id of its subject
-const name_of = (row) => (!is_alert(row) && row.title) || (row.parts > 0 ? type_name(row.types[0].type) : t("sent.gone"));
+const is_alert = (row) => row.parts === 1 && row.types[0].type === "x-comity-alert";
+const is_file = ({ types }) =>
+  types.some((each) => each.type === "file" && each.count === 1) &&
+  types.every((each) => ["file", "artifact", "relationship"].includes(each.type));
+const name_of = (row) =>
+  (is_alert(row) ? headline(row.title) : row.title) || (row.parts > 0 ? type_name(row.types[0].type) : t("sent.gone"));
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
 function contents({ parts, types, cover }) {
   const of = (type) => (cover.startsWith("x-misp-event") ? 0 : (types.find((each) => each.type === type)?.count ?? 0));
   return [
-    parts > of("indicator") && t("publication.objects", { count: parts }),
+    parts > of("indicator") && (parts === 1 ? type_name(types[0].type) : t("publication.objects", { count: parts })),
     of("indicator") > 0 && t("count.indicators", { count: of("indicator") }),
     of("attack-pattern") > 0 && t("count.techniques", { count: of("attack-pattern") }),
   ];
@@ -48,7 +52,7 @@ function item(row, since, concerns) {
       "p",
       { class: "title" },
       el("a", { href }, cut(name_of(row), 200)),
-      !row.cover && row.parts > 1 && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
+      !row.cover && row.parts > 1 && !is_file(row) && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
       Date.parse(row.time) > since && badge(t("new"), "info"),
       row.recalled && badge(t("publication.recalled"), "warn"),
       count > 0 && badge(t("count.concerns", { count }), "bad"),

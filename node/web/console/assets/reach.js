@@ -125,7 +125,11 @@ export function object_rows(answer) {
 
 /** @param {any} whole an answer of "publication show" @returns {Row[]} */
 export const reader_rows = (whole) =>
-  whole.readers.map((each) => ({ ...each, detail: each.linked || each.state === "erased" ? "" : t("reach.no.link") }));
+  whole.readers.map((each) => ({
+    ...each,
+    state: each.state !== "sent" ? each.state : each.seen ? "seen" : each.received ? "received" : "sent",
+    detail: each.linked || each.state === "erased" ? "" : t("reach.no.link"),
+  }));
 
 // --- the picture ---
 
@@ -303,7 +307,8 @@ export function reach_of(object, signal, title = t("reach")) {
 
 /** The readers of all parts of an own publication. @param {string} id its own, or a part's @param {AbortSignal} signal */
 export function publication_reach(id, signal) {
-  const settled = (row) => ["sent", "erased", "nothing recalled"].includes(row.state);
+  const settled = (row) =>
+    ["erased", "nothing recalled"].includes(row.state) || (row.state === "sent" && (row.received || !row.linked));
   const draw = (whole) => [reach_picture(t("reach.whole"), reader_rows(whole)), !whole.readers.every(settled)];
   return followed(() => told("publication show", { id, limit: 1 }, signal), draw, signal);
 }

@@ -1,12 +1,12 @@
 // Requests: requests for information as conversations, and partners' requests to pass an object on. The field `id` shows one
 // conversation, and `about` begins a new request.
 import "./requests.words.js";
-import { label_choice, labels, may, request, told } from "./act.js";
+import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
-import { title as title_of } from "./object.js";
+import { object_link } from "./object.js";
+import { new_object, one_sent } from "./sending.js";
 import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, table, tlp, when } from "./show.js";
-import { type_name } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 await style("act.css");
@@ -24,7 +24,9 @@ const IN_WORK = 3,
   REFUSED = 6,
   CANCEL = 8;
 const OPEN = ["draft", "sent", "acknowledged", "in-work", "partly-answered"];
-const WORDS_BYTES_MAX = 512;
+const WORDS_BYTES_MAX = 512; // INQUIRY_WORD_BYTES_MAX
+const ANSWER_BYTES_MAX = 8192; // INQUIRY_TEXT_BYTES_MAX
+const NOTE = "x-comity-note";
 const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
 const CODES = { H1: 2, H2: 4 }; // MARKS_H1, MARKS_H2
 const TITLES_MAX = 10;
@@ -77,12 +79,28 @@ export async function ask_partner(given) {
 
 // --- answering ---
 
-function words_dialog(title, label, text, submit, more = null) {
+const bytes_in = (text) => new TextEncoder().encode(text).length;
+
+function words_dialog(title, label, text, submit, more = null, most = WORDS_BYTES_MAX) {
   const send = (values) => {
-    if (new TextEncoder().encode(values.reason).length > WORDS_BYTES_MAX) throw new Error(t("requests.too.long"));
+    if (bytes_in(values.reason) > most) throw new Error(t("requests.too.long", { count: most }));
     return submit(values.reason, values);
   };
   return dialog(title, [more, area(label, { name: "reason", required: true })], text, send);
+}
+
+// As with `comity request answer`, words that do not fit the reply go as a note, under the request's label and conditions.
+function answer_dialog(row, page) {
+  const begun = new_object(NOTE);
+  const submit = async (words) => {
+    if (bytes_in(words) <= WORDS_BYTES_MAX) return request("request tell", { id: row.id, state: ANSWERED, reason: words });
+    const { asker, tlp: label, marks } = await told("request asker", { id: row.id }),
+      text = JSON.stringify({ ...begun, description: words });
+    one_sent(await reasoned("share", { text, step: "send", to: asker, tlp: label ?? "TLP:AMBER", marks }));
+    return request("request tell", { id: row.id, state: ANSWERED, objects: [begun.id] });
+  };
+  const most = may("share") ? ANSWER_BYTES_MAX : WORDS_BYTES_MAX;
+  return words_dialog(t("requests.answer"), t("requests.your.answer"), t("requests.send"), submit, question(row, page), most);
 }
 
 function request_buttons(row, page) {
@@ -97,7 +115,7 @@ function request_buttons(row, page) {
   const none = () =>
     dialog(t("requests.no.record"), el("p", {}, t("requests.no.record.note")), t("requests.send"), () => tell(ANSWERED, NO_RECORD));
   return [
-    does(t("requests.answer"), with_words("requests.answer", "requests.your.answer", ANSWERED), "main"),
+    does(t("requests.answer"), () => answer_dialog(row, page), "main"),
     may("share") && button(t("requests.answer.file"), () => (location.hash = address("share", { answer: id }))),
     does(t("requests.no.record"), none),
     row.state === "acknowledged" && does(t("requests.take"), async () => (await request("request show", { id })) && tell(IN_WORK)),
@@ -110,12 +128,22 @@ function request_buttons(row, page) {
 
 const found = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 120));
 
-// The link shows the object's type. Its title takes a query, which the ledger records, so only `titled` ones get it.
-function object_link(id, titled, page) {
-  const link = el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]));
-  const name = ({ objects }) => objects.length > 0 && put(link, foreign(title_of(objects[0].object), 120));
-  if (titled) ask("search", { value: id }, page.signal).then(name, () => {});
-  return link;
+// A long answer is a note. It is read when its conversation is opened.
+function answer_part(id, row, at, page) {
+  const titled = page.fields.id && at < TITLES_MAX;
+  if (!id.startsWith(NOTE + "--")) return object_link(id, titled, page.signal);
+  const node = el(
+    "span",
+    { class: "words" },
+    el("a", { href: titled ? address("search", { value: id }) : address("requests", { id: row.id }) }, t("requests.read")),
+  );
+  const author = of_us(row) ? page.user.agency : row.agency;
+  const show = ({ objects }) => {
+    const text = objects.find((each) => each.object.id === id && each.author === author)?.object.description;
+    if (typeof text === "string") put(node, foreign(text, ANSWER_BYTES_MAX));
+  };
+  if (titled) ask("search", { value: id }, page.signal).then(show, () => {});
+  return node;
 }
 
 const message = (ours, who, moment, ...content) =>
@@ -152,8 +180,8 @@ function conversation(row, page) {
     row.objects.length > 0 &&
       el(
         "ul",
-        {},
-        row.objects.map((id, at) => el("li", {}, object_link(id, page.fields.id && at < TITLES_MAX, page))),
+        { class: row.objects.length === 1 ? "plain" : null },
+        row.objects.map((id, at) => el("li", {}, answer_part(id, row, at, page))),
       ),
   ].filter(Boolean);
   return card(
@@ -206,7 +234,7 @@ function permissions(rows, page) {
     { head: t("permission.who"), cell: (row) => foreign(of_us(row) ? row.agency : page.user.agency, 80), class: "party" },
     {
       head: t("permission.what"),
-      cell: (row) => object_link(row.object, row.state === "asked" && titles++ < TITLES_MAX, page),
+      cell: (row) => object_link(row.object, row.state === "asked" && titles++ < TITLES_MAX, page.signal),
       class: "name",
     },
     { head: t("permission.whom"), cell: (row) => foreign(row.reader, 40), class: "party" },

@@ -77,9 +77,10 @@ words({
   "requests.days": ["Further days", "Weitere Tage"],
   "requests.refuse": ["Refuse", "Ablehnen"],
   "requests.cancel": ["Cancel the request", "Anfrage zurücknehmen"],
+  "requests.read": ["Read the answer", "Antwort lesen"],
   "requests.too.long": [
-    "This is longer than 512 bytes. Shorten it, or answer with a file.",
-    "Das ist länger als 512 Bytes. Kürzen Sie es oder antworten Sie mit einer Datei.",
+    "This is longer than {count} bytes, so nothing was sent. Shorten it.",
+    "Das ist länger als {count} Bytes, daher wurde nichts gesendet. Kürzen Sie es.",
   ],
   "permission.title": ["Permissions to pass an object on", "Erlaubnisse zur Weitergabe"],
   "permission.who": ["Who passes on", "Wer gibt weiter"],

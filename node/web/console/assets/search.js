@@ -4,7 +4,7 @@ import "./search.words.js";
 import { ask } from "./ask.js";
 import { area, button, form, progress } from "./forms.js";
 import { lookup, match_badge, match_link } from "./lookup.js";
-import { object } from "./object.js";
+import { object, person_of } from "./object.js";
 import { address, card, el, empty, foreign, head, problem, put, section, table } from "./show.js";
 import { slots } from "./slots.js";
 import { subject_list, subjects } from "./subjects.js";
@@ -18,7 +18,8 @@ const SCANNED_MOST = 200; // objects that a scan shows
 
 // What the index does not know takes a pass over all objects: what is found is shown at once, and the pass can be cancelled.
 async function scan(title, fields, place, page) {
-  const list = el("div", { class: "objects" }),
+  const persons = el("div", { class: "objects" }),
+    list = el("div", { class: "objects" }, persons),
     bar = progress(t("loading"), page.signal);
   put(place, section(title, bar.node, list));
   let before = 0,
@@ -30,7 +31,10 @@ async function scan(title, fields, place, page) {
       before = answer.before;
       looked += answer.looked;
       found += answer.objects.length;
-      list.append(...answer.objects.map((each) => object(each, page)));
+      // Whoever looks up a name wants the person's record before the texts that mention it.
+      for (const each of answer.objects)
+        if (fields.words && person_of(each)) persons.append(object(each, page));
+        else list.append(object(each, page));
       bar.step(looked, looked + before, t("looked", { count: found, looked }));
     } while (before !== 0 && found < SCANNED_MOST);
   } catch (error) {
@@ -39,7 +43,7 @@ async function scan(title, fields, place, page) {
   }
   bar.end();
   if (before !== 0) list.append(empty(t("scan.cut")));
-  else if (found === 0) list.append(empty(t("nothing.found")));
+  else if (found === 0) list.append(empty(t("nothing.found"), fields.words && t("search.unnamed.next")));
 }
 
 // A scan that begins at once, or at the press of a button.
@@ -86,6 +90,7 @@ function unknown(told, named, page) {
     told.never_block && verdict(told, null),
     told.matched.length > 0 && el("p", { class: "notice" }, t("search.matched.note")),
     named.subjects.length + told.matched.length === 0 &&
+      told.kind !== "text" && // then the scan below tells
       empty(t(valued ? "search.unknown" : "search.unnamed"), t(valued ? "search.unknown.next" : "search.unnamed.next")),
   ];
 }

@@ -68,8 +68,8 @@ words({
   "share.nothing": ["Nothing in this text can be shared.", "Nichts in diesem Text lässt sich teilen."],
   "share.prose": ["This is running text: take only its indicators", "Das ist Fließtext: nur seine Indikatoren übernehmen"],
   "share.label": [
-    "The text is marked {label}. That covers all its values, unless you choose a stricter label.",
-    "Der Text ist mit {label} gekennzeichnet. Das gilt für alle seine Werte, sofern Sie keine strengere Kennzeichnung wählen.",
+    "The text is marked {label}. That covers all its values. The field Label counts if it is stricter.",
+    "Der Text ist mit {label} gekennzeichnet. Das gilt für alle seine Werte. Ist die gewählte Kennzeichnung strenger, gilt sie.",
   ],
   "share.aside": [
     "Not taken ({count}): references, file names, fingerprints, and values that are not defanged although others are.",

@@ -131,10 +131,13 @@ export function foreign(text, most = 300) {
 export const line = (text) => el("bdi", { class: "foreign line", title: plain(text) }, pieces(String(text ?? "").slice(0, 400)));
 
 /** Who acted, as the node records it: "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000". @param {string} by */
-export function person(by) {
+export function person(by, within = false) {
   const [, role, name] = /^(\w*) ?(.*)$/s.exec(by),
     key = "by." + (role || "none");
-  return role === "user" ? foreign(name) : has(key) ? sentence(key, { name: foreign(name) }) : foreign(by);
+  if (role === "user" || !has(key)) return foreign(role === "user" ? name : by);
+  const [first, ...rest] = sentence(key, { name: foreign(name) });
+  // Within a sentence, an article loses its capital.
+  return [within ? first.replace(/^(An|The|This|Ein|Die|Das|Der|Dieser) /, (word) => word.toLowerCase()) : first, rest];
 }
 
 // --- labels and times ---

@@ -11,6 +11,16 @@ export const kind_name = (kind) => t_or("kind." + kind, type_name(kind));
 /** An id is no title: what has no name is called by its type. @param {{title?: string, type: string}} thing */
 export const title_of = (thing) => thing.title || t("untitled", { type: type_name(thing.type) });
 
+/** The first line of a text in Markdown, as a title. @param {string} text */
+export const headline = (text) =>
+  plain(
+    text
+      .trim()
+      .split("\n", 1)[0]
+      .replace(/^#+ |\*\*|`/g, ""),
+    80,
+  );
+
 export const verdict_tones = { block: "bad", detect: "warn", harmless: "good", context: "" };
 
 /** @param {{verdict?: string, verdict_reason?: string, never_block?: string}} row */

@@ -94,6 +94,7 @@ words({
   "type.url": ["URL", "URL"],
   "type.email-addr": ["E-mail address", "E-Mail-Adresse"],
   "type.marking-definition": ["Marking", "Kennzeichnung"],
+  "type.x-comity-note": ["Text", "Text"],
   "type.x-comity-alert": ["Alert", "Alarm"],
   "type.x-mitre-asset": ["Asset", "Anlage"],
   "type.x-mitre-analytic": ["Analytic", "Analyseregel"],

@@ -105,7 +105,7 @@ function tile(figure, sums, back) {
       "a",
       { href: address("week", { back, figure }) },
       el("strong", {}, text_of(figure, values[0])),
-      el("span", {}, t("week." + figure)),
+      el("span", {}, t("week." + figure, { count: values[0] })),
     ),
     el("small", {}, t("week.before", { value: text_of(figure, values[1]) })),
     chart(figure, values, back),

@@ -2,11 +2,26 @@
 import { words } from "./words.js";
 
 words({
-  "week.concerns": ["objects concerned us", "Objekte betrafen uns"],
-  "week.blocked": ["new indicators to block", "neue Indikatoren zum Sperren"],
-  "week.seen-here": ["partners' warnings came true here", "Warnungen von Partnern bestätigten sich hier"],
-  "week.published": ["indicators came from us", "Indikatoren stammten von uns"],
-  "week.seen-there": ["of our warnings came true at partners", "unserer Warnungen bestätigten sich bei Partnern"],
+  "week.concerns": [
+    ["object concerned us", "objects concerned us"],
+    ["Objekt betraf uns", "Objekte betrafen uns"],
+  ],
+  "week.blocked": [
+    ["new indicator to block", "new indicators to block"],
+    ["neuer Indikator zum Sperren", "neue Indikatoren zum Sperren"],
+  ],
+  "week.seen-here": [
+    ["partner's warning came true here", "partners' warnings came true here"],
+    ["Warnung eines Partners bestätigte sich hier", "Warnungen von Partnern bestätigten sich hier"],
+  ],
+  "week.published": [
+    ["indicator came from us", "indicators came from us"],
+    ["Indikator stammte von uns", "Indikatoren stammten von uns"],
+  ],
+  "week.seen-there": [
+    ["of our warnings came true at a partner", "of our warnings came true at partners"],
+    ["unserer Warnungen bestätigte sich bei einem Partner", "unserer Warnungen bestätigten sich bei Partnern"],
+  ],
   "week.hours": ["was our usual time to answer", "brauchten wir meist für eine Antwort"],
   "week.answered": ["requests that we answered", "Anfragen, die wir beantworteten"],
   "week.answered-us": ["answers to our requests", "Antworten auf unsere Anfragen"],
@@ -41,8 +56,10 @@ words({
   ],
   "week.note": [
     "Counted from what this node holds today, and what you may see of it. What has expired or was recalled is missing, also " +
-      "in earlier weeks. A warning comes true with its first sighting. The usual time is the median.",
+      "in earlier weeks. Indicators to block include our own. A warning comes true with its first sighting. The usual time is " +
+      "the median.",
     "Gezählt ist, was dieser Knoten heute hat und Sie sehen dürfen. Abgelaufenes und Zurückgerufenes fehlt, auch in früheren " +
-      "Wochen. Eine Warnung bestätigt sich mit der ersten Sichtung. Die Antwortzeit ist der Median.",
+      "Wochen. Eine Warnung bestätigt sich mit der ersten Sichtung. Die Antwortzeit ist der Median." +
+      " Zu sperrende Indikatoren schließen eigene ein.",
   ],
 });
