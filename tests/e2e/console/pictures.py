@@ -41,7 +41,7 @@ def main(link):
         keep(page, "pictures/week", 830)
         page.go("Sent")
         page.click("Servers of the loader", "main")
-        page.sees("ministry.west")
+        page.sees("Who has this publication")
         keep(page, "pictures/sent", 560)
         page.driver.get(console + "#search?value=Anna+Example")
         page.click("Anna Example", "main .object")
