@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/schema_fixture.h"
 #include "tests/world/parts.h"
+#include "node/control/requests_objects.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -17,8 +18,10 @@
 
 /* True for requests whose replies never end, or that have none (node/control/requests.h), and for reloading hooks, which needs a
    parent process that this world lacks. */
-static bool endless(const char *name) {
+static bool endless(const char *name, struct bytes body) {
     static const char *const names[] = {"watch", "held", "hook attach", "hook reload"};
+    struct ask_feed feed;
+    if (strcmp(name, "feed") == 0) return ask_feed_read(&feed, body) && feed.follow;
     for (size_t i = 0; i < sizeof names / sizeof *names; i++)
         if (strcmp(name, names[i]) == 0) return true;
     return false;
@@ -69,7 +72,8 @@ static void test_each_ends_once(void **state) {
             if (i > 0 && request->table) body_make(&fixture, &body, request);
             if (i % 3 == 2 && body.size > 0) schema_fixture_damage(&fixture, &body);
             size_t count = ends(world, request, bytes_of_buf(&body));
-            if (count > 1 || (count == 0 && !endless(request->name))) fail_msg("'%s' ended %zu times", request->name, count);
+            if (count > 1 || (count == 0 && !endless(request->name, bytes_of_buf(&body))))
+                fail_msg("'%s' ended %zu times", request->name, count);
             buf_free(&body);
         }
     world_close(world);
