@@ -21,4 +21,5 @@ SCHEMA_SHORT(ask_welcome, 4, ask_welcome_sound, STR(verb), BIN(link, USERS_SECRE
              BIN(device), BIN(key, USERS_SECRET_BYTES, USERS_SECRET_BYTES), STR(code));
 
 SCHEMA(ask_newest, WORD("newest"), UINT(before), UINT(after), UINT(limit), STR(filter), STR(words));
-SCHEMA(ask_rows, WORD("ledger"), UINT(before), STR(kind), STR(by), STR(partner), UINT(since_ms), UINT(until_ms), STR(value));
+SCHEMA_SHORT(ask_rows, 7, NULL, WORD("ledger"), UINT(before), STR(kind), STR(by), STR(partner), UINT(since_ms), UINT(until_ms),
+             STR(value));
