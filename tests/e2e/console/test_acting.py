@@ -207,11 +207,19 @@ def permit_and_recall(page, node, police, energy, press):
     page.judge("sent")
     page.open(node, "#sent?id=" + made)
     police.start()
-    shows(page, {police.name: "erased", energy.name: "erased"}, "both have erased it once it is back")
+    must(lambda: states(page).get(police.name) == "erased", 30, "it has erased it once it is back", page.text)
+
+    def receipts():
+        rows = node("recall", "status", made, "--json").value["receipts"]
+        return {each["agency"]: each["state"] for each in rows if each["agency"] != node.name}
+
+    # The recall does not wait for a second-hand reader, so its receipt may come when the page has stopped asking.
+    both = {police.name: "erased", energy.name: "erased"}
+    must(lambda: receipts() == both, 30, "and so has the agency that it passed it on to", receipts)
+    page.go("Sent")
+    page.open(node, "#sent?id=" + made)
+    shows(page, both, "the page shows what `recall status` says")
     page.judge("recalled")
-    receipts = node("recall", "status", made, "--json").value["receipts"]
-    check_equal({each["agency"]: each["state"] for each in receipts if each["agency"] != node.name}, states(page),
-                "as `recall status` says")
 
 
 def publication(page, node, police):
