@@ -252,6 +252,7 @@ int engine_prepare(struct engine *engine, char why[static 256]) {
     snprintf(why, 256, "the control socket cannot be bound in its directory (is the path too long?)");
     if (server_init(engine) != OK) return PROC_EXIT_INTERNAL;
     engine->landlock_abi = sandbox_landlock_abi();
+    engine_program_note();
     return 0;
 }
 
@@ -260,6 +261,7 @@ int engine_open(struct engine *engine, char why[static 256]) {
     engine->started_monotonic_ms = engine_monotonic_ms(engine);
     enum err err = upkeep_open(engine, why);
     if (err != OK) return err == ERR_BUSY || err == ERR_KEY || err == ERR_VERSION ? PROC_EXIT_REFUSED : PROC_EXIT_INTERNAL;
+    engine_take_over(engine);
     publisher_key_restarted(engine); /* sends the end of this node's log to the key process */
     serve(engine, &engine->child.parent, engine_on_parent, true, false);
     serve(engine, &engine->child.peers[ROLE_KEY], engine_on_key, false, false);
@@ -307,6 +309,8 @@ int engine_free(struct engine *engine) {
 
 /* --- the process --- */
 
+#define HANDOVER_CURSORS 10000 /* a smaller store is read again in less time than the processes need to start */
+
 static int start(struct engine *engine, char why[static 256]) {
     const char *what = "libsodium";
     if (selftest_sealing(&what) != OK)
@@ -332,5 +336,6 @@ int engine_main(int parent_fd) {
     if (!engine->stopping) (void)engine_round(engine, 0);
     if (!engine->stopping && proc_child_ready(&engine->child) != OK) engine->stopping = true;
     rounds_run(engine);
+    if (code == 0 && store_cursor_next(engine->store) > HANDOVER_CURSORS) engine_hand_over(engine);
     return engine_free(engine);
 }

@@ -24,6 +24,11 @@ uint64_t engine_due_ms(const struct engine *engine);
 bool engine_round(struct engine *engine, int wait_ms);
 int engine_free(struct engine *engine); /* returns the exit code */
 
+/* engine_handover.c: what an orderly stop leaves to the next start */
+void engine_program_note(void);               /* before the sandbox closes */
+void engine_hand_over(struct engine *engine); /* of an engine that was opened, after its last round */
+void engine_take_over(struct engine *engine); /* once the modules are loaded */
+
 /* engine_frames.c: frames of the parent, the network process and the key process */
 void engine_on_parent(struct engine *engine, const struct frame *frame);
 void engine_on_net(struct engine *engine, const struct frame *frame);

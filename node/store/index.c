@@ -121,6 +121,12 @@ uint64_t index_terms_in_memory(const struct index *index) {
     return index->live->count + (index->sealed != NULL ? index->sealed->count : 0);
 }
 
+const struct terms *index_table(const struct index *index) { return index->live; }
+
+struct index_lengths index_lengths_of(const struct index *index) {
+    return index->lengths;
+}
+
 size_t index_ingestions(const struct index *index) { return index->ingestions; }
 
 static uint64_t hash_of_term(const struct keyring *vault, uint8_t kind, struct bytes value) {

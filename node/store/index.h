@@ -59,6 +59,9 @@ enum err index_clear(struct index *index) MUST_USE;
 /* The error that stopped ingestion permanently, or OK. */
 enum err index_error(struct index *index, char *why);
 void index_wait(struct index *index); /* until no ingestion is under way */
+/* The terms from index_mark on, and the lengths of all terms. */
+const struct terms *index_table(const struct index *index);
+struct index_lengths index_lengths_of(const struct index *index);
 uint64_t index_terms_in_memory(const struct index *index);
 size_t index_ingestions(const struct index *index); /* tables handed over since opening */
 

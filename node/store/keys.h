@@ -10,7 +10,7 @@
      index      keyed hash 8, cursor 8        nothing: the key says which object has a value or id      values hashed
      blocks     node id 16, seq 8             the cursor of the block's first object 8, its objects 4   clear
      default    "summary:", span 8            what the indicators of 1,024 cursors say of their values  sealed
-                "summary:", span 8, part 1    keyed hashes of the words in the texts of 16,384 cursors  sealed
+                "summary:", span 8, part 1    keyed hashes of words, ids and values of 16,384 cursors   sealed
      due        time 8, kind 1, subject 24    nothing: the key says what expires when                   clear
      meta       text, listed below            the state of the store and of the engine's modules        see below
 

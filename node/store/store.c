@@ -8,6 +8,7 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/search_key.h"
+#include "node/store/handover.h"
 #include "node/store/waltail.h"
 #include "node/store/keys.h"
 #include "node/formats/stix/particular_terms.h"
@@ -249,7 +250,7 @@ static enum err parts_open(struct store *store, const struct store_options *opti
     if (store->committer == NULL || store->eraser == NULL) return ERR_MEMORY;
     return options->read_only_rebuild
                ? OK
-               : store_index_replay(store, index_mark(store->index), replay_tell, &(uint64_t){clock_monotonic_ms()});
+               : store_index_replay(store, store_handover_terms(store), replay_tell, &(uint64_t){clock_monotonic_ms()});
 }
 
 enum err store_open(struct store **out, const struct store_options *options, char *why, size_t why_bytes) {
@@ -264,6 +265,7 @@ enum err store_open(struct store **out, const struct store_options *options, cha
     enum err error = store->event_fd < 0 || store->path == NULL || store->item == NULL ? ERR_MEMORY : OK;
     if (error == OK) error = directory_make(options->path, said);
     if (error == OK) error = lock_take(store, said);
+    if (error == OK) store_handover_take(store);
     if (error == OK) error = list_check(store, said);
     if (error == OK && !options->torn_log) {
         error = waltail_trim(store->path, &store->log_bytes_cut);
@@ -278,6 +280,7 @@ enum err store_open(struct store **out, const struct store_options *options, cha
     if (error == ERR_BUSY) snprintf(said, sizeof said, "another process uses this directory");
     if (error == OK) store->rolled_back = rocksdb_get_latest_sequence_number(store->rocks.db) < store->mark.sequence;
     if (error == OK) error = identity_open(store, options, said);
+    if (error == OK) store_handover_check(store);
     if (error == OK) watermark_open(store);
     if (error == OK) error = parts_open(store, options);
     if (error == OK) {
@@ -302,6 +305,7 @@ void store_close(struct store *store) {
     }
     if (store->commits_marked > 0 && store->error == OK && store_logs_mark(store))
         (void)watermark_write(&store->mark, store->lock_fd);
+    store_handover_end(store);
     committer_free(store->committer);
     eraser_free(store->eraser);
     index_close(store->index);

@@ -4,6 +4,7 @@
 
 #include "crypto/layout.h"
 #include "crypto/secret.h"
+#include "node/store/handover.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -69,6 +70,7 @@ enum err store_batch_page_change(struct store_batch *batch, const struct page_he
     put_be64(key, head->cursor + head->item_count - 1);
     erase_add(batch, ROCKS_PAGES, bytes_of(key, sizeof key));
     store_batch_summaries_erase(batch, head);
+    store_handover_drop(store);
     batch->rewrote = true;
     batch->added.items -= removed;
     struct store_usage *usage = store_batch_usage(batch, head->node_id);

@@ -58,6 +58,7 @@ struct store {
     struct index *index;
     struct committer *committer;
     struct eraser *eraser;
+    struct handover *handover;          /* the one that was taken or is being written; null: none */
     struct bucket_counts bucket_counts; /* of all that was batched */
     struct erasure erasure;             /* ranges that completed batches deleted since the last round began */
     uint64_t erase_rounds, erase_finished;
@@ -134,6 +135,13 @@ enum err store_summaries_clear(struct store *store) MUST_USE;
 
 void store_batch_failed(struct store_batch *batch, enum err error);
 void store_batch_put(struct store_batch *batch, enum rocks_family family, struct bytes key, struct bytes a, struct bytes b);
+
+/* handover.c, in the order of their calls */
+void store_handover_take(struct store *store);  /* once the lock is held: takes the file out of the folder */
+void store_handover_check(struct store *store); /* before the first write: drops it unless it is of the store as it stands */
+/* Gives its terms to the index. Returns the cursor from which the terms have to be read from the pages. */
+uint64_t store_handover_terms(struct store *store);
+void store_handover_end(struct store *store); /* after the last write */
 
 /* health.c: brings the watermark's logs up to date. False: they were. */
 bool store_logs_mark(struct store *store);

@@ -194,6 +194,7 @@ void node_end(struct world_node *node) {
     if (!node->engine) return;
     net_node_ended(node->world, (size_t)(node - node->world->nodes));
     enter(node);
+    if (node->world->hands_over && node->stops && !node->crashed) engine_hand_over(node->engine);
     (void)engine_free(node->engine);
     leave(node);
     if (node->crashed && node->world->exact) stores_lose_unsynced(node);

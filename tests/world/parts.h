@@ -79,6 +79,7 @@ struct world {
     /* In an exact world the stores' threads work at fixed moments, so that a run can be repeated, and a crash loses what was not
        synced. */
     bool exact;
+    bool hands_over;     /* an orderly stop leaves a handover, as that of a node with a large store does */
     uint64_t digest;     /* of the time, sender and size of all messages so far */
     uint64_t give_up_ms; /* monotonic time at which a waiting command is interrupted; 0: never */
 };

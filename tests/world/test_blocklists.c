@@ -1,11 +1,15 @@
 /* The list of what may be blocked is kept current: a consumer that asks for changes always holds what a fresh export has. */
 #include "crypto/random.h"
 #include "node/access/access_files.h"
+#include "node/engine/blocking/blocklists.h"
+#include "node/engine/blocking/overrules.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
+#include "node/engine/sources/sources.h"
 #include "tests/world/blockers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
+#include "node/store/handover.h"
 #include "node/store/store_private.h"
 
 #include <setjmp.h>
@@ -38,10 +42,10 @@ static void equals_export(struct world *world) {
     assert_int_equal(blocker.count, count);
 }
 
-/* Own names that fill the first span of cursors, so that it has a summary. */
-static void span_fill(struct world *world) {
+/* Own names that fill a span of cursors, so that it has a summary. */
+static void span_fill(struct world *world, const char *name) {
     struct buf text = {0};
-    for (unsigned i = 0; i < STORE_SPAN_CURSORS; i++) buf_put_format(&text, "filler-%u.example\n", i);
+    for (unsigned i = 0; i < STORE_SPAN_CURSORS; i++) buf_put_format(&text, "%s-%u.example\n", name, i);
     buf_put_u8(&text, 0);
     world_must(world, A, "publish %s --tlp green --to b", world_file(world, "list.txt", (const char *)text.data));
     world_run(world, 5 * SECOND);
@@ -66,7 +70,7 @@ static void summaries_of_both_forms(void **state) {
     struct buf summary = {0}, sealed = {0}, again = {0};
     rocksdb_pinnableslice_t *slice;
     struct bytes stored;
-    span_fill(world);
+    span_fill(world, "filler");
     assert_int_equal(store_summary(store, 0, &summary), OK);
     assert_int_equal(rocks_get(&store->rocks, ROCKS_DEFAULT, key, &slice, &stored), OK);
     assert_true(2 * stored.size < summary.size);
@@ -91,7 +95,7 @@ static void erased_and_rebuilt(void **state) {
     blocker.told.position = 0;
     said_publish(world, B, (struct said){1, .value = "secret.example"});
     said_publish(world, B, (struct said){2, "benign.example", .more = SAID_BENIGN});
-    span_fill(world);
+    span_fill(world, "filler");
     assert_true(summary_has(world, "secret.example"));
     equals_export(world);
     /* A feed takes its verdicts from the summary too. */
@@ -204,7 +208,7 @@ static void stale_reports(void **state) {
     blocker.told.position = 0;
     world_publish(world, B, "198.51.100.1\n198.51.100.2\nname.example", "green", "a");
     said_publish(world, B, (struct said){1, "198.51.100.3", .expires_ms = 30 * DAY});
-    span_fill(world);
+    span_fill(world, "filler");
     stale_policy(world, "version: 1\nstale_after: {address: 2 days}\n");
     world_sleep(world, 2 * DAY - HOUR);
     equals_export(world);
@@ -260,6 +264,117 @@ static void stale_policy_is_kept_from_0_3_0(void **state) {
     world_close(world);
 }
 
+/* --- from one run to the next --- */
+
+#define HANDOVER_PATH DIR_STORE "/" HANDOVER_FILE
+
+/* Returns the size of the handover that lies in a node's directory; 0: none. */
+static size_t handover_read(struct buf *out, const char *dir) {
+    buf_clear(out);
+    return dir_read(out, dir, HANDOVER_PATH, SIZE_MAX / 2) == OK ? out->size : 0;
+}
+
+static void handover_write(struct world *world, struct bytes file) {
+    char store[DIR_PATH_MAX];
+    assert_int_equal(dir_path(store, world_dir(world, A), DIR_STORE), OK);
+    assert_int_equal(dir_write(store, HANDOVER_FILE, file, 0600), OK);
+}
+
+/* Starts the node and checks its list. True: the list was not made anew. */
+static bool starts_with_list(struct world *world) {
+    struct buf file = {0};
+    world_start(world, A);
+    assert_int_equal(handover_read(&file, world_dir(world, A)), 0);
+    world_run(world, 5 * SECOND);
+    equals_export(world);
+    return blocklists_of(world->nodes[A].engine)->lists[0]->passes == 0;
+}
+
+static struct world *world_with_list(uint64_t seed) {
+    struct world *world = world_open(2, seed);
+    world->hands_over = true;
+    blocker.told.position = 0;
+    said_publish(world, B, (struct said){1, .value = "first.example"});
+    said_publish(world, B, (struct said){2, .value = "second.example"});
+    said_publish(world, B, (struct said){3, "later.example", .starts_ms = HOUR});
+    said_publish(world, A, (struct said){4, "second.example", SAID_BENIGN, .expires_ms = 2 * HOUR});
+    span_fill(world, "filler");
+    span_fill(world, "further");
+    world_run(world, MINUTE);
+    equals_export(world);
+    return world;
+}
+
+/* A list outlasts an orderly stop, and follows what the clock and the partners have done meanwhile. */
+static void list_is_handed_over(void **state) {
+    struct world *world = *state = world_with_list(8);
+    world_stop(world, A);
+    world_start(world, A);
+    const struct engine *engine = world->nodes[A].engine;
+    assert_non_null(sources_record(engine, world->nodes[B].engine->agency_id, SOURCES_ALL));
+    const struct overrules *overrules = overrules_of(engine);
+    assert_true(overrules->idle_count == 2 && !overrules->idle_spans[0] && overrules->idle_spans[1]);
+    assert_true(starts_with_list(world) && !blocker.told.reset && blocker.told.count == 0);
+
+    world_stop(world, A);
+    world_sleep(world, 3 * HOUR);
+    world_must(world, B, "recall %s --reason wrong", said_id(1));
+    said_publish(world, B, (struct said){5, .value = "new.example"});
+    assert_true(starts_with_list(world) && !blocker.told.reset);
+    assert_true(blocker_has(&blocker, "later.example") && blocker_has(&blocker, "second.example"));
+    assert_true(blocker_has(&blocker, "new.example") && !blocker_has(&blocker, "first.example"));
+    world_close(world);
+}
+
+/* Whatever else may have changed a verdict has the list made anew. */
+static void other_circumstances(void **state) {
+    struct world *world = *state = world_with_list(9);
+    struct buf file = {0};
+    char backup[DIR_PATH_MAX];
+    world_stop(world, A);
+    never_block_write(world, "first.example\n");
+    assert_false(starts_with_list(world) || blocker_has(&blocker, "first.example"));
+    world_crash(world, A);
+    assert_false(starts_with_list(world));
+
+    world_stop(world, A);
+    assert_int_equal(dir_path(backup, world->dir, "backup"), OK);
+    world_must(world, A, "backup %s", backup);
+    assert_true(handover_read(&file, backup) == 0 && handover_read(&file, world_dir(world, A)) > 0);
+    world_must(world, A, "rebuild");
+    assert_int_equal(handover_read(&file, world_dir(world, A)), 0);
+    assert_false(starts_with_list(world));
+
+    world_stop(world, A);
+    const struct bytes policy = bytes_of_text("version: 1\nexits:\n  export-blocking:\n    label_max: TLP:CLEAR\n");
+    assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", policy, 0600), OK);
+    assert_false(starts_with_list(world) || blocker.count > 0);
+    buf_free(&file);
+    world_close(world);
+}
+
+static void handover_is_damaged_or_old(void **state) {
+    struct world *world = *state = world_with_list(10);
+    struct buf file = {0};
+    for (unsigned how = 0; how < 3; how++) {
+        world_stop(world, A);
+        assert_true(handover_read(&file, world_dir(world, A)) > 1000);
+        if (how == 0) file.size--;
+        if (how > 0) file.data[how == 1 ? 30 : file.size - 100] ^= 1;
+        handover_write(world, bytes_of_buf(&file));
+        assert_false(starts_with_list(world));
+        assert_true(world_finds(world, A, "filler-7.example"));
+    }
+    world_stop(world, A);
+    assert_true(handover_read(&file, world_dir(world, A)) > 0);
+    assert_true(starts_with_list(world));
+    world_stop(world, A);
+    handover_write(world, bytes_of_buf(&file));
+    assert_false(starts_with_list(world));
+    buf_free(&file);
+    world_close(world);
+}
+
 static void deed(struct world *world, struct random *random) {
     static const char *const values[] = {"one.example", "two.example", "three.example", "198.51.100.7", "198.51.100.0/24"};
     static const char *const more[] = {NULL, NULL, NULL, SAID_BENIGN, SAID_REVOKED};
@@ -288,9 +403,16 @@ static void random_stories(void **state) {
         struct world *world = world_open(3, seed);
         random_init_seed(&random, (const uint8_t[32]){seed});
         blocker.told.position = 0;
+        world->hands_over = true;
         for (unsigned step = 0; step < 60; step++) {
-            if (step == 50) span_fill(world);
+            if (step == 50) span_fill(world, "filler");
             deed(world, &random);
+            if (seed == 2 && step % 5 == 4) {
+                equals_export(world);
+                world_stop(world, A);
+                world_run(world, 10 * SECOND);
+                (void)starts_with_list(world);
+            }
             const uint64_t before = blocker.told.position;
             equals_export(world);
             assert_true(before == 0 || !blocker.told.reset);
@@ -300,11 +422,12 @@ static void random_stories(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),     world_test(only_changes),
-                                       world_test(benign_network),         world_test(random_stories),
-                                       world_test(left_stays_out),         world_test(stale_reports),
-                                       world_test(stale_editions),         world_test(stale_policy_is_kept_from_0_3_0),
-                                       world_test(summaries_of_both_forms)};
+    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),      world_test(only_changes),
+                                       world_test(benign_network),          world_test(random_stories),
+                                       world_test(left_stays_out),          world_test(stale_reports),
+                                       world_test(stale_editions),          world_test(stale_policy_is_kept_from_0_3_0),
+                                       world_test(summaries_of_both_forms), world_test(list_is_handed_over),
+                                       world_test(other_circumstances),     world_test(handover_is_damaged_or_old)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

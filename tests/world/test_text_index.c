@@ -3,6 +3,8 @@
 #include "node/control/requests_objects.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/text_draft.h"
+#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
 
@@ -140,7 +142,47 @@ static void test_crowded_slice(void **state) {
     world_close(world);
 }
 
+/* Starts the node and fills its filters of ids, values and labels. Returns the number of turns, and a hash of the filters. */
+static unsigned filters_fill(struct world *world, uint8_t hash[static HASH_BYTES]) {
+    unsigned turns = 0;
+    world_start(world, A);
+    struct engine *engine = world->nodes[A].engine;
+    struct heldlabels *held = heldlabels_of(engine);
+    for (versions_begin(engine); versions_busy(engine); turns++) versions_go_on(engine);
+    assert_true(heldlabels_lookup(held, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("amber.example")}) >> TLP_AMBER & 1);
+    assert_int_equal(labelmap_skip(&engine->labels, 2 * LABELMAP_SPAN, OBJECTS, 1u << TLP_AMBER) >= STORE_STRETCH_CURSORS, true);
+    const struct bytes filters[] = {bytes_of(engine->ids.once, IDSET_PLACES / 8),
+                                    bytes_of(engine->ids.several, IDSET_PLACES / 8),
+                                    bytes_of(held->places[TLP_GREEN], HELDLABELS_PLACES_GREEN / 8),
+                                    bytes_of(held->places[TLP_AMBER], HELDLABELS_PLACES / 8),
+                                    bytes_of(&held->labels, sizeof held->labels),
+                                    bytes_of(engine->labels.spans, STORE_STRETCH_CURSORS / LABELMAP_SPAN)};
+    memset(hash, 0, HASH_BYTES);
+    for (size_t i = 0; i < sizeof filters / sizeof *filters; i++) hash_of(hash, "filters", bytes_of(hash, HASH_BYTES), filters[i]);
+    return turns;
+}
+
+/* A start learns the same from a stretch's roll as from its pages, in one turn. */
+static void test_roll(void **state) {
+    struct world *world = *state = world_open(1, 2);
+    struct buf text = {0};
+    uint8_t from_roll[HASH_BYTES], from_pages[HASH_BYTES];
+    world_publish(world, A, "amber.example", "amber", "self");
+    for (unsigned i = 0; i < OBJECTS; i++) buf_put_format(&text, "n%u.example\n", i);
+    buf_put_u8(&text, 0);
+    world_must(world, A, "publish %s --tlp green --to self", world_file(world, "list.txt", (const char *)text.data));
+    world_run(world, 5 * SECOND);
+    world_stop(world, A);
+    assert_int_equal(filters_fill(world, from_roll), 2);
+    world_stop(world, A);
+    world_must(world, A, "rebuild");
+    assert_true(filters_fill(world, from_pages) > 2);
+    assert_memory_equal(from_roll, from_pages, HASH_BYTES);
+    buf_free(&text);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_scans), world_test(test_crowded_slice)};
+    const struct CMUnitTest tests[] = {world_test(test_scans), world_test(test_crowded_slice), world_test(test_roll)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

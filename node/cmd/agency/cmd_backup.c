@@ -7,6 +7,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/cmd/cli/setup.h"
+#include "node/store/handover.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -87,6 +88,8 @@ static enum outcome all_copy(struct backing *backing) {
     if (err != OK) return failed(backing, backing->part, err);
     err = folder_copy(backing->store, backing->target);
     if (err == ERR_NOT_FOUND && !backing->running) err = OK; /* it has never run */
+    if (err == OK && dir_path(to, backing->target, HANDOVER_FILE) == OK && unlink(to) != 0 && errno != ENOENT)
+        err = dir_err_of(errno);
     if (err == OK) name = DIR_TRUST, err = dir_path(from, dir, DIR_TRUST);
     if (err == OK) err = dir_path(to, backing->part, DIR_TRUST);
     if (err == OK) err = folder_copy(from, to);

@@ -3,13 +3,16 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/stale.h"
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/policy/agreements.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/store/handover.h"
 #include "node/store/read_failures.h"
 
 #include <sodium.h>
@@ -26,6 +29,8 @@
 #define DOUBTS_BYTES_MIN (64 * 1024)
 #define UNUSED_MS        (48ull * 3600 * 1000) /* a blocklist that nobody has requested for this long is freed */
 #define TURNS_MAX        5
+#define FACTS_SHIFT      16
+#define HAND_OVER_MS     1500 /* then no further list is begun: a stopping engine has PROC_STOP_MS */
 
 /* --- values to decide again --- */
 
@@ -234,13 +239,17 @@ static uint64_t terms_now(const struct engine *engine) {
 
 static uint64_t conditions_now(struct engine *engine) {
     struct policy_facts facts;
-    uint64_t passed = 0; /* how many start and end times of groups have passed; the count changes whenever a group starts or ends */
+    uint64_t passed = 0; /* changes whenever a group or an agreement starts or ends */
     policy_context_fill(&facts, engine, POLICY_BLOCKING, NULL);
     for (size_t i = 0; i < facts.reader.group_count; i++) {
         passed += facts.reader.groups[i].starts_ms <= facts.context.now_ms;
         passed += facts.reader.groups[i].ends_ms <= facts.context.now_ms;
     }
-    return engine->facts_changes << 16 ^ passed;
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *known = agreements_of(engine)->list[i];
+        passed += agreement_phase(&known->state, &known->agreement, facts.context.now_ms);
+    }
+    return engine->facts_changes << FACTS_SHIFT ^ passed;
 }
 
 static bool needs_pass(struct engine *engine, const struct blocklist *list) {
@@ -339,6 +348,55 @@ void blocklist_leave(struct engine *engine, struct blocklist *list) {
     list->users--;
     list->used_ms = engine_monotonic_ms(engine);
 }
+
+/* --- from one run to the next --- */
+
+/* Is a change of verdicts known that no fence has announced yet? The next run would not know of it. */
+static bool fence_pending(const struct engine *engine) {
+    const struct quarantine *quarantine = quarantine_of(engine);
+    return neverblock_of(engine)->anew || quarantine->fence || quarantine->fence_due_ms != 0 || stale_of(engine)->revived;
+}
+
+void blocklists_hand_over(struct engine *engine, struct handover *handover) {
+    const uint64_t began_ms = engine_monotonic_ms(engine);
+    if (fence_pending(engine) || recalls_of(engine)->writing) return;
+    doubts_hand_out(engine);
+    for (size_t i = 0; i < BLOCKLISTS_MAX && engine_monotonic_ms(engine) - began_ms < HAND_OVER_MS; i++) {
+        const struct blocklist *list = blocklists_of(engine)->lists[i];
+        if (!list || list->passing || list->doubts.values.size > 0 || needs_pass(engine, list)) continue;
+        /* What counts from the start of a run does not count in the next: the changes of facts, and the monotonic clock. */
+        const struct blocklist kept = {.rights = list->rights,
+                                       .at = list->at,
+                                       .conditions = list->conditions ^ engine->facts_changes << FACTS_SHIFT,
+                                       .conditional = list->conditional,
+                                       .span_count = list->span_count,
+                                       .turn_ms = list->turn_ms,
+                                       .looked_ms = list->looked_ms,
+                                       .used_ms = list->users > 0 ? 0 : began_ms - list->used_ms};
+        handover_put(handover, &kept, sizeof kept);
+        handover_put(handover, list->turns_ms, list->span_count * sizeof *list->turns_ms);
+        blockset_hand_over(&list->set, handover);
+    }
+}
+
+void blocklists_take_over(struct engine *engine, struct handover *handover) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    struct blocklist **lists = blocklists_of(engine)->lists;
+    for (size_t i = 0; i < BLOCKLISTS_MAX && !fence_pending(engine); i++) {
+        struct blocklist *list = lists[i] = handover_get_array(handover, 1, sizeof *list);
+        if (list) list->turns_ms = handover_get_array(handover, list->span_count, sizeof *list->turns_ms);
+        if (!list || !list->turns_ms || !blockset_take_over(&list->set, handover)) {
+            list_drop(&lists[i]);
+            return;
+        }
+        list->terms = terms_now(engine);
+        list->conditions ^= engine->facts_changes << FACTS_SHIFT;
+        list->used_ms = now_ms > list->used_ms ? now_ms - list->used_ms : 0;
+        overrules_of(engine)->touched = on_touched;
+    }
+}
+
+/* --- in the background --- */
 
 /* Updates the blocklists in the background: decides the values that are queued for a new verdict, so that erased values do not stay
    in memory. A full rebuild of a list waits until the list is requested. */

@@ -3,7 +3,8 @@
    A list is in memory and holds keyed hashes, not values. It is filled from the stored claims (claims.h) when it is first asked
    for. After that, new indicators are weighed as they come, and a value is decided again when one of its indicators is removed,
    replaced or overruled, or comes into force or ends. Only a change of the policy, the lists, the quarantine, the pins or the
-   groups has all claims weighed again, and consumers then still get only the differences. */
+   groups has all claims weighed again, and consumers then still get only the differences. An orderly stop leaves the lists to the
+   next start (node/engine/engine_handover.c). */
 #ifndef NODE_BLOCKLISTS_H
 #define NODE_BLOCKLISTS_H
 
@@ -74,6 +75,11 @@ bool blocklist_current(struct engine *engine, struct blocklist *list);
 /* Updates the blocklist for a few milliseconds. OK: the list is as up to date as `goal` demands. ERR_BUSY: call again. ERR_IO,
    ERR_CORRUPT, ERR_MEMORY. */
 enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) MUST_USE;
+
+/* For node/store/handover.h: the lists that need no pass and have no value left to decide, without their histories of changes. */
+struct handover;
+void blocklists_hand_over(struct engine *engine, struct handover *handover);
+void blocklists_take_over(struct engine *engine, struct handover *handover);
 
 void blocklists_work(struct engine *engine);
 void blocklists_stored(struct engine *engine, uint64_t ticket);

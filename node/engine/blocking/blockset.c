@@ -1,5 +1,7 @@
 #include "node/engine/blocking/blockset.h"
 
+#include "node/store/handover.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -88,6 +90,21 @@ void blockset_doubt(struct blockset *set) { set->mark = !set->mark; }
 void blockset_sweep(struct blockset *set) {
     for (size_t at = 0; at < set->capacity; at++)
         while (set->slots[at].key != 0 && set->slots[at].mark != set->mark) blockset_remove(set, set->slots[at].key);
+}
+
+void blockset_hand_over(const struct blockset *set, struct handover *handover) {
+    struct blockset kept = {.count = set->count, .capacity = set->capacity, .recording = true, .mark = set->mark};
+    memcpy(kept.sums, set->sums, sizeof kept.sums);
+    handover_put(handover, &kept, sizeof kept);
+    handover_put(handover, set->slots, set->capacity * sizeof *set->slots);
+}
+
+bool blockset_take_over(struct blockset *set, struct handover *handover) {
+    struct blockset kept;
+    if (!handover_get(handover, &kept, sizeof kept)) return false;
+    kept.slots = handover_get_array(handover, kept.capacity, sizeof *kept.slots);
+    if (kept.slots) *set = kept;
+    return kept.slots != NULL;
 }
 
 /* --- positions --- */

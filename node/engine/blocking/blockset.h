@@ -1,4 +1,4 @@
-/* blockset: the set of values that one reader may block, each as a keyed hash (its key), and the latest changes to the set. Pure. A
+/* blockset: the set of values that one reader may block, each as a keyed hash (its key), and the latest changes to the set. A
    consumer's *position* is the sum of the keys of the values that the consumer holds. A position therefore depends only on values
    that the consumer may see, and is still valid after a restart if those values are the same. 0 is the position of a consumer that
    holds nothing. */
@@ -45,6 +45,12 @@ const struct blockset_value *blockset_find(const struct blockset *set, uint64_t 
    which removes the values that were not added again. The two calls must alternate. */
 void blockset_doubt(struct blockset *set);
 void blockset_sweep(struct blockset *set);
+
+/* For node/store/handover.h: the values, without the history of changes, which names removed ones. `set` is zero when it takes
+   over, and also if that fails. */
+struct handover;
+void blockset_hand_over(const struct blockset *set, struct handover *handover);
+bool blockset_take_over(struct blockset *set, struct handover *handover) MUST_USE;
 
 /* Returns the position that a consumer of the block list has when it holds all of the set's values of these kinds (bit n: enum
    observable_kind n). Such a position is a checksum: the sum of the hashes of the values held. */

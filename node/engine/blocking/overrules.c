@@ -6,6 +6,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/search_key.h"
+#include "node/store/handover.h"
 #include "node/store/keys.h"
 
 #include <stdlib.h>
@@ -247,6 +248,9 @@ static enum err claim_take(struct engine *engine, const struct claims *claims) {
 static void span_take(struct engine *engine) {
     struct overrules *all = overrules_of(engine);
     const struct read_mark mark = store_read_mark(engine->store);
+    for (size_t span = (all->at + 1) / STORE_SPAN_CURSORS; span < all->idle_count && all->idle_spans[span]; span++)
+        all->at = (span + 1) * STORE_SPAN_CURSORS - 1;
+    if (all->at >= claims_end(engine)) return;
     all->stalled = claims_after(&all->claims, engine, all->at);
     while (all->stalled == OK && claims_next(&all->claims)) {
         all->stalled = claim_take(engine, &all->claims);
@@ -273,6 +277,21 @@ uint64_t overrules_other_fence(const struct engine *engine) {
     return fence == overrules_of(engine)->own_fence ? overrules_of(engine)->other_fence : fence;
 }
 
+/* Consumers know of the indicators that have been read, and of their starts and ends up to `told_ms`. */
+static void told_put(struct overrules *all, struct store_batch *batch, uint64_t told_ms) {
+    if (all->at > all->told) all->told = all->at;
+    all->told_ms = told_ms;
+    meta_numbers_put(batch, META_OVERRULED_AT, (const uint64_t[]){all->told, all->told_ms}, 2);
+}
+
+/* Notes that there was nothing to tell, or each start would look up the other versions of these indicators again. */
+static void nothing_told(struct engine *engine, uint64_t wall_ms) {
+    struct store_batch *batch = engine->room.full ? NULL : store_batch_new(engine->store);
+    if (!batch) return;
+    told_put(overrules_of(engine), batch, wall_ms - TURNS_APART_MS); /* a later turn may be waiting */
+    store_commit(engine->store, batch, 0);
+}
+
 static void consumers_reset(struct engine *engine) {
     struct overrules *all = overrules_of(engine);
     struct store_batch *batch = recalls_of(engine)->writing ? NULL : store_batch_new(engine->store);
@@ -281,9 +300,7 @@ static void consumers_reset(struct engine *engine) {
     all->other_fence = overrules_other_fence(engine);
     tombstones_fence(engine, batch, 1u << POLICY_BLOCKING);
     all->own_fence = tombstones_of(engine)->fences[POLICY_BLOCKING];
-    if (all->at > all->told) all->told = all->at;
-    all->told_ms = engine_wall_ms(engine); /* a consumer that is reset learns of every start and end so far */
-    meta_numbers_put(batch, META_OVERRULED_AT, (const uint64_t[]){all->told, all->told_ms}, 2);
+    told_put(all, batch, engine_wall_ms(engine)); /* a consumer that is reset learns of every start and end so far */
     withdraw_commit(engine, batch);
 }
 
@@ -298,7 +315,10 @@ void overrules_work(struct engine *engine) {
     const uint64_t wall_ms = engine_wall_ms(engine);
     if (all->turn_ms != 0 && all->turn_ms <= wall_ms) turns_take(engine, wall_ms);
     if (all->turn_ms != 0) engine_wake_at(engine, now_ms + (all->turn_ms - wall_ms));
-    if (all->fence) consumers_reset(engine);
+    if (all->fence)
+        consumers_reset(engine);
+    else if (all->at >= end && all->at >= all->told + STORE_SPAN_CURSORS)
+        nothing_told(engine, wall_ms);
 }
 
 enum err overrules_load(struct engine *engine) {
@@ -309,7 +329,30 @@ enum err overrules_load(struct engine *engine) {
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
+void overrules_hand_over(const struct engine *engine, struct handover *handover) {
+    const struct overrules *all = overrules_of(engine);
+    size_t count = (all->at < all->told ? all->at : all->told) / STORE_SPAN_CURSORS;
+    bool *idle = malloc(count + 1);
+    if (!idle) count = 0;
+    for (size_t span = 0; span < count; span++) idle[span] = true;
+    for (size_t i = 0; i < all->table.count; i++)
+        if (all->table.list[i].cursor / STORE_SPAN_CURSORS < count) idle[all->table.list[i].cursor / STORE_SPAN_CURSORS] = false;
+    handover_put(handover, &count, sizeof count);
+    handover_put(handover, idle, count * sizeof *idle);
+    free(idle);
+}
+
+bool overrules_take_over(struct engine *engine, struct handover *handover) {
+    struct overrules *all = overrules_of(engine);
+    size_t count;
+    if (!handover_get(handover, &count, sizeof count)) return false;
+    all->idle_spans = handover_get_array(handover, count, sizeof *all->idle_spans);
+    all->idle_count = all->idle_spans ? count : 0;
+    return all->idle_spans != NULL;
+}
+
 void overrules_free(struct engine *engine) {
+    free(overrules_of(engine)->idle_spans);
     cancels_free(&overrules_of(engine)->table);
     crowds_free(&overrules_of(engine)->holders);
     crowds_free(&overrules_of(engine)->versions);

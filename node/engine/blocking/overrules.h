@@ -28,6 +28,9 @@ struct overrules {
         versions; /* the newest objects of a value, for verdict_attach; the ids that were touched in this round */
     struct cancels table;
     struct buf taken; /* for each cursor, whether its object was read for the table, and is in it */
+    /* For each of the first spans, whether the last run has found nothing in it for the table or for consumers. */
+    bool *idle_spans;
+    size_t idle_count;
     uint64_t turn_ms; /* the next wall time at which an indicator of the table starts or ends; 0: never */
     /* consumers of blocking exports must still be reset, because an indicator that cancels other reports has arrived or was
        removed */
@@ -52,6 +55,11 @@ enum err overrules_load(struct engine *engine) MUST_USE;
 void overrules_free(struct engine *engine);
 void overrules_work(struct engine *engine);
 void overrules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+
+/* For node/store/handover.h: which spans need not be read again. The table itself has hashes of erased values, and is not kept. */
+struct handover;
+void overrules_hand_over(const struct engine *engine, struct handover *handover);
+bool overrules_take_over(struct engine *engine, struct handover *handover) MUST_USE;
 
 /* Reads further stored indicators into the table of benign and revoked values, for a few milliseconds. May read pages, which
    invalidates earlier views into pages. True: the table is complete up to store position `goal`. */

@@ -3,8 +3,8 @@
    is made in the background (query/text_index_make.h), so arriving objects do not wait for it. A stretch without an index is read
    whole.
 
-   The part TEXT_INDEX_HEAD is a struct text_index_head. Each other part is a shelf, with rows for the keys whose keyed hash belongs
-   there. A row is 25 more bits of the hash, the bit "many" and the number of a slice (4 bytes). After "many" follows a bit for each
+   The part TEXT_INDEX_HEAD is a struct text_index_head. Each part before it is a shelf, with rows for the keys whose keyed hash
+   belongs there. A row is 25 more bits of the hash, the bit "many" and the number of a slice (4 bytes). After "many" follows a bit for each
    slice (8 bytes). A key may have several rows. */
 #ifndef NODE_TEXT_INDEX_H
 #define NODE_TEXT_INDEX_H
@@ -16,7 +16,7 @@
 #define TEXT_INDEX_SLICES 64
 /* the number of cursors in one slice, the smallest range that a scan can skip */
 #define TEXT_INDEX_SLICE   (STORE_STRETCH_CURSORS / TEXT_INDEX_SLICES)
-#define TEXT_INDEX_SHELVES (STORE_STRETCH_PARTS - 1)
+#define TEXT_INDEX_SHELVES (STORE_STRETCH_PARTS - 2)
 #define TEXT_INDEX_HEAD    TEXT_INDEX_SHELVES
 
 struct text_index_head {

@@ -32,22 +32,28 @@ static uint64_t hash_of_value(const struct heldlabels *held, struct observable o
     return hash ^ hash >> 32;
 }
 
-void heldlabels_note(struct heldlabels *held, const struct item *item) {
-    int tlp = item->tlp;
-    held->labels |= 1u << tlp;
-    if (tlp <= TLP_CLEAR || item->observable_count == 0 || held->blind >> tlp & 1) return;
+uint32_t heldlabels_hash(const struct heldlabels *held, struct observable observable) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    return (uint32_t)hash_of_value(held, search_key_for_identity(observable, room));
+}
+
+void heldlabels_set(struct heldlabels *held, enum tlp tlp, uint32_t hash) {
+    if (held->blind >> tlp & 1) return;
     if (!held->places[tlp] && !(held->places[tlp] = calloc(places_of(tlp) / 64, sizeof(uint64_t)))) {
         held->blind |= 1u << tlp;
         return;
     }
-    for (size_t i = 0; i < item->observable_count; i++) {
-        uint8_t room[ITEM_VALUE_BYTES_MAX];
-        uint32_t place = (uint32_t)hash_of_value(held, search_key_for_identity(item->observables[i], room)) & (places_of(tlp) - 1);
-        struct heldlabels_place *ahead = &held->ahead[held->ahead_next++ % HELDLABELS_AHEAD];
-        if (ahead->word) *ahead->word |= ahead->bit;
-        *ahead = (struct heldlabels_place){&held->places[tlp][place / 64], UINT64_C(1) << place % 64};
-        __builtin_prefetch(ahead->word, 1);
-    }
+    const uint32_t place = hash & (places_of(tlp) - 1);
+    struct heldlabels_place *ahead = &held->ahead[held->ahead_next++ % HELDLABELS_AHEAD];
+    if (ahead->word) *ahead->word |= ahead->bit;
+    *ahead = (struct heldlabels_place){&held->places[tlp][place / 64], UINT64_C(1) << place % 64};
+    __builtin_prefetch(ahead->word, 1);
+}
+
+void heldlabels_note(struct heldlabels *held, const struct item *item) {
+    held->labels |= 1u << item->tlp;
+    for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
+        heldlabels_set(held, item->tlp, heldlabels_hash(held, item->observables[i]));
 }
 
 static void ahead_write(struct heldlabels *held) {
@@ -58,12 +64,11 @@ static void ahead_write(struct heldlabels *held) {
 }
 
 unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable) {
-    uint8_t room[ITEM_VALUE_BYTES_MAX];
     ahead_write(held);
-    uint64_t hash = hash_of_value(held, search_key_for_identity(observable, room));
+    const uint32_t hash = heldlabels_hash(held, observable);
     unsigned labels = held->blind;
     for (int tlp = TLP_GREEN; tlp <= TLP_RED; tlp++) {
-        uint32_t place = (uint32_t)hash & (places_of(tlp) - 1);
+        uint32_t place = hash & (places_of(tlp) - 1);
         if (held->places[tlp] && held->places[tlp][place / 64] >> place % 64 & 1) labels |= 1u << tlp;
     }
     return labels;

@@ -27,7 +27,7 @@ struct heldlabels {
     /* items below this store position were stored before the node started; a background scan adds their values to the filter that
        tells under which labels a value is stored */
     uint64_t before;
-    uint64_t key; /* random seed of the hash that maps a value to its bit */
+    uint64_t key; /* secret seed of the hash that maps a value to its bit; the same in every run */
     struct heldlabels_place {
         uint64_t *word, bit;
         /* queue of bits that are yet to be set in the bitmaps; each waits here while its memory is prefetched into the CPU cache */
@@ -38,6 +38,10 @@ MODULE_STATE(heldlabels);
 
 void heldlabels_free(struct heldlabels *held);
 void heldlabels_note(struct heldlabels *held, const struct item *item);
+/* The two halves of heldlabels_note, for who keeps hashes: only the bits below HELDLABELS_PLACES count, and only values of
+   TLP:GREEN and above are set. */
+uint32_t heldlabels_hash(const struct heldlabels *held, struct observable observable);
+void heldlabels_set(struct heldlabels *held, enum tlp tlp, uint32_t hash);
 /* Returns the labels under which the value may be stored, as bits of enum tlp; only TLP:GREEN and above. */
 unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable);
 

@@ -1,6 +1,7 @@
 /* Determines which version of its author's object an item is. Most ids occur once, and this is known without the index once all
    items have been recorded. Stored items are scanned in turns when the web process, a long feed or a publication first needs them;
-   new items are recorded as they arrive. A large store is scanned as soon as the node runs. */
+   new items are recorded as they arrive. A large store is scanned as soon as the node runs. A stretch that has a roll (roll.h) is
+   not read. */
 #include "node/control/page_record.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
@@ -8,6 +9,7 @@
 #include "node/engine/objects/heldlabels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/objects/roll.h"
 #include "node/control/scope.h"
 
 #include <stdlib.h>
@@ -39,7 +41,6 @@ void versions_begin(struct engine *engine) {
 }
 
 enum err versions_init(struct engine *engine) {
-    random_bytes(&engine->random, (uint8_t *)&heldlabels_of(engine)->key, sizeof heldlabels_of(engine)->key);
     random_bytes(&engine->random, valueids_of(engine)->key, sizeof valueids_of(engine)->key);
     return OK;
 }
@@ -50,6 +51,7 @@ void versions_free(struct engine *engine) {
 }
 
 void versions_start(struct engine *engine) {
+    heldlabels_of(engine)->key = store_id_mark(engine->store, bytes_of_text("\xfe held labels")); /* no id begins so */
     heldlabels_of(engine)->before = store_cursor_next(engine->store);
     if (store_cursor_next(engine->store) > EARLY_ITEMS) versions_begin(engine);
 }
@@ -59,14 +61,19 @@ bool versions_busy(const struct engine *engine) {
 }
 
 void versions_go_on(struct engine *engine) {
-    const uint64_t from = engine->ids_at;
+    if (!versions_busy(engine)) return;
+    const uint64_t from = engine->ids_at, stretch = from / STORE_STRETCH_CURSORS, end = store_cursor_end(engine->store);
+    const uint64_t next = (stretch + 1) * STORE_STRETCH_CURSORS;
+    if (from % STORE_STRETCH_CURSORS == 0 && next <= engine->ids_end && roll_call(engine, stretch)) {
+        engine->ids_at = next;
+        return;
+    }
     struct walk walk = {.engine = engine,
                         .depth = WALK_STORED,
                         .after = from > 0 ? from - 1 : 0,
-                        .before = engine->ids_end,
+                        .before = next < engine->ids_end ? next : engine->ids_end,
                         .items_max = TURN_ITEMS};
     struct object_view view;
-    if (!versions_busy(engine)) return;
     while (walk_next(&walk, &view)) {
         labelmap_note(&engine->labels, view.cursor, view.item.tlp);
         versions_note(engine, &view.item);
@@ -74,7 +81,7 @@ void versions_go_on(struct engine *engine) {
     const enum err err = walk_end(&walk);
     /* All earlier labels are known, except for the span that this turn continues. */
     labelmap_known(&engine->labels, from / LABELMAP_SPAN * LABELMAP_SPAN, walk.after + 1);
-    engine->ids_at = walk.done ? store_cursor_end(engine->store) : walk.after + 1;
+    engine->ids_at = !walk.done ? walk.after + 1 : walk.before < end ? walk.before : end;
     if (err == OK) return;
     /* What could not be read may be a version of anything, so every later query must use the index. */
     engine->ids_at = UINT64_MAX - 1;

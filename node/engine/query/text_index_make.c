@@ -3,6 +3,7 @@
 #include "node/base/moment.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/text_draft.h"
+#include "node/engine/objects/roll.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
@@ -21,7 +22,7 @@ struct text_index_draft {
     uint64_t after; /* the last cursor that was read */
     struct text_index_head head;
     struct text_draft *keys;
-    struct buf words;
+    struct buf words, roll;
 };
 
 void text_indexer_free(struct engine *engine) {
@@ -29,6 +30,7 @@ void text_indexer_free(struct engine *engine) {
     if (!indexer->draft) return;
     text_draft_free(indexer->draft->keys);
     buf_free(&indexer->draft->words);
+    buf_free(&indexer->draft->roll);
     free(indexer->draft);
     indexer->draft = NULL;
 }
@@ -71,9 +73,12 @@ static void item_add(struct text_index_draft *draft, const struct object_view *v
 
 /* Reads pages for one turn. ERR_BUSY: more are left. */
 static enum err pages_add(struct engine *engine, struct text_index_draft *draft, uint64_t end) {
-    struct walk walk = {.engine = engine, .depth = WALK_UNVERIFIED, .after = draft->after, .before = end, .bytes_max = TURN_BYTES};
+    struct walk walk = {.engine = engine, .depth = WALK_STORED, .after = draft->after, .before = end, .bytes_max = TURN_BYTES};
     struct object_view view;
-    while (walk_next(&walk, &view)) item_add(draft, &view);
+    while (walk_next(&walk, &view)) {
+        roll_add(&draft->roll, engine, &view);
+        if (walk_unwrap(&view)) item_add(draft, &view);
+    }
     const enum err err = walk_end(&walk);
     draft->after = walk.after;
     return err == OK && !walk.done ? ERR_BUSY : err;
@@ -85,6 +90,8 @@ static void draft_store(struct engine *engine, struct text_index_draft *draft, u
     text_draft_shelve(draft->keys, parts);
     draft->head.unkeyed |= text_draft_unkeyed(draft->keys);
     text_index_head_write(&parts[TEXT_INDEX_HEAD], &draft->head);
+    parts[ROLL_PART] = draft->roll;
+    draft->roll = (struct buf){0};
     for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++) failed |= parts[i].failed;
     struct store_batch *batch = failed ? NULL : store_batch_new(engine->store);
     for (unsigned i = 0; i < STORE_STRETCH_PARTS; i++) {
@@ -109,6 +116,7 @@ static void draft_begin(struct engine *engine, struct text_indexer *indexer, uin
     }
     indexer->draft->after = indexer->stretch > 0 ? indexer->stretch * STORE_STRETCH_CURSORS - 1 : 0;
     indexer->draft->head.version = text_index_version();
+    roll_begin(&indexer->draft->roll);
 }
 
 void text_indexer_work(struct engine *engine) {

@@ -1,5 +1,6 @@
 /* text_index_make: the background job that indexes each complete stretch of the store (ledger/text_index.h), and again after an
-   erasure has taken its index away. It rests while objects arrive in bulk. */
+   erasure has taken its index away. The same reading gives the stretch's roll (objects/roll.h). It rests while objects arrive
+   in bulk. */
 #ifndef NODE_TEXT_INDEX_MAKE_H
 #define NODE_TEXT_INDEX_MAKE_H
 

@@ -5,10 +5,9 @@
 #include "node/engine/objects/follow.h"
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sources/levels.h"
 #include "node/engine/sources/misreports.h"
-#include "node/engine/sources/reactions.h"
 #include "node/engine/sources/renewals.h"
-#include "node/assess/copies.h"
 #include "node/control/answer.h"
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"
@@ -18,6 +17,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/store/handover.h"
 
 #include <math.h>
 #include <pthread.h>
@@ -52,15 +52,6 @@ struct word {
     /* Reliability is estimated separately for each label. This is the lowest label whose estimate may use the vote: the label of
        the vote's object, or SOURCES_ALL if only the estimate from all objects may use it. */
     uint8_t level;
-};
-
-/* The sources' reliability, estimated once per label (see SOURCES_ALL). A null entry means that the objects with this label add no
-   evidence, so the estimate of the next lower label applies. */
-struct levels {
-    struct source_record *records[SOURCES_ALL + 1];
-    size_t record_count;
-    struct copies copies[SOURCES_ALL + 1];
-    struct reactions reactions;
 };
 
 struct sources {
@@ -105,15 +96,6 @@ struct sources {
     struct levels next;
     enum err err;
 };
-
-static void levels_free(struct levels *levels) {
-    for (unsigned level = 0; level <= SOURCES_ALL; level++) {
-        free(levels->records[level]);
-        copies_free(&levels->copies[level]);
-    }
-    reactions_free(&levels->reactions);
-    *levels = (struct levels){0};
-}
 
 /* The sources' reliability is estimated separately for some labels. Returns the highest label, not above `level`, that has an
    estimate of its own. */
@@ -508,6 +490,27 @@ static bool has_news(const struct engine *engine, const struct sources *sources)
            sources->withdrawn_ms != 0;
 }
 
+static bool is_current(const struct engine *engine, const struct sources *sources) {
+    return !sources->estimating && sources->end == 0 && sources->heard.err == OK && !has_news(engine, sources);
+}
+
+void sources_hand_over(const struct engine *engine, struct handover *handover) {
+    struct levels levels = sources_of(engine)->last;
+    const bool current = is_current(engine, sources_of(engine)) && sources_of(engine)->err == OK;
+    if (!current) levels.reactions.count = 0; /* they may be those of erased objects */
+    handover_put(handover, &current, sizeof current);
+    levels_hand_over(&levels, handover);
+}
+
+bool sources_take_over(struct engine *engine, struct handover *handover) {
+    struct sources *sources = sources_of(engine);
+    bool current;
+    if (!handover_get(handover, &current, sizeof current) || !levels_take_over(&sources->last, handover)) return false;
+    sources->seen_cursor = current ? last_cursor(engine) : UINT64_MAX;
+    sources->seen_sightings = sighting_rows_of(engine)->next;
+    return true;
+}
+
 /* Runs one step of estimating the sources' reliability: continues the scan of all objects for votes, or checks on the thread that
    computes the estimate. Returns the time of the next step; UINT64_MAX: not until new data arrives. */
 static uint64_t turn(struct engine *engine, struct sources *sources, uint64_t now_ms) {
@@ -567,9 +570,7 @@ enum err sources_ask(struct engine *engine, struct client *client, const struct 
                      KEY("trust", record->trust), KEY("weight", (uint64_t)llround(100 * record->weight)));
         buf_free(&others.values);
     }
-    const struct sources *sources = sources_of(engine);
-    const bool current = !sources->estimating && sources->end == 0 && sources->heard.err == OK && !has_news(engine, sources);
-    document_map(&document, KEY("current", current), KEY("sources", &rows));
+    document_map(&document, KEY("current", is_current(engine, sources_of(engine))), KEY("sources", &rows));
     buf_free(&rows.values);
     return server_document(client, frame->tag, &document);
 }

@@ -2,8 +2,8 @@
    many did they withdraw themselves? The rules are in node/assess/rating.h and copies.h.
 
    Whenever objects or sightings have arrived, the values that several agencies report are collected in the background, a few
-   milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. Nothing is stored on
-   disk. */
+   milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. An orderly stop leaves it
+   to the next start (node/engine/engine_handover.c); otherwise nothing is stored on disk. */
 #ifndef NODE_SOURCES_H
 #define NODE_SOURCES_H
 
@@ -18,6 +18,7 @@ struct client;
 struct engine;
 struct evidence_told;
 struct frame;
+struct handover;
 struct object_view;
 
 struct source_record {
@@ -57,6 +58,9 @@ void sources_free(struct engine *engine);
 void sources_work(struct engine *engine);
 void sources_outdated(struct engine *engine); /* the policy has changed: judge the sources again, even without new objects */
 void sources_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+/* For node/store/handover.h: the last estimate, and whether it is current. */
+void sources_hand_over(const struct engine *engine, struct handover *handover);
+bool sources_take_over(struct engine *engine, struct handover *handover) MUST_USE;
 bool sources_busy(const struct engine *engine); /* is the estimating thread running? For tests */
 
 /* Does the author mark the item as harmless (indicator_types, a label)? */

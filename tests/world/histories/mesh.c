@@ -14,7 +14,7 @@
 
 static void world_begin(struct run *run, const char *name, uint64_t seed, uint64_t start_ms) {
     run->world = world_new(seed, start_ms);
-    run->world->exact = true;
+    run->world->exact = run->world->hands_over = true;
     (void)rmdir(run->world->dir);
     (void)snprintf(run->world->dir, sizeof run->world->dir, "%s/%s", run->folder, name);
     model_init(&run->model, FIRST_SLOTS);
