@@ -5,21 +5,24 @@
 
 #include <inttypes.h>
 #include <stdio.h>
-#include <stdlib.h>
 
-#define TRIES    3
-#define KIND_AT  8 /* offsets of the value's kind, size and bytes in an encoded struct blocklist_change */
-#define SIZE_AT  9
-#define VALUE_AT 11
+#define TRIES 3
 
 void web_blocklist_free(struct web_blocklist *list) {
-    buf_free(&list->changes);
-    *list = (struct web_blocklist){0};
+    value_sort_free(&list->values);
+    spool_free(&list->changes);
 }
 
 static enum err changes_take(void *context, const struct frame *frame) {
-    buf_put(context, frame->body);
-    return frame->type == FRAME_ANSWER_VALUES ? buf_result(context) : ERR_FORMAT;
+    struct web_blocklist *list = context;
+    struct blocklist_change change;
+    if (frame->type != FRAME_ANSWER_VALUES) return ERR_FORMAT;
+    if (!list->sorting) spool_put(&list->changes, frame->body);
+    for (struct pack_reader reader = pack_reader_of(frame->body); list->sorting && reader.cursor.left > 0;) {
+        if (!schema_next(&change, blocklist_change_schema(), &reader)) return ERR_FORMAT;
+        value_sort_add(&list->values, change.value);
+    }
+    return list->values.failed ? ERR_MEMORY : spool_result(&list->changes);
 }
 
 /* Asks the engine for the values to block. If the reply is a whole list that changed while it was being sent, asks again, up to
@@ -30,70 +33,47 @@ enum err web_blocklist_ask(struct web_blocklist *out, struct web_request *reques
     const struct ask_blocklist ask = {kinds | 1, position};
     enum err err = OK;
     for (int i = 0; i < TRIES && err == OK && (i == 0 || (out->told.reset && out->told.more)); i++) {
-        buf_clear(&out->changes);
-        err = web_ask(request->web, &request->user.proof,
-                      QUESTION_OF(BLOCKLIST, ask_blocklist, &ask, .part = changes_take, .context = &out->changes,
-                                  TOLD(told_blocklist, &out->told)),
-                      NULL, NULL);
+        web_blocklist_free(out);
+        err = web_ask(
+            request->web, &request->user.proof,
+            QUESTION_OF(BLOCKLIST, ask_blocklist, &ask, .part = changes_take, .context = out, TOLD(told_blocklist, &out->told)),
+            NULL, NULL);
     }
     return err;
+}
+
+bool web_blocklist_next(struct web_blocklist *list, struct blocklist_change *out) {
+    if (list->reader.cursor.left == 0) list->reader = pack_reader_of(spool_next(&list->changes));
+    list->err = spool_result(&list->changes);
+    if (list->reader.cursor.left == 0) return false;
+    if (!schema_next(out, blocklist_change_schema(), &list->reader)) list->err = ERR_FORMAT;
+    return list->err == OK;
 }
 
 /* --- as a file --- */
 
-static struct observable value_at(const uint8_t *change) {
-    return (struct observable){(enum observable_kind)change[KIND_AT], bytes_of(change + VALUE_AT, get_be16(change + SIZE_AT))};
+static bool row_next(void *values, struct export_row *row) {
+    *row = (struct export_row){0};
+    return value_sort_next(values, &row->value);
 }
 
-static int value_order(struct observable x, struct observable y) {
-    return x.kind != y.kind ? (x.kind < y.kind ? -1 : 1) : bytes_compare(x.value, y.value);
-}
-
-static int value_compare(const void *a, const void *b) {
-    return value_order(value_at(*(const uint8_t *const *)a), value_at(*(const uint8_t *const *)b));
-}
-
-struct sorted {
-    const uint8_t **changes;
-    size_t at, count;
-};
-
-static bool sorted_next(void *context, struct export_row *row) {
-    struct sorted *sorted = context;
-    if (sorted->at == sorted->count) return false;
-    *row = (struct export_row){.value = value_at(sorted->changes[sorted->at++])};
-    return true;
-}
-
-enum err web_blocklist_export(const struct web_blocklist *list, const struct export_options *options) {
-    struct blocklist_change change;
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes));
-    struct sorted sorted = {.changes = calloc(list->told.count + 1, sizeof *sorted.changes)};
-    struct export *work = sorted.changes ? export_new(options) : NULL;
-    enum err err = work ? OK : ERR_MEMORY;
-    while (err == OK && reader.cursor.left > 0 && sorted.count < list->told.count) {
-        sorted.changes[sorted.count++] = reader.cursor.at;
-        if (!schema_next(&change, blocklist_change_schema(), &reader)) err = ERR_FORMAT;
-    }
-    if (err == OK) {
-        qsort(sorted.changes, sorted.count, sizeof *sorted.changes, value_compare);
-        err = export_write_rows(work, &(struct export_source){.context = &sorted, .count = sorted.count, .next = sorted_next});
-    }
+enum err web_blocklist_export(struct web_blocklist *list, const struct export_options *options) {
+    struct export *work = export_new(options);
+    const struct export_source source = {.context = &list->values, .count = list->told.count, .next = row_next};
+    const enum err err = work ? export_write_rows(work, &source) : ERR_MEMORY;
     export_free(work);
-    free(sorted.changes);
-    return err;
+    return list->values.failed ? ERR_MEMORY : err;
 }
 
 /* --- as changes --- */
 
-void web_blocklist_lines(const struct web_blocklist *list, struct buf *out) {
+enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out) {
     struct blocklist_change change;
-    struct buf value = {0};
+    struct buf value = {0}, lines = {0};
     char digits[17];
-    struct json_out json = json_out_of(out);
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes));
-    if (list->told.reset) buf_put_text(out, "{\"reset\":true}\n");
-    while (reader.cursor.left > 0 && schema_next(&change, blocklist_change_schema(), &reader)) {
+    struct json_out json = json_out_of(&lines);
+    if (list->told.reset) buf_put_text(&lines, "{\"reset\":true}\n");
+    while (web_blocklist_next(list, &change)) {
         const char *kind = observable_kind_name(change.value.kind);
         snprintf(digits, sizeof digits, "%016" PRIx64, change.key);
         buf_clear(&value);
@@ -103,8 +83,14 @@ void web_blocklist_lines(const struct web_blocklist *list, struct buf *out) {
         else
             json_out_map(&json, KEY("unblock", bytes_of_text(digits)), KEY("kind", kind));
         json_out_line(&json);
-        out->failed |= value.failed;
+        out->failed |= value.failed || lines.failed;
+        spool_put(out, bytes_of_buf(&lines));
+        buf_clear(&lines);
     }
-    buf_put_format(out, "{\"position\":\"%016" PRIx64 "\"}\n", list->told.position);
+    buf_put_format(&lines, "{\"position\":\"%016" PRIx64 "\"}\n", list->told.position);
+    out->failed |= lines.failed;
+    spool_put(out, bytes_of_buf(&lines));
     buf_free(&value);
+    buf_free(&lines);
+    return list->err != OK ? list->err : spool_result(out);
 }

@@ -114,17 +114,16 @@ static bool decision_add(struct decisions *decisions, const struct decision *dec
 }
 
 /* Decodes the engine's changes to the block list into `out`, sorted by `key`. A change with an empty value is a removal. */
-static enum err changes_read(struct decisions *out, const struct web_blocklist *list) {
+static enum err changes_read(struct decisions *out, struct web_blocklist *list) {
     struct blocklist_change change;
-    for (struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->changes)); reader.cursor.left > 0;) {
-        if (!schema_next(&change, blocklist_change_schema(), &reader) || change.value.value.size > VALUE_BYTES_MAX)
-            return ERR_FORMAT;
+    while (web_blocklist_next(list, &change)) {
+        if (change.value.value.size > VALUE_BYTES_MAX) return ERR_FORMAT;
         struct decision decision = {change.key, (uint8_t)change.value.kind, (uint8_t)change.value.value.size, {0}};
         if (decision.size > 0) memcpy(decision.value, change.value.value.data, decision.size);
         if (!decision_add(out, &decision)) return ERR_MEMORY;
     }
     if (out->count > 1) qsort(out->list, out->count, sizeof *out->list, key_order);
-    return OK;
+    return list->err;
 }
 
 /* --- decisions as JSON --- */

@@ -38,8 +38,14 @@ enum MHD_Result web_respond(struct web_request *request, const struct web_answer
     return result;
 }
 
+void web_answer_count(struct web_request *request, size_t size) {
+    request->answer_bytes += size;
+    atomic_fetch_add(&request->web->answers_bytes, size);
+    if (request->share) atomic_fetch_add(&request->share->bytes, size);
+    atomic_fetch_add(&request->web->bytes_sent, size);
+}
+
 enum MHD_Result web_answer(struct web_request *request, struct web_answer *answer) {
-    struct web *web = request->web;
     struct MHD_Response *response = NULL;
     size_t size = answer->body.size;
     if (buf_result(&answer->body) == OK) response = MHD_create_response_from_buffer(size, answer->body.data, MHD_RESPMEM_MUST_FREE);
@@ -47,10 +53,7 @@ enum MHD_Result web_answer(struct web_request *request, struct web_answer *answe
         buf_free(&answer->body);
         return MHD_NO; /* without memory the connection ends */
     }
-    request->answer_bytes += size;
-    atomic_fetch_add(&web->answers_bytes, size);
-    if (request->share) atomic_fetch_add(&request->share->bytes, size);
-    atomic_fetch_add(&web->bytes_sent, size);
+    web_answer_count(request, size);
     return web_respond(request, answer, response);
 }
 

@@ -6,11 +6,15 @@
 #include "node/web/web_blocklist.h"
 
 #include <inttypes.h>
+#include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define KNOWN_MAX 256
+#define ETAG_LABEL                                                                                                                 \
+    "\x0f"                                                                                                                         \
+    "comity-web-list" /* behind its length, as hash_of has it */
 
 /* --- the lists that were sent last, by ETag: with a list's position the engine can say at once that it is unchanged --- */
 
@@ -60,6 +64,7 @@ static void known_add(const struct known_list *list) {
 /* --- the body --- */
 
 struct making {
+    crypto_generichash_state hash; /* of the body so far */
     struct web_request *request;
     struct web_list_wish *wish;
     struct web_list_made *made;
@@ -67,7 +72,7 @@ struct making {
     struct export_options options;
     struct export *export; /* null: only news is looked for */
     bool writing, found;   /* the file under way is the one that is asked for; some file was */
-    size_t head_bytes;     /* of a head that tells the time, and is no part of the ETag */
+    bool dated;            /* a head tells the time, and is no part of the ETag */
     enum err err;
     bool news, withdrawn;
     bool steady; /* list.end describes all that was read: the terms stayed the same, and there was no reset */
@@ -80,29 +85,31 @@ static enum err sink_open(void *context, const char *name) {
     return OK;
 }
 
+static void hash_add(struct making *making, struct bytes text) { crypto_generichash_update(&making->hash, text.data, text.size); }
+
 static enum err sink_write(void *context, struct bytes text) {
     struct making *making = context;
-    struct buf *body = &making->made->body;
-    if (making->wish->format->dated && body->size == 0) making->head_bytes = text.size;
-    if (making->writing) buf_put(body, text);
-    return buf_result(body);
+    struct spool *body = &making->made->body;
+    const bool head = making->wish->format->dated && body->size == 0;
+    making->dated |= head;
+    if (making->writing && !head) hash_add(making, text);
+    if (making->writing) spool_put(body, text);
+    return spool_result(body);
 }
 
 static void etag_make(struct making *making) {
-    const struct buf *body = &making->made->body;
     uint8_t hash[HASH_BYTES];
     char digits[33];
-    const struct bytes rest =
-        body->size > 0 ? bytes_of(body->data + making->head_bytes, body->size - making->head_bytes) : bytes_of_buf(body);
-    hash_of(hash, "comity-web-list", rest, bytes_of_text(making->wish->zone ? making->wish->zone : ""));
+    if (making->wish->zone) hash_add(making, bytes_of_text(making->wish->zone));
+    crypto_generichash_final(&making->hash, hash, sizeof hash);
     hex_encode(digits, bytes_of(hash, 16));
-    snprintf(making->list.etag, sizeof making->list.etag, "%s\"%s\"", making->head_bytes > 0 ? "W/" : "", digits);
+    snprintf(making->list.etag, sizeof making->list.etag, "%s\"%s\"", making->dated ? "W/" : "", digits);
 }
 
 /* --- from the blocklist --- */
 
 static enum err blocklist_make(struct making *making) {
-    struct web_blocklist reply = {0};
+    struct web_blocklist reply = {.sorting = true};
     struct known_list *list = &making->list;
     const unsigned kinds = web_list_kinds(making->wish);
     *list = known_of(making->wish, bytes_of(NULL, 0));
@@ -233,6 +240,8 @@ enum err web_list_make(struct web_request *request, struct web_list_wish *wish, 
                                              .zone = wish->zone,
                                              .kinds_wanted = wish->kinds,
                                              .limit = {wish->limit, scores_ask, request}};
+    crypto_generichash_init(&making.hash, NULL, 0, HASH_BYTES);
+    hash_add(&making, bytes_of_text(ETAG_LABEL));
     const enum err err = wish->format == &export_list && !selected ? blocklist_make(&making) : export_make(&making, selected);
     memcpy(out->etag, making.list.etag, sizeof out->etag);
     return err;

@@ -4,6 +4,7 @@
 #define NODE_WEB_LIST_MAKE_H
 
 #include "node/export/export.h"
+#include "node/web/spool.h"
 #include "node/web/web_state.h"
 
 #define WEB_LIST_ETAG_BYTES   40
@@ -20,7 +21,7 @@ struct web_list_wish {
 };
 
 struct web_list_made {
-    struct buf body;
+    struct spool body;
     char etag[WEB_LIST_ETAG_BYTES];
     char limit[WEB_LIST_HEADER_BYTES], left_out[WEB_LIST_HEADER_BYTES]; /* the headers' values; "": no header */
 };

@@ -8,32 +8,73 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#define ZLIB_CONST
 #include <zlib.h>
 
 #define LIMIT_DIGITS_MAX 9
+#define SEND_BYTES       ((size_t)64 * 1024)
 
 /* --- the answer --- */
 
-static bool gzip(struct buf *body) {
+/* Replaces the body. If that fails, the body has failed. */
+static void gzip(struct spool *body) {
     z_stream stream = {0};
-    struct buf packed = {0};
-    if (deflateInit2(&stream, Z_BEST_SPEED, Z_DEFLATED, 15 + 16, 8, Z_DEFAULT_STRATEGY) != Z_OK) return false;
-    size_t room = deflateBound(&stream, body->size);
-    stream.next_out = buf_grow(&packed, room);
-    bool good = stream.next_out != NULL && body->size <= UINT32_MAX && room <= UINT32_MAX;
-    stream.avail_out = (uInt)room;
-    stream.next_in = body->data;
-    stream.avail_in = (uInt)body->size;
-    good = good && deflate(&stream, Z_FINISH) == Z_STREAM_END;
-    packed.size = stream.total_out;
-    deflateEnd(&stream);
-    if (good) {
-        buf_free(body);
-        *body = packed;
-    } else {
-        buf_free(&packed);
+    struct spool packed = {0};
+    uint8_t room[SPOOL_BLOCK_BYTES];
+    int result = deflateInit2(&stream, Z_BEST_SPEED, Z_DEFLATED, 15 + 16, 8, Z_DEFAULT_STRATEGY);
+    for (bool end = false; result == Z_OK;) {
+        if (stream.avail_in == 0 && !end) {
+            const struct bytes block = spool_next(body);
+            stream.next_in = block.data;
+            stream.avail_in = (uInt)block.size;
+            end = block.size == 0;
+        }
+        stream.next_out = room;
+        stream.avail_out = sizeof room;
+        result = deflate(&stream, end ? Z_FINISH : Z_NO_FLUSH);
+        spool_put(&packed, bytes_of(room, sizeof room - stream.avail_out));
     }
-    return good;
+    deflateEnd(&stream);
+    packed.failed |= body->failed || result != Z_STREAM_END;
+    spool_free(body);
+    *body = packed;
+}
+
+struct sending {
+    struct spool body;
+    struct bytes rest; /* of its block */
+};
+
+static ssize_t sending_read(void *context, uint64_t position, char *out, size_t room) {
+    struct sending *sending = context;
+    (void)position;
+    if (sending->rest.size == 0) sending->rest = spool_next(&sending->body);
+    const size_t size = sending->rest.size < room ? sending->rest.size : room;
+    if (size == 0) return MHD_CONTENT_READER_END_WITH_ERROR;
+    memcpy(out, sending->rest.data, size);
+    sending->rest = bytes_of(sending->rest.data + size, sending->rest.size - size);
+    return (ssize_t)size;
+}
+
+static void sending_free(void *context) {
+    spool_free(&((struct sending *)context)->body);
+    free(context);
+}
+
+/* Takes the body over. */
+static enum MHD_Result body_send(struct web_request *request, struct web_answer *answer, struct spool *body) {
+    struct sending *sending = body->size > 0 && !body->failed ? calloc(1, sizeof *sending) : NULL;
+    struct MHD_Response *response =
+        sending ? MHD_create_response_from_callback(body->size, SEND_BYTES, sending_read, sending, sending_free) : NULL;
+    if (response) {
+        sending->body = *body;
+        web_answer_count(request, body->size);
+        return web_respond(request, answer, response);
+    }
+    const bool empty = body->size == 0 && !body->failed;
+    free(sending);
+    spool_free(body);
+    return empty ? web_answer(request, answer) : MHD_NO;
 }
 
 static size_t header_add(struct web_answer *answer, size_t at, const char *name, const char *value) {
@@ -53,18 +94,18 @@ static enum MHD_Result list_send(struct web_request *request, struct web_list_ma
     at = header_add(&answer, at, "X-Comity-Left-Out", made->left_out);
     if (made->etag[0] && held && (strstr(held, made->etag) || strcmp(held, "*") == 0)) {
         answer.status = MHD_HTTP_NOT_MODIFIED;
-        buf_free(&made->body);
+        spool_free(&made->body);
         atomic_fetch_add(&request->web->lists_same, 1);
-    } else if (encodings && strstr(encodings, "gzip") && made->body.size > 0 && gzip(&made->body)) {
+    } else if (encodings && strstr(encodings, "gzip") && made->body.size > 0) {
+        gzip(&made->body);
         header_add(&answer, at, "Content-Encoding", "gzip");
     }
     if (answer.status == MHD_HTTP_OK) atomic_fetch_add(&request->web->lists_sent, 1);
-    answer.body = made->body;
-    return web_answer(request, &answer);
+    return body_send(request, &answer, &made->body);
 }
 
 static enum MHD_Result list_failed(struct web_request *request, struct web_list_made *made, enum err err) {
-    buf_free(&made->body);
+    spool_free(&made->body);
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "The list cannot be made at this moment: %s", err_text(err));
 }
 
@@ -129,9 +170,8 @@ static enum MHD_Result changes_send(struct web_request *request, const struct we
     if (after && (strlen(after) != 2 * sizeof position || !hex_decode(position, sizeof position, bytes_of_text(after))))
         return web_error(request, MHD_HTTP_BAD_REQUEST, "after: give the position from the last line of the previous answer");
     enum err err = web_blocklist_ask(&reply, request, web_list_kinds(wish), get_be64(position));
-    if (err == OK) web_blocklist_lines(&reply, &made.body);
+    if (err == OK) err = web_blocklist_lines(&reply, &made.body);
     web_blocklist_free(&reply);
-    if (err == OK) err = buf_result(&made.body);
     return err == OK ? list_send(request, &made, "application/x-ndjson") : list_failed(request, &made, err);
 }
 

@@ -181,6 +181,8 @@ struct web_answer {
 enum MHD_Result web_answer(struct web_request *request, struct web_answer *answer);
 /* Like web_answer, with the body in `response`, which it takes over. */
 enum MHD_Result web_respond(struct web_request *request, const struct web_answer *answer, struct MHD_Response *response);
+/* Counts a body for web_respond towards the limits and metrics, as web_answer does. */
+void web_answer_count(struct web_request *request, size_t size);
 /* The standard's error body. */
 enum MHD_Result web_error(struct web_request *request, unsigned status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
