@@ -104,6 +104,7 @@ struct link {
     uint64_t passed_ms; /* when the newest payload was asked for that came: they come in order, so what was asked before will not */
     uint64_t gets_passed_ms;   /* the same of entries */
     uint64_t line_bytes_per_s; /* as the payloads that came over it show; 0: not known yet */
+    uint64_t bulk_due_ms;      /* until then no large payload is asked for; 0: no pause */
     uint64_t wanted_bytes;     /* of the largest payload that is asked for */
     uint64_t wants_bytes;      /* of all of them */
     uint64_t receiving_ms;     /* when part of a long message last came */

@@ -5,6 +5,9 @@
 
 /* PROTOCOL.md 7.3: anti-entropy is what guarantees delivery. */
 
+#define LONG_ANSWER_MS 2000
+#define PAUSE_SHARE    32 /* the line rests for this part of a long answer's time */
+
 static struct peer *log_peer(const struct gossip *gossip, size_t index) { return gossip->peers.list[index]; }
 
 /* --- logs that lack something --- */
@@ -117,7 +120,8 @@ static bool gives_direct(const struct gossip *gossip, const struct link *link, c
 /* Answers come in order. So a link is asked for no more than it carries soon, and a small payload never waits behind much. */
 static bool link_busy(const struct link *link, uint32_t bytes) {
     if (link->wants >= LIMIT_WANTS_IN_FLIGHT) return true;
-    if (bytes <= LIMIT_SMALL_BYTES || link->wants == 0) return false;
+    if (bytes <= LIMIT_SMALL_BYTES) return false;
+    if (link->bulk_due_ms != 0 || link->wants == 0) return link->bulk_due_ms != 0;
     return link->wants + 1 >= LIMIT_WANTS_IN_FLIGHT ||
            link->wants_bytes > MAX(link->line_bytes_per_s * (LIMIT_WANT_AHEAD_MS + link->rtt_ms) / 1000, LIMIT_SMALL_BYTES);
 }
@@ -292,6 +296,11 @@ static void broken(struct gossip *gossip, uint32_t number) {
 void sync_line_measure(struct gossip *gossip, struct link *link, uint64_t asked_ms, size_t bytes) {
     uint64_t since = link->answered_ms > asked_ms ? link->answered_ms : asked_ms, took_ms = gossip->monotonic_ms - since;
     if (bytes < LINE_SAMPLE_BYTES) return; /* that is the way there and back */
+    /* Entries have queued behind a long answer. They come in first, or their small payloads would wait for the next one too. */
+    if (took_ms >= LONG_ANSWER_MS) {
+        link->bulk_due_ms = gossip->monotonic_ms + MIN(took_ms / PAUSE_SHARE, LIMIT_WANT_AHEAD_MS);
+        gossip_due(gossip, link->bulk_due_ms);
+    }
     uint64_t rate = bytes * 1000 / (took_ms ? took_ms : 1);
     if (rate < LIMIT_LINE_LEAST) rate = LIMIT_LINE_LEAST;
     /* Slower is believed at once, faster by and by. */
@@ -369,6 +378,12 @@ static void digest_due(struct gossip *gossip) {
 void sync_tick(struct gossip *gossip) {
     for (size_t i = 0; i < gossip->links.end; i++) {
         struct link *link = &gossip->links.list[i];
+        if (link_open(link) && link->bulk_due_ms > gossip->monotonic_ms) {
+            gossip_due(gossip, link->bulk_due_ms);
+        } else if (link->bulk_due_ms) {
+            link->bulk_due_ms = 0;
+            sync_pump_all(gossip);
+        }
         if (link_open(link) && link->trust_due_ms) {
             if (link->trust_due_ms <= gossip->monotonic_ms) tell_trust(gossip, link);
             if (link->trust_due_ms) gossip_due(gossip, link->trust_due_ms);

@@ -95,16 +95,18 @@ static struct world *thin_line(uint64_t seed, uint32_t bytes_per_s) {
     return &story_world;
 }
 
-/* At 256 kbit/s the 30 large payloads take two minutes. */
+/* At 256 kbit/s the 30 large payloads take two minutes, four seconds each. A small one waits only for the one that is under way. */
 static void small_payloads_overtake(void **state) {
     struct world *world = thin_line(68, 32000);
     uint64_t bulk = 0;
     (void)state;
     for (size_t i = 0; i < 30; i++) bulk = world_publish_all(world, 0, 128000);
     world_run(world, 10 * SECONDS);
-    const uint64_t small = world_publish_all(world, 0, 6000); /* too large to ride with its entry */
-    world_run(world, 10 * SECONDS);
-    assert_true(world_reads(world, 1, 0, small));
+    for (size_t i = 0; i < 8; i++) {
+        const uint64_t small = world_publish_all(world, 0, 6000); /* too large to ride with its entry */
+        world_run(world, 5 * SECONDS);
+        assert_true(world_reads(world, 1, 0, small));
+    }
     assert_false(world_reads(world, 1, 0, bulk));
     assert_true(world_run_until(world, check_converged, 2 * MINUTES));
     story_end(world);
