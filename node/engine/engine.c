@@ -197,9 +197,7 @@ static bool ledger_awaited(const struct engine *engine) {
     return false;
 }
 
-/* A command takes several exchanges, and each would wait for a round of background work. So while a client is new, events are
-   served without that work, for at most as long as the last round took. `new_until_ms` is kept from call to call. */
-static void commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms) {
+void engine_commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms) {
     struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX], listener = {.fd = engine->listener, .events = POLLIN};
     uint64_t now_ms = engine_monotonic_ms(engine);
     const uint64_t end_ms = now_ms + (round_ms < COMMAND_MS ? round_ms : COMMAND_MS);
@@ -221,7 +219,7 @@ static void rounds_run(struct engine *engine) {
         const bool behind = engine_due_ms(engine) <= began_ms;
         (void)engine_round(engine, ROUND_MS);
         const uint64_t round_ms = engine_monotonic_ms(engine) - began_ms;
-        if (behind && round_ms >= LONG_ROUND_MS) commands_serve(engine, round_ms, &new_until_ms);
+        if (behind && round_ms >= LONG_ROUND_MS) engine_commands_serve(engine, round_ms, &new_until_ms);
     }
 }
 

@@ -22,6 +22,9 @@ int engine_open(struct engine *engine, char why[static 256]) MUST_USE;
 uint64_t engine_due_ms(const struct engine *engine);
 /* Waits at most `wait_ms` for work, and does it. Returns false if there was none. */
 bool engine_round(struct engine *engine, int wait_ms);
+/* A command takes several exchanges, and each would wait for a round of background work. So while a client is new, events are
+   served without that work, for at most as long as the last round took. `new_until_ms` is kept from call to call. */
+void engine_commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms);
 int engine_free(struct engine *engine); /* returns the exit code */
 
 /* engine_handover.c: what an orderly stop leaves to the next start */

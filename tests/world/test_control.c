@@ -1,8 +1,11 @@
 /* The control socket: every request, whatever its content, gets exactly one final reply. */
 #include "node/control/protocol.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/engine.h"
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/schema_fixture.h"
+#include "tests/world/askers.h"
 #include "tests/world/parts.h"
 #include "node/control/requests_objects.h"
 
@@ -79,7 +82,46 @@ static void test_each_ends_once(void **state) {
     world_close(world);
 }
 
+/* Asks for the sources, and lets the engine do what it does behind a round of `round_ms`. True: the answer has come. */
+static bool answered_between_rounds(struct asker *asker, uint64_t round_ms, uint64_t *new_until_ms) {
+    struct engine *engine = asker->world->nodes[A].engine;
+    struct frame frame;
+    const uint64_t rounds = overrules_of(engine)->rounds;
+    assert_int_equal(channel_send(&asker->channel, FRAME_ASK_SOURCES, TAG, bytes_of(NULL, 0)), OK);
+    engine_commands_serve(engine, round_ms, new_until_ms);
+    assert_int_equal(overrules_of(engine)->rounds, rounds);
+    assert_int_equal(channel_fill(&asker->channel), OK);
+    const bool answered = channel_next(&asker->channel, &frame) == OK;
+    if (answered) assert_int_equal(engine_due_ms(engine), 0);
+    if (!answered) assert_int_equal(channel_wait(&asker->channel, &frame, MINUTE), OK);
+    assert_int_equal(frame.type, FRAME_ANSWER_DOCUMENT);
+    assert_int_equal(channel_wait(&asker->channel, &frame, MINUTE), OK);
+    assert_int_equal(frame.type, FRAME_ANSWER_DONE);
+    return answered;
+}
+
+/* Background work gives way to requests only for a moment after a client has connected, and for no longer than it took itself. */
+static void test_commands_between_rounds(void **state) {
+    struct world *world = *state = world_open(1, 2);
+    struct principal principal;
+    struct asker asker;
+    struct channel newcomer;
+    uint64_t new_until_ms = 0;
+    principal_of_login(&principal, 0);
+    asker_of_principal(&asker, world, A, &principal);
+    assert_false(answered_between_rounds(&asker, 50, &new_until_ms));
+    assert_int_equal(control_connect(&newcomer, world_dir(world, A)), OK);
+    assert_true(answered_between_rounds(&asker, 50, &new_until_ms));
+    assert_true(answered_between_rounds(&asker, 50, &new_until_ms));
+    assert_false(answered_between_rounds(&asker, 0, &new_until_ms));
+    world_run(world, SECOND);
+    assert_false(answered_between_rounds(&asker, 50, &new_until_ms));
+    channel_close(&newcomer);
+    asker_close(&asker);
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_each_ends_once)};
+    const struct CMUnitTest tests[] = {world_test(test_each_ends_once), world_test(test_commands_between_rounds)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

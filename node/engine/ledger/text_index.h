@@ -4,8 +4,8 @@
    whole.
 
    The part TEXT_INDEX_HEAD is a struct text_index_head. Each part before it is a shelf, with rows for the keys whose keyed hash
-   belongs there. A row is 25 more bits of the hash, the bit "many" and the number of a slice (4 bytes). After "many" follows a bit for each
-   slice (8 bytes). A key may have several rows. */
+   belongs there. A row is 25 more bits of the hash, the bit "many" and the number of a slice (4 bytes). After "many" follows
+   a bit for each slice (8 bytes). A key may have several rows. */
 #ifndef NODE_TEXT_INDEX_H
 #define NODE_TEXT_INDEX_H
 

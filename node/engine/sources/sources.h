@@ -2,8 +2,8 @@
    many did they withdraw themselves? The rules are in node/assess/rating.h and copies.h.
 
    Whenever objects or sightings have arrived, the values that several agencies report are collected in the background, a few
-   milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. An orderly stop leaves it
-   to the next start (node/engine/engine_handover.c); otherwise nothing is stored on disk. */
+   milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. An orderly stop
+   leaves it to the next start (node/engine/engine_handover.c); otherwise nothing is stored on disk. */
 #ifndef NODE_SOURCES_H
 #define NODE_SOURCES_H
 
