@@ -31,6 +31,7 @@ BESIDE = "178df0a8"
 FILE_CAMPAIGNS = 500
 BULK_OBJECTS = 100_000
 LINE_BYTES = 256_000 // 8
+URGENT_TURNS = 5
 SEARCHES = 200
 VOCABULARY, DESCRIPTION_WORDS = 5000, 20
 Say = Callable[[str], None]
@@ -51,7 +52,7 @@ class Site:
     def __enter__(self) -> "Site":
         self.pair.start()
         self.firewall = Firewall(self.reader, self.port)
-        self.got["empty start"] = self.restart()
+        self.restart("empty")
         self.got["empty disk"] = self.reader.disk_bytes()
         self.pair.link()
         self.got.update(author=-processor_s(self.pair.a), reader=-processor_s(self.reader))
@@ -68,14 +69,17 @@ class Site:
         except ConnectionError:  # the web process starts after the engine
             return False
 
-    def restart(self) -> float:
-        """Processor time from the start until the first list is fetched and all background work is done."""
-        self.reader.stop()
+    def restart(self, name: str, crash: bool = False) -> None:
+        """Processor time from the start until the first list is fetched, and until all background work is done too."""
+        began = time.monotonic()
+        self.reader.stop(crash)
+        self.got[name + ", stop"] = time.monotonic() - began
         self.reader.start()
-        wait_until(self.fetch, 60, 0.1)
-        self.got["first list"] = processor_s(self.reader)
+        if not wait_until(self.fetch, 60, 0.1):
+            raise RuntimeError("no list comes: %s" % self.reader.log_tail())
+        self.got[name + ", list"] = processor_s(self.reader)
         settle(self.reader)
-        return processor_s(self.reader)
+        self.got[name] = processor_s(self.reader)
 
     def publish(self, path: str) -> None:
         began = time.monotonic()
@@ -93,7 +97,10 @@ class Site:
         self.pair.a.stop()
 
     def lists(self) -> None:
-        self.got["start"] = self.restart() - self.got["empty start"]
+        """The second start is that of a node whose firewall has its list."""
+        for name in ("crash", "start"):
+            self.restart(name, crash=name == "crash")
+            self.got[name] -= self.got["empty"]
         self.got["disk"] = (self.reader.disk_bytes() - self.got["empty disk"]) / self.count
         self.got["list"] = min(cost(self.reader, self.fetch) for _ in range(2))
         self.got["web"] = web_peak_mb(self.reader)
@@ -144,7 +151,7 @@ class Site:
 
     def busy_searches(self) -> None:
         self.got["idle search"] = self.searches(lambda: None, 21)
-        self.reader.stop()
+        self.reader.stop(crash=True)  # so that the list has to be made
         self.reader.start()
         self.got["search, first list"] = self.searches(lambda: wait_until(self.fetch, 60, 0.1))
         settle(self.reader)
@@ -211,33 +218,48 @@ def fill(bench: Any, sites: list[Site], texts: Callable[[range], Iterator[str]] 
         site.filled()
 
 
-def urgent_s(bench: Any, comity: str, folder: str) -> dict[str, float]:
-    """Seconds by the clock until the reader has one indicator that was published behind bulk, by its label."""
+def urgent_once(bench: Any, pair: Pair, turn: int) -> dict[str, float]:
+    """Publishes one indicator under each label. Returns the seconds by the clock until the reader has each."""
+    began, took = {}, {}
+    for label in ("amber", "red"):
+        with open(bench.path("urgent.txt"), "w", encoding="ascii") as file:
+            file.write("%s%d.example\n" % (label, turn))
+        pair.a.must("publish", bench.path("urgent.txt"), "--tlp", label, "--to", pair.b.name)
+        began[label] = time.monotonic()
+
+    def arrived() -> bool:
+        for label, since in began.items():
+            if label not in took and pair.b.finds("%s%d.example" % (label, turn)):
+                took[label] = time.monotonic() - since
+        return len(took) == len(began)
+
+    if not wait_until(arrived, 900, 0.1):
+        raise RuntimeError("of TLP:AMBER and TLP:RED, only these arrive: %s" % list(took))
+    return took
+
+
+def urgent_s(bench: Any, comity: str, folder: str) -> list[dict[str, float]]:
+    """Several turns while bulk fills the line, each at another moment of the block that is under way."""
     relays: list[Relay] = []
 
     def advertise(port: int) -> int:
         relays.append(Relay(bench.build, port))
         return relays[-1].port
 
-    took: dict[str, float] = {}
+    turns: list[dict[str, float]] = []
     try:
         with Pair(comity, folder, advertise).start() as pair:
             for relay in relays:
                 relay.say("rate %d" % LINE_BYTES)
             pair.a.publish(bench.bundle(0, BULK_OBJECTS)[0])
-            time.sleep(10)  # until the bulk fills the line
-            for label in ("amber", "red"):
-                with open(bench.path("urgent.txt"), "w", encoding="ascii") as file:
-                    file.write("%s.example\n" % label)
-                pair.a.must("publish", bench.path("urgent.txt"), "--tlp", label, "--to", pair.b.name)
-                began = time.monotonic()
-                if not wait_until(functools.partial(pair.b.finds, label + ".example"), 900, 0.25):
-                    raise RuntimeError("TLP:%s does not arrive" % label.upper())
-                took[label] = time.monotonic() - began
+            time.sleep(10)
+            while len(turns) < URGENT_TURNS and pair.b.status()["cursor"] < BULK_OBJECTS // 2:
+                time.sleep(1.5 * len(turns))
+                turns.append(urgent_once(bench, pair, len(turns)))
     finally:
         for relay in relays:
             relay.close()
-    return took
+    return turns
 
 
 def object_rows_add(bench: Any, what: str, new: dict[str, float], old: dict[str, float]) -> None:
@@ -267,6 +289,7 @@ def rows_add(bench: Any, count: int, new: dict[str, float], old: dict[str, float
         bench.table.note("a day without changes was not measured: it needs a mount namespace, which root may make")
     add("a list of the running node", "s of CPU", lambda got: got["list"])
     add("start and first list", "s of CPU", lambda got: got["start"], at_most=3 * max(new["list"], old["list"]))
+    add("the same after a crash", "s of CPU", lambda got: got["crash"])
     add("memory of the web process for a list", "MB", lambda got: got["web"])
     add("a search at the idle node", "ms", lambda got: got["idle search"])
     for key, name in (("search, first list", "the first list"), ("search, catalogue", "the making of the MISP feed")):
@@ -309,9 +332,10 @@ def figure(bench: Any, sizes: list[int], say: Say) -> None:
                         at_most=1.5, beside=[(BESIDE, web[-1][1] / web[0][1])])
     say("costs: a thin line")
     ours, theirs = urgent_s(bench, bench.comity, bench.path("thin-new")), urgent_s(bench, beside, bench.path("thin-old"))
-    for label, target in (("amber", {}), ("red", {"at_most": 3 * ours["amber"]})):
-        bench.table.add("TLP:%s behind %d objects at 256 kbit/s" % (label.upper(), BULK_OBJECTS), "s", [ours[label]],
-                        beside=[(BESIDE, theirs[label])], **target)
+    for label, target in (("amber", {}), ("red", {"at_most": 3 * statistics.median(turn["amber"] for turn in ours)})):
+        bench.table.add("TLP:%s behind %d objects at 256 kbit/s" % (label.upper(), BULK_OBJECTS), "s",
+                        [turn[label] for turn in ours], beside=[(BESIDE, statistics.median(turn[label] for turn in theirs))],
+                        **target)
 
 
 def sizing(bench: Any, count: int, say: Say) -> None:
@@ -324,19 +348,22 @@ def sizing(bench: Any, count: int, say: Say) -> None:
         fill(bench, [site])
         add("processor time for an object", "us", got["object"])
         add("memory of the reader once they have arrived", "MB", got["memory"])
-        node.stop()
-        began = time.monotonic()
-        node.start()
-        node.must("search", campaigns.value_of(1, 1))
-        add("start until the first search", "s", time.monotonic() - began)
         site.lists()
-        add("start until the first list", "s of CPU", got["first list"])
-        add("start, first list and background work", "s of CPU", got["start"])
+        add("an orderly stop", "s", got["start, stop"])
+        for key, name in (("start", "start"), ("crash", "start after a crash")):
+            add(name + " until the first list", "s of CPU", got[key + ", list"])
+            add(name + ", first list and background work", "s of CPU", got[key])
         add("a list of the running node", "s of CPU", got["list"])
         add("peak memory of the web process", "MB", got["web"])
         add("memory of the reader with that list", "MB", node.memory_bytes() / 1e6)
         add("disk for an object", "bytes", got["disk"])
         add("payloads among that", "bytes", node.status()["payload_bytes"] / count)
+        node.stop()
+        began = time.monotonic()
+        node.start()
+        node.must("search", campaigns.value_of(1, 1))
+        add("start until the first search", "s", time.monotonic() - began)
+        settle(node)
         add("a search for a value", "ms", site.searches(lambda: None, 21))
         add("a search for a name that no object has", "ms of CPU",
             jobs.used_ms(node, lambda: node.run("search", "Irina Kovalenko")))

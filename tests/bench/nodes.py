@@ -44,6 +44,15 @@ def descendants(pid):
     return found
 
 
+def ended(pid):
+    """Has the last of its threads ended, and so given up its locks?"""
+    try:
+        with open("/proc/%d/stat" % pid) as file:
+            return file.read().rsplit(")", 1)[1].split()[0] == "Z" and len(os.listdir("/proc/%d/task" % pid)) == 1
+    except OSError:
+        return True
+
+
 class Relay:
     """tests/e2e/link_relay.c in front of a node: it counts what passes, and can make the line thin."""
 
@@ -166,13 +175,19 @@ class Node:
                     pass
         return total
 
-    def stop(self):
+    def stop(self, crash=False):
         if not self.process:
             return
         if self.asked:
             self.asked.close()
             self.asked = None
         pids = self.pids()
+        if crash:
+            for pid in pids:
+                os.kill(pid, signal.SIGSTOP)  # so that none sees the others end
+            for pid in reversed(pids):
+                os.kill(pid, signal.SIGKILL)
+            wait_until(lambda: all(ended(pid) for pid in pids), 30)
         if self.process.poll() is None:
             self.process.send_signal(signal.SIGTERM)
             try:
