@@ -108,12 +108,14 @@ static struct draft *draft_new(struct engine *engine, enum entry_type type, stru
     return draft;
 }
 
-enum err publisher_room(struct engine *engine, size_t drafts) {
+static enum err room_if(struct engine *engine, size_t drafts, bool (*open)(const struct engine *, const char **)) {
     const char *why;
     if (gossip_own_ready(engine->gossip) == GOSSIP_OWN_FORKED) return ERR_FORK;
-    if (publisher_of(engine)->count + drafts > PUBLISHER_DRAFTS_MAX || !publisher_open(engine, &why)) return ERR_BUSY;
+    if (publisher_of(engine)->count + drafts > PUBLISHER_DRAFTS_MAX || !open(engine, &why)) return ERR_BUSY;
     return OK;
 }
+
+enum err publisher_room(struct engine *engine, size_t drafts) { return room_if(engine, drafts, publisher_open); }
 
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) {
     if (gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return ERR_BUSY;
@@ -166,7 +168,7 @@ static enum err texts_draft(struct engine *engine, const struct shared_pairs *sh
 static enum err secrets_share(struct engine *engine, struct audience *audience, enum pairs_form form) {
     enum err err = OK;
     for (bool more = true; more && err == OK && pairs_due(engine, audience, form);) {
-        err = publisher_room(engine, 3);
+        err = room_if(engine, 3, publisher_signs);
         if (err != OK) return err;
         struct shared_pairs shared = {0};
         err = pairs_share(engine, audience, form, &shared);

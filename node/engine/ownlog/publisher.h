@@ -274,6 +274,8 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
 bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type);
 /* May this node append entries to its own log now? If not, *why gets the reason. */
 bool publisher_open(const struct engine *engine, const char **why);
+/* The same for entries without content. A restored node writes those while it catches up, which may depend on them. */
+bool publisher_signs(const struct engine *engine, const char **why);
 /* Returns a reason that forbids writing this node's log even if all peers were reachable; null: there is none. */
 const char *publisher_barred(const struct engine *engine);
 /* Does the node accept publications now, either into blocks or into the outbox? *why is set to the reason why they are refused or

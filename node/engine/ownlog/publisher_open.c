@@ -36,13 +36,18 @@ const char *publisher_barred(const struct engine *engine) {
 }
 
 bool publisher_open(const struct engine *engine, const char **why) {
+    const bool signs = publisher_signs(engine, why);
+    if (!engine->replaying || log_barred(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return signs;
+    *why = "this node was restored, and has not yet received the recalls since its backup";
+    return false;
+}
+
+bool publisher_signs(const struct engine *engine, const char **why) {
     *why = log_barred(engine);
     if (*why) return false;
     enum gossip_own state = gossip_own_ready(engine->gossip);
     *why = own_reason(state);
     if (state != GOSSIP_OWN_READY) return false;
-    *why = "this node was restored, and has not yet received the recalls since its backup";
-    if (engine->replaying) return false;
     *why = "this node has no usable prekey yet";
     if (!gossip_prekey(engine->gossip, engine->node_id)) return false;
     *why = "the PKCS#11 token with this node's signing key is missing: plug it in again";

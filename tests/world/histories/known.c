@@ -30,7 +30,7 @@ const struct known known_histories[] = {
      "group a1 plain; admit a1 b; publish a1 o0 green group plain; settle; resend a2 o0 c newest; withdraw a2 o0; settle; "
      "correct a1 o0", CURED},
     {"a restored node waits minutes for a sibling that was restored before it",
-     "backup a1; lose a1; restore a1; stop a1; settle; backup a2; lose a2", OPEN},
+     "backup a1; lose a1; restore a1; stop a1; settle; backup a2; lose a2", CURED},
     {"a reader's added node gets an object hours after the author's restore",
      "publish a2 o0 amber all plain; backup a2; lose a2; add b2 copy", OPEN},
     {"a restored only node recalls a publication whose part has a later version",
