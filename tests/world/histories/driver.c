@@ -143,26 +143,34 @@ static void rest(struct run *run, uint64_t ms) {
     check_changed(run);
 }
 
-/* What is wrong after an hour gets one more to mend. */
+/* Timers that follow each other need running machines, and get a minute. */
+static void linger(struct run *run) {
+    world_run(run->world, MINUTE);
+    rest(run, HOUR);
+}
+
+/* Returns the number of blocks and recalls that are written in an hour. */
+static unsigned idle_hour(struct run *run) {
+    const unsigned written = stored_writings(run);
+    rest(run, HOUR);
+    return stored_writings(run) - written;
+}
+
+/* What is wrong or still at work after an hour gets one more to mend. */
 static void judge(struct run *run) {
     struct outcome *outcome = run->outcome;
+    const unsigned before = outcome->faults;
     rest(run, HOUR);
-    for (int round = 0;; round++) {
-        unsigned before = outcome->faults;
+    for (int round = 0; round < 2; round++) {
+        outcome->faults = before;
+        if (round > 0) linger(run);
         announce(run, NULL);
         check_at_rest(run);
-        if (outcome->faults == before) break;
-        if (round == 1) return;
-        outcome->faults = before;
-        world_run(run->world, MINUTE);
-        rest(run, HOUR);
+        const unsigned written = outcome->faults || HAS(run->ignored, FAULT_RESTLESS) ? 0 : idle_hour(run);
+        if (written)
+            run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour, lastly %s", written, stored_last_written(run));
+        if (outcome->faults == before) return;
     }
-    if (outcome->faults || HAS(run->ignored, FAULT_RESTLESS)) return;
-    unsigned written = stored_writings(run);
-    rest(run, HOUR);
-    written = stored_writings(run) - written;
-    if (written)
-        run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour, lastly %s", written, stored_last_written(run));
 }
 
 void run_history(struct run *run, const struct history *history) {

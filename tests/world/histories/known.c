@@ -32,7 +32,7 @@ const struct known known_histories[] = {
     {"a restored node waits minutes for a sibling that was restored before it",
      "backup a1; lose a1; restore a1; stop a1; settle; backup a2; lose a2", CURED},
     {"a reader's added node gets an object hours after the author's restore",
-     "publish a2 o0 amber all plain; backup a2; lose a2; add b2 copy", OPEN},
+     "publish a2 o0 amber all plain; backup a2; lose a2; add b2 copy", CURED},
     {"a restored only node recalls a publication whose part has a later version",
      "publish b1 o01 amber+strict ac plain; publish b1 o1 amber ac tied; backup b1; publish b1 o1 green acd plain; lose b1; "
      "restore b1; withdraw b1 o0", OPEN},
