@@ -554,6 +554,12 @@ void withdraw_pump(struct engine *engine) {
             engine_wake_at(engine, engine_monotonic_ms(engine) + SOON_MS);
             break;
         }
+        if (waiting->came) { /* its pages have to be on disk to be found */
+            waiting->came = false;
+            engine_settle(engine);
+            engine_wake_at(engine, 0);
+            break;
+        }
         metered(engine, waiting, withdraw);
         if (recalls->waiting[i].again_ms != 0) engine_wake_at(engine, recalls->waiting[i].again_ms);
     }

@@ -149,6 +149,9 @@ const struct known known_histories[] = {
     {"two nodes make the same recall in a lost node's place",
      "publish a1 o01 green bd plain; settle; backup a1; lose a1; restore a1; backup a2; lose a2; recall a1 o1 id; "
      "settle; restore a2", CURED},
+    {"a block that arrives in the same round as its recall",
+     "group a1 hidden-history; admit a1 b; stop c1; wait 1500; add b2 empty; wait 250; publish a1 o1 green group value; "
+     "recall a1 o1 filter", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
