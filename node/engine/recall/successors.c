@@ -78,9 +78,17 @@ static bool last_differs(struct engine *engine, const struct item *item) {
     return found && last.modified_ms == item->modified_ms && !alike(item, &last);
 }
 
+static bool has_unpinned_reader(struct engine *engine, uint64_t block) {
+    const struct sent_readers *readers = &address_of(engine, engine->node_id, block)->readers;
+    struct gossip_log_view log;
+    for (size_t i = 0; i < readers->count; i++)
+        if (!gossip_log_find(engine->gossip, readers->list[i].node_id, &log)) return true;
+    return false;
+}
+
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
     if (!last_differs(engine, item)) return false;
-    if (!successors_of(engine, item, NULL).same_date) return false;
+    if (!successors_of(engine, item, NULL).same_date || has_unpinned_reader(engine, block)) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;

@@ -49,7 +49,7 @@ const struct known known_histories[] = {
      "edition a1 o0 c self; backup a2; revoke a1; lose a2", OPEN},
     {"an unpinned reader lacks the rest of a block that another node narrows",
      "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o01 green all plain; unpin a2 d; resend a2 o1 group newest; "
-     "publish a2 o0 amber+strict group value", OPEN},
+     "publish a2 o0 amber+strict group value", CURED},
     {"a restored reader lacks what was published again while it was lost",
      "group a1 hidden-history; admit a1 c; backup b1; publish a1 o4 green group plain; recall a1 o4 id; lose b1; "
      "resend a1 o4 bcd again; restore b1; unpin a1 b", OPEN},
