@@ -101,6 +101,7 @@ struct common_records {
     /* looked_ms: monotonic time of the last check for changed common records. direct_seen: the sibling nodes have been told the
        readers of all direct blocks in this node's log up to this entry number. */
     uint64_t looked_ms, direct_seen;
+    uint64_t sealable; /* a bit for each own node that could be sealed to at the last look */
     bool joined; /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
 };
 
@@ -538,6 +539,18 @@ static size_t others(const struct engine *engine, bool *known) {
     return count;
 }
 
+/* Neither news nor requests reach a node without a current prekey. True if such a node has one now. */
+static bool sibling_returned(const struct engine *engine, struct common_records *records) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const uint64_t before = records->sealable;
+    records->sealable = 0;
+    for (size_t i = 0; i < own->node_count; i++) {
+        const struct prekey *prekey = own->nodes[i].revoked ? NULL : gossip_prekey(engine->gossip, own->nodes[i].id);
+        records->sealable |= (uint64_t)(prekey && prekey_sealable(prekey, engine_wall_ms(engine))) << i;
+    }
+    return (records->sealable & ~before) != 0;
+}
+
 void common_records_again(struct engine *engine) {
     if (agreements_of(engine)->records) agreements_of(engine)->records->again = true;
 }
@@ -580,6 +593,7 @@ bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
         news_tell(engine, alone);
     }
     if (agreements_of(engine)->awaited && records->complete && store_pending(engine->store) == 0) joined_forget(engine);
+    if (sibling_returned(engine, records)) records->ask_due_ms = 0;
     if (alone && !agreements_of(engine)->awaited) return true;
     if (records->ask_due_ms > monotonic_ms) return !agreements_of(engine)->awaited && !direct_news(engine);
     if (!publisher_open(engine, &why) || (!known && monotonic_ms - engine->started_monotonic_ms < ASK_WAIT_MS)) return false;

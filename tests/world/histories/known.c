@@ -42,7 +42,7 @@ const struct known known_histories[] = {
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; stop c1; recall b1 o0 id; "
      "settle", OPEN},
     {"a new pin does not reach a sibling that was away for months",
-     "unpin a1 b; wait 1500; stop a2; days 76; pin a1 b; start a2; settle; publish a2 o6 red bd value", OPEN},
+     "unpin a1 b; wait 1500; stop a2; days 76; pin a1 b; start a2; settle; publish a2 o6 red bd value", CURED},
     {"a twice restored reader requests a payload that a lost node's recall has dropped",
      "backup c1; lose c1; publish a1 o1 green all plain; restore c1; revoke a1; recall a2 o1 filter; lose c1", OPEN},
     {"the payload of a kept list stays in transit when both nodes are lost",
