@@ -44,7 +44,7 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     struct serving *serving = context;
     struct engine *engine = serving->engine;
     const struct addressed *block = address_of(engine, node_id, seq);
-    const bool known = block->has_readers, reads = sent_to_node(&block->readers, serving->heir);
+    const bool reads = sent_to_node(&block->readers, serving->heir), known = reads || block->has_readers;
     if (known && !reads) return;
     /* The heir asks for this payload if its backup has the epoch's secret. */
     if (reads && body->carriage == CARRIAGE_DIRECT &&

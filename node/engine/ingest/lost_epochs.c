@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/keys.h"
+#include "node/engine/memory/sent.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -144,14 +145,18 @@ void lost_epochs_matters(struct engine *engine, const struct matter_visitor *vis
 void lost_epochs_given(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct lost_given given;
     uint8_t agency_id[AGENCY_ID_BYTES];
+    struct sent_reader reader = {0};
     if (!lost_given_read(&given, seen->item->text) || !agency_node_find(gossip_agency(engine->gossip, 0), given.node_id)) return;
+    memcpy(reader.node_id, seen->node_id, NODE_ID_BYTES);
+    memcpy(reader.agency_id, seen->agency_id, AGENCY_ID_BYTES);
     for (size_t at = 0; at + GRANT_BYTES <= given.epochs.size; at += GRANT_BYTES) {
         uint64_t epoch = get_be64(given.epochs.data + at);
         const uint8_t *secret = given.epochs.data + at + 8;
         /* Several nodes may send the secret of the same epoch. Check each secret against the EPOCH entry, so that a wrong one
            cannot replace the right one. */
-        if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) == OK)
-            grants_keep(engine, batch, given.node_id, epoch, secret);
+        if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) != OK) continue;
+        grants_keep(engine, batch, given.node_id, epoch, secret);
+        sent_witness_note(engine, batch, given.node_id, epoch, &reader);
     }
 }
 

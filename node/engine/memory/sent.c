@@ -45,6 +45,13 @@ static struct bytes heir_key(uint8_t out[static MEMORY_KEY_BYTES_MAX], const uin
     return bytes_of(out, MEMORY_KEY_BYTES_MAX);
 }
 
+/* The first bytes of the node 6, the epoch 6; the reader's first 12 follow. */
+static struct bytes witness_prefix(uint8_t out[static MEMORY_KEY_BYTES_MAX], const uint8_t *node_id, uint64_t epoch) {
+    put_be64(out + 4, epoch);
+    memcpy(out, node_id, 6);
+    return bytes_of(out, 12);
+}
+
 /* --- making the facts --- */
 
 static enum err audience_put(struct engine *engine, struct store_batch *batch, const struct buf *rows, struct sent_audience *out) {
@@ -138,6 +145,19 @@ void sent_work(struct engine *engine) {
     if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "the readers of an epoch cannot be recorded: %s", err_text(err));
 }
 
+void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
+                       const struct sent_reader *reader) {
+    uint8_t key[MEMORY_KEY_BYTES_MAX], row[ROW_BYTES];
+    const struct memory_fact fact = {.kind = FACT_WITNESS, .key = bytes_of(key, sizeof key), .value = bytes_of(row, sizeof row)};
+    enum err err = memory_get(engine, FACT_EPOCH, epoch_key(key, node_id, epoch), NULL);
+    const size_t prefix = witness_prefix(key, node_id, epoch).size;
+    memcpy(key + prefix, reader->node_id, sizeof key - prefix);
+    memcpy(row, reader->node_id, NODE_ID_BYTES);
+    memcpy(row + NODE_ID_BYTES, reader->agency_id, AGENCY_ID_BYTES);
+    if (err == ERR_NOT_FOUND) err = memory_put(engine, batch, &fact);
+    if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "a lost node's reader cannot be recorded: %s", err_text(err));
+}
+
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
                     const uint8_t lost[static NODE_ID_BYTES]) {
     struct sent_heir row = {.seq = publisher_of(engine)->durable};
@@ -195,18 +215,23 @@ static bool heir_visit(void *context, const struct memory_fact *fact) {
     return reading->err == OK;
 }
 
-enum err sent_audience_readers(struct engine *engine, const struct sent_audience *audience, struct sent_readers *out) {
+/* Reads the readers in the facts of this kind and prefix, and their heirs. `count` is the number that must be there, or SIZE_MAX. */
+static enum err readers_read(struct engine *engine, uint8_t kind, struct bytes prefix, size_t count, struct sent_readers *out) {
     struct reading reading = {out, OK};
     out->count = 0;
-    enum err err = memory_each(engine, FACT_AUDIENCE, bytes_of(audience->hash, SENT_AUDIENCE_BYTES), part_visit, &reading);
-    if (err == OK && reading.err == OK && out->count != audience->count) err = ERR_NOT_FOUND; /* a part is still on its way */
-    for (size_t before = 0; err == OK && reading.err == OK && before < out->count;) {         /* an heir may have an heir */
+    enum err err = memory_each(engine, kind, prefix, part_visit, &reading);
+    if (err == OK && reading.err == OK && count != SIZE_MAX && out->count != count) err = ERR_NOT_FOUND; /* still on its way */
+    for (size_t before = 0; err == OK && reading.err == OK && before < out->count;) { /* an heir may have an heir */
         before = out->count;
         err = memory_each(engine, FACT_HEIR, bytes_of(NULL, 0), heir_visit, &reading);
     }
     if (err == OK) err = reading.err;
     if (err != OK) out->count = 0;
     return err;
+}
+
+enum err sent_audience_readers(struct engine *engine, const struct sent_audience *audience, struct sent_readers *out) {
+    return readers_read(engine, FACT_AUDIENCE, bytes_of(audience->hash, SENT_AUDIENCE_BYTES), audience->count, out);
 }
 
 static enum err epoch_of_block(struct engine *engine, const uint8_t *node_id, uint64_t seq, uint64_t *epoch) {
@@ -234,6 +259,10 @@ enum err sent_readers(struct engine *engine, const uint8_t node_id[static NODE_I
     if (err == OK) err = memory_get(engine, FACT_EPOCH, epoch_key(key, node_id, epoch_seq), &value);
     if (err == OK && !sent_epoch_read(&epoch, bytes_of_buf(&value))) err = ERR_CORRUPT;
     if (err == OK) err = sent_audience_readers(engine, &epoch.audience, out);
+    if (err == ERR_NOT_FOUND && epoch_seq != 0) {
+        const enum err known = readers_read(engine, FACT_WITNESS, witness_prefix(key, node_id, epoch_seq), SIZE_MAX, out);
+        if (known != OK) err = known;
+    }
     out->strength = epoch.strength;
     buf_free(&value);
     return err;
@@ -260,7 +289,7 @@ enum sent_state sent_block(struct engine *engine, const uint8_t node_id[static N
     const enum err err = sent_readers(engine, node_id, seq, &readers);
     const bool sent = sent_to_agency(engine, &readers, agency_id);
     sent_readers_free(&readers);
-    return err != OK ? SENT_UNKNOWN : sent ? SENT_YES : SENT_NO;
+    return sent ? SENT_YES : err != OK ? SENT_UNKNOWN : SENT_NO;
 }
 
 bool sent_heir_before(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES], const uint8_t by[static NODE_ID_BYTES],

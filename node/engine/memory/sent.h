@@ -10,6 +10,7 @@
 #define FACT_EPOCH    10 /* node, epoch: its audience */
 #define FACT_AUDIENCE 11 /* hash, part: some readers */
 #define FACT_HEIR     12 /* a reader's restored node, the own node that heard of it: the lost node */
+#define FACT_WITNESS  18 /* a lost node, its epoch, a node that has given the secret back: that reader */
 
 #define SENT_AUDIENCE_BYTES 16
 
@@ -35,8 +36,8 @@ struct sent_readers {
 void sent_readers_free(struct sent_readers *readers);
 
 /* Gets the readers of block `seq` of one of this agency's nodes, also those that are no longer pinned. A replacement after a recall
-   is a block of its own, and goes to no other agencies than the block that it replaces. ERR_NOT_FOUND: this node does not know, and
-   only `node_id` can tell. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
+   is a block of its own, and goes to no other agencies than the block that it replaces. ERR_NOT_FOUND: this node does not know all,
+   and only `node_id` can tell; `out` then has those that are known. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err sent_readers(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       struct sent_readers *out) MUST_USE;
 bool sent_to_agency(const struct engine *engine, const struct sent_readers *readers,
@@ -52,6 +53,9 @@ enum sent_state sent_block(struct engine *engine, const uint8_t node_id[static N
 enum err sent_audience_of_all(struct engine *engine, struct store_batch *batch, struct sent_audience *out) MUST_USE;
 enum err sent_audience_readers(struct engine *engine, const struct sent_audience *audience, struct sent_readers *out) MUST_USE;
 
+/* Records a reader of an epoch whose audience was lost with its author. */
+void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
+                       const struct sent_reader *reader);
 /* Records that this node has accepted `heir` as the successor of the node `lost`. */
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
                     const uint8_t lost[static NODE_ID_BYTES]);

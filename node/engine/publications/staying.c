@@ -197,7 +197,8 @@ static const struct shown *kept_by(const struct weighing *weighing, const uint8_
     const struct shown *shown = weighing->shown, *end = shown + weighing->shown_count;
     for (const struct shown *each = shown; each < end; each++)
         if (was_sent(weighing, each, agency_id)) return each;
-    while (shown < end && !holders_agency(&shown->holders, agency_id)) shown++;
+    for (; shown < end && !holders_agency(&shown->holders, agency_id); shown++)
+        if (shown->holders.unknown && !shown->listed) return NULL; /* it may have this one, and must not go back */
     return shown < end && nearest(weighing, false, agency_id, shown) >= nearest(weighing, true, agency_id, shown) ? shown : NULL;
 }
 

@@ -121,6 +121,7 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
     } else if (err == OK) {
         unknown_tell(&listing);
     }
+    if (found != OK) listing.readers.count = 0;
     if (err == OK) others_tell(&listing, found == OK);
     sent_readers_free(&listing.readers);
     free(listing.receipts);

@@ -35,7 +35,7 @@ const struct known known_histories[] = {
      "publish a2 o0 amber all plain; backup a2; lose a2; add b2 copy", CURED},
     {"a restored only node recalls a publication whose part has a later version",
      "publish b1 o01 amber+strict ac plain; publish b1 o1 amber ac tied; backup b1; publish b1 o1 green acd plain; lose b1; "
-     "restore b1; withdraw b1 o0", OPEN},
+     "restore b1; withdraw b1 o0", CURED},
     {"a restored only node does not know the publications since its backup",
      "backup b1; publish b1 o0 amber a plain; lose b1; restore b1; withdraw b1 o0", CURED},
     {"a recall is complete while a member of a hidden group is off",
@@ -152,6 +152,10 @@ const struct known known_histories[] = {
     {"a block that arrives in the same round as its recall",
      "group a1 hidden-history; admit a1 b; stop c1; wait 1500; add b2 empty; wait 250; publish a1 o1 green group value; "
      "recall a1 o1 filter", CURED},
+    {"a reader is restored after its author's only node",
+     "backup b1; backup a2; publish b1 o5 amber all plain; lose b1; restore b1; lose a2", CURED},
+    {"the same for a direct block",
+     "backup b1; backup a1; publish b1 o6 red acd plain; lose b1; restore b1; lose a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
