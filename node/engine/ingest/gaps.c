@@ -76,6 +76,7 @@ void gaps_begin(struct engine *engine, const struct heir *heir) {
     struct gaps *gaps = gaps_of(engine);
     gaps->restored_ms = engine_wall_ms(engine);
     gaps->heir = *heir;
+    gaps->ask_ms = engine_monotonic_ms(engine) + LOOK_MS;
     keep(engine, NULL);
 }
 
@@ -123,13 +124,18 @@ static bool leaves_gap(struct engine *engine, const struct agency_node *node) {
            entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && entry.time_ms >= gaps_of(engine)->heir.since_ms;
 }
 
-static void agency_ask(struct engine *engine, const struct agency *agency) {
+/* Asks the linked nodes that have not answered for themselves, or for their retired siblings. True if there are any. */
+static bool agency_ask(struct engine *engine, const struct agency *agency) {
+    const bool open = gaps_with(engine, agency->id) != GAP_NONE;
+    struct gossip_log_view log;
     uint32_t features;
-    for (size_t i = 0; i < agency->node_count; i++) {
-        const struct agency_node *node = &agency->nodes[i];
+    bool asked = false;
+    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         if (node->revoked || !announced_find(announced_of(engine), node->id, &features) || !(features & FEATURE_RETIRED)) continue;
-        if (successors_tell(engine, &gaps_of(engine)->heir, agency, node->id) != OK) return; /* the next request follows */
+        if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked) continue;
+        asked |= successors_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
     }
+    return asked;
 }
 
 void gaps_work(struct engine *engine) {
@@ -154,11 +160,11 @@ void gaps_work(struct engine *engine) {
         gaps->pause_ms = 0;
     }
     if (now_ms < gaps->ask_ms) return;
+    bool asked = false;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) asked |= agency_ask(engine, gossip_agency(engine->gossip, i));
+    if (!asked) return;
     gaps->pause_ms = MIN(MAX(4 * gaps->pause_ms, LOOK_MS), PAUSE_MAX_MS);
     gaps->ask_ms = now_ms + gaps->pause_ms;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
-        if (gaps_with(engine, gossip_agency(engine->gossip, i)->id) != GAP_NONE)
-            agency_ask(engine, gossip_agency(engine->gossip, i));
 }
 
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor) {

@@ -1,6 +1,7 @@
 /* gaps: a restored node gets the secrets of the epochs since its backup from their authors (successors.h), but a retired author
    can send none. The other nodes of that agency send copies of its objects instead, and say whether those are all. Until one has
-   said so, the restored node has an open matter. PROTOCOL.md 5.16
+   said so, the restored node has an open matter. It repeats its claim to every node until that one has answered.
+   PROTOCOL.md 5.16
 
    Meta key "gaps": a struct gaps_kept, at the restored node. */
 #ifndef NODE_GAPS_H
@@ -18,7 +19,7 @@
 enum gap { GAP_UNANSWERED = 0, GAP_UNKNOWN = 1, GAP_CERTAIN = 2, GAP_NONE = 3 };
 
 struct gaps_told {
-    /* For each retired node: its id, GAP_UNKNOWN or GAP_NONE, and its last block for the lost node that cannot be copied (0: none).
+    /* For each retired node, or for the sender itself: its id, GAP_UNKNOWN or GAP_NONE, and its last block for the lost node that cannot be copied (0: none).
        The backup may have that block. */
     struct bytes rows;
 };

@@ -58,10 +58,32 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 
+/* Without an answer the heir asks again. */
+static void answer(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *heir,
+                   struct gaps_told told) {
+    uint32_t features;
+    if (told.rows.size == 0 || !announced_find(announced_of(engine), heir, &features) || !(features & FEATURE_RETIRED)) return;
+    const struct statement statement = {.type = GAPS_TYPE,
+                                        .schema = gaps_told_schema(),
+                                        .record = &told,
+                                        .agencies = agency->id,
+                                        .agency_count = 1,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .over_link = true,
+                                        .only_link = true,
+                                        .node_id = heir};
+    (void)!statement_publish(engine, batch, &statement);
+}
+
 void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
     struct gossip_log_view log;
+    uint8_t row[GAP_TOLD_BYTES] = {[NODE_ID_BYTES] = GAP_NONE};
     const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
-    if (agency) makeup_returned(engine, batch, agency, node_id, since_ms);
+    if (!agency) return;
+    makeup_returned(engine, batch, agency, node_id, since_ms);
+    memcpy(row, engine->node_id, NODE_ID_BYTES);
+    if (agency != gossip_agency(engine->gossip, 0)) answer(engine, batch, agency, node_id, (struct gaps_told){bytes_of(row, sizeof row)});
 }
 
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {
@@ -70,7 +92,6 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
     struct gossip_log_view log;
     uint8_t rows[AGENCY_NODES_MAX * GAP_TOLD_BYTES];
     struct gaps_told told = {bytes_of(rows, 0)};
-    uint32_t features;
     if (!gossip_log_find(engine->gossip, heir, &log)) return;
     serving.agency = engine_agency(engine, log.agency_id);
     if (!serving.agency || serving.agency == own) return; /* an own node asks the readers (lost_epochs.h) */
@@ -84,16 +105,5 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
         put_be64(rows + told.rows.size + GAP_ROW_BYTES, serving.uncopied);
         told.rows.size += GAP_TOLD_BYTES;
     }
-    if (told.rows.size == 0 || !announced_find(announced_of(engine), heir, &features) || !(features & FEATURE_RETIRED)) return;
-    const struct statement statement = {.type = GAPS_TYPE,
-                                        .schema = gaps_told_schema(),
-                                        .record = &told,
-                                        .agencies = log.agency_id,
-                                        .agency_count = 1,
-                                        .tlp = TLP_AMBER,
-                                        .carriage = CARRIAGE_RELAY,
-                                        .over_link = true,
-                                        .only_link = true,
-                                        .node_id = heir};
-    (void)!statement_publish(engine, batch, &statement); /* without an answer the heir asks again */
+    answer(engine, batch, serving.agency, heir, told);
 }

@@ -52,7 +52,7 @@ const struct known known_histories[] = {
      "publish a2 o0 amber+strict group value", CURED},
     {"a restored reader lacks what was published again while it was lost",
      "group a1 hidden-history; admit a1 c; backup b1; publish a1 o4 green group plain; recall a1 o4 id; lose b1; "
-     "resend a1 o4 bcd again; restore b1; unpin a1 b", OPEN},
+     "resend a1 o4 bcd again; restore b1; unpin a1 b", CURED},
     {"a value leaves its list while the node that published it is lost and not yet revoked",
      "backup a2; edition a2 o5 bd first; lose a2; edition a1 o1 cd first", OPEN},
     {"a roster that was missed while unpinned",
