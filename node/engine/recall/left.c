@@ -12,6 +12,7 @@
 #include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -123,6 +124,8 @@ struct telling {
     struct store_batch *batch;
     struct buf agencies, ids;
     struct left_told told;
+    /* The date of the block's last replacement. A reader that got only that one takes its items for returned ones. */
+    uint64_t carried_ms;
     bool failed;
 };
 
@@ -161,9 +164,15 @@ static bool item_hide(struct telling *telling, uint64_t cursor, struct buf *copy
     if (copy->size == 0 || item_decode(&item, bytes_of_buf(copy)) != OK) return false;
     const struct end *end = end_of(engine, &head, cursor, &item);
     if (!end) return false;
+    telling->failed |= telling->carried_ms >= end->at_ms;
     telling_add(telling, item.id, end->at_ms);
     tombstones_note(engine, telling->batch, &head, cursor, &item, TOMBSTONE_EXPIRY);
     return true;
+}
+
+static uint64_t carried_ms(struct engine *engine, uint64_t holder) {
+    const uint64_t carrier = recall_carrier(engine, holder);
+    return carrier == holder ? 0 : object_written_ms(engine, engine->node_id, carrier, UINT64_MAX);
 }
 
 void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
@@ -177,6 +186,7 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
     (void)row_get(engine, name, &row, &hidden);
     const size_t before = recall_count(&hidden);
     telling.failed = is_here(engine, node_id) && !readers_find(engine, place->holder, &telling.agencies);
+    if (is_here(engine, node_id)) telling.carried_ms = carried_ms(engine, place->holder);
     for (uint32_t i = 0; i < 8u * marked->map_bytes; i++)
         if (recall_marked(marked, i) && !recall_marked(&hidden, i) && item_hide(&telling, place->cursor + i, &copy))
             recall_mark(&hidden, i);
@@ -190,6 +200,41 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
     buf_free(&telling.agencies);
     buf_free(&telling.ids);
     buf_free(&copy);
+}
+
+/* --- a node is retired --- */
+
+struct retiring {
+    struct engine *engine;
+    struct store_batch *batch;
+};
+
+static enum err row_again(void *context, const char *key, struct bytes value) {
+    const struct retiring *retiring = context;
+    struct engine *engine = retiring->engine;
+    struct left_row row;
+    struct recall hidden;
+    struct recall_place place;
+    uint8_t node_id[NODE_ID_BYTES], author[AGENCY_ID_BYTES];
+    if (!row_read(&row, &hidden, value) || !hex_decode(node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_LEFT), 2ul * NODE_ID_BYTES)))
+        return OK;
+    if (!recall_place_find(engine, node_id, strtoull(strrchr(key, '/') + 1, NULL, 16), &place)) return OK;
+    for (uint32_t i = 0; i < 8u * hidden.map_bytes; i++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (!recall_marked(&hidden, i) || store_item(engine->store, place.cursor + i, &head, &item, &encoded) != OK) continue;
+        kept_author(author, engine, &item);
+        ending_again(engine, retiring->batch, (struct object_name){author, item.id}, END_LEFT,
+                     (struct ending_reason){.text = bytes_of_text(RECALL_REASON_LEFT)});
+    }
+    return OK;
+}
+
+enum err left_again(struct engine *engine, struct store_batch *batch) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    const enum err err = meta_load(engine->store, META_LEFT, row_again, &(struct retiring){engine, batch});
+    return err != OK ? err : store_read_since(engine->store, reads);
 }
 
 /* --- a reader --- */

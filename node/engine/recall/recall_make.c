@@ -31,11 +31,16 @@ void recall_task_free(struct recall_task *task) {
     *task = (struct recall_task){0};
 }
 
-/* Finds the block of this log that now carries the holder's items, and their positions in it. */
-static bool today(struct engine *engine, uint64_t holder, uint64_t *block, struct recall_place *place) {
+uint64_t recall_carrier(struct engine *engine, uint64_t holder) {
     char name[40];
+    uint64_t block;
     snprintf(name, sizeof name, META_RECALL_CARRIER "%016llx", (unsigned long long)holder);
-    if (meta_numbers(engine->store, name, block, 1) != OK) *block = holder;
+    return meta_numbers(engine->store, name, &block, 1) == OK ? block : holder;
+}
+
+/* Finds the holder's carrier, and the positions of the items in it. */
+static bool today(struct engine *engine, uint64_t holder, uint64_t *block, struct recall_place *place) {
+    *block = recall_carrier(engine, holder);
     return recall_place_find(engine, engine->node_id, *block, place) && place->holder == holder;
 }
 

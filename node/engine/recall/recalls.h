@@ -241,6 +241,8 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
 
 /* --- recall_make.c: writing this node's RECALL entries --- */
+/* The block of this node's log that now carries the items in the holder's pages. */
+uint64_t recall_carrier(struct engine *engine, uint64_t holder);
 /* Adds this node's item at store position `cursor` to the items that the task recalls. */
 enum err recall_task_add(struct engine *engine, struct recall_task *task, uint64_t cursor) MUST_USE;
 void recall_task_go_on(struct engine *engine, struct recall_task *task);

@@ -14,6 +14,7 @@
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/recall/left.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -110,6 +111,7 @@ void makeup_retired(struct engine *engine) {
     for (size_t i = 0; err == OK && i < own->node_count; i++)
         if ((retired & ~makeup->retired) >> i & 1)
             err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+    if (err == OK) err = left_again(engine, adopting.batch);
     if (err == OK) makeup->retired = retired;
     makeup_learned(engine, NULL, NULL); /* no more facts come from such a node */
     reviewed_keep(engine, adopting.batch, makeup->reviewed);

@@ -54,7 +54,7 @@ const struct known known_histories[] = {
      "group a1 hidden-history; admit a1 c; backup b1; publish a1 o4 green group plain; recall a1 o4 id; lose b1; "
      "resend a1 o4 bcd again; restore b1; unpin a1 b", CURED},
     {"a value leaves its list while the node that published it is lost and not yet revoked",
-     "backup a2; edition a2 o5 bd first; lose a2; edition a1 o1 cd first", OPEN},
+     "backup a2; edition a2 o5 bd first; lose a2; edition a1 o1 cd first", CURED},
     {"a roster that was missed while unpinned",
      "group a1 plain; admit a1 b; admit a1 c; settle; unpin a1 c; settle; remove a1 b; settle; pin a1 c; settle; "
      "publish c1 o0 green group plain", CURED},
@@ -156,6 +156,9 @@ const struct known known_histories[] = {
      "backup b1; backup a2; publish b1 o5 amber all plain; lose b1; restore b1; lose a2", CURED},
     {"the same for a direct block",
      "backup b1; backup a1; publish b1 o6 red acd plain; lose b1; restore b1; lose a1", CURED},
+    {"a value leaves its list while its block is being replaced",
+     "edition a2 o023 bcd first; stop a2; wait 1500; edition a1 o02 bd first; edition a1 o2 b first; start a2; unlist a2 "
+     "o3", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
