@@ -177,5 +177,7 @@ bool gossip_caught_up(const struct gossip *gossip);
 /* The same of entries alone, and without logs that wait for an allowance: one member must not hold up the node.
    *payloads: so many are still asked for, perhaps where nobody has them any more. */
 bool gossip_entries_here(const struct gossip *gossip, uint64_t *payloads);
+/* False if the block's entry is here, and its payload is not requested or all peers that might have it have refused. */
+bool gossip_payload_coming(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 
 #endif

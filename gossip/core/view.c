@@ -206,6 +206,13 @@ bool gossip_entries_here(const struct gossip *gossip, uint64_t *payloads) {
     return true;
 }
 
+bool gossip_payload_coming(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct peer *peer = peers_find(&gossip->peers, node_id);
+    if (!peer || seq > peer->log.durable || peer->log.scan_from || peer->log.scanning) return true;
+    const struct missing *missing = log_missing_find(&peer->log, seq);
+    return missing && (missing->storing || missing->tries == 0);
+}
+
 const uint8_t *gossip_dial_key(const struct gossip *gossip, uint32_t link) {
     for (size_t i = 0; link != 0 && i < gossip->peers.count; i++)
         if (gossip->peers.list[i]->dial_link == link) return gossip->peers.list[i]->node->curve_public;

@@ -54,7 +54,7 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
-    if (reads && content == CONTENT_OBJECTS) makeup_place_owe(engine, serving->batch, &serving->place, serving->agency->id, false);
+    if (reads && content == CONTENT_OBJECTS) recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 

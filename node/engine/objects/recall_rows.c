@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/store/keys.h"
+#include "node/engine/ownlog/owed.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -96,6 +97,21 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
     if (index == 0 || index - 1 >= place->map_count) return false;
     *held = place->map[index - 1];
     return *held < place->items;
+}
+
+void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                        const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
+    const uint32_t items = place->own ? place->items : place->map_count + 1;
+    struct spans remains = {0};
+    uint32_t held;
+    for (uint32_t i = 0; i < items && i < BLOCK_ITEMS_MAX; i++)
+        if (!(recall && recall_marked(recall, i)) && recall_place_of(place, i, &held) &&
+            spans_add(&remains, place->cursor + held, place->cursor + held + 1) != OK)
+            engine_fail(engine, "out of memory for the objects owed to an agency");
+    if (remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from)) flags |= OWED_NAMED;
+    owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), remains.list, remains.count);
+    owed_of(engine)->look_ms = 0;
+    spans_free(&remains);
 }
 
 bool revocation_doubts(const struct engine *engine, const struct tombstone_cut_known *cut, uint64_t seq) {

@@ -5,6 +5,9 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/memory/copied.h"
+#include "node/engine/memory/address.h"
+#include "node/engine/ownlog/owed.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -167,6 +170,15 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
     buf_free(noted);
 }
 
+void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
+                        const uint8_t reader[static NODE_ID_BYTES]) {
+    struct gossip_log_view log;
+    struct recall_place place;
+    if (!sent_to_node(&address_of(engine, block.node_id, block.seq)->readers, reader)) return;
+    if (gossip_log_find(engine->gossip, reader, &log) && recall_place_find(engine, block.node_id, block.seq, &place))
+        recall_remains_owe(engine, batch, &place, NULL, log.agency_id, OWED_ANEW);
+}
+
 /* --- carrying out recalls made on behalf of a lost node --- */
 
 void lost_recall_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
@@ -224,6 +236,18 @@ static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *
     return size > 0 && text_read(lost, recall, bytes_of(value.data + NODE_ID_BYTES, size));
 }
 
+/* Is there no reason to wait for the block's pages? They are here; or it has another own node's copies for a partner; or its
+   payload is not to be had, and the node `by` sends what remains of it (lost_recall_lacked). */
+static bool is_settled(struct engine *engine, const struct gossip_log_view *log, uint64_t block, const uint8_t *by) {
+    struct recall_place place;
+    uint32_t features = FEATURES_HERE;
+    if (recall_place_find(engine, log->node_id, block, &place)) return true;
+    if (block <= log->head_durable && copied_block(engine, log->node_id, block)) return true;
+    if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
+    return (features & FEATURE_RETIRED) && !gossip_payload_coming(engine->gossip, log->node_id, block) &&
+           !store_payload_exists(engine->store, log->node_id, block);
+}
+
 static bool row_look(void *context, const char *key, struct bytes value) {
     struct looking *looking = context;
     struct engine *engine = looking->engine;
@@ -246,7 +270,8 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     }
     looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return false;
-    bool done = !due || withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
+    bool done = !due || is_settled(engine, &log, recall.block, value.data);
+    if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
     if (!done) {
         /* Can this node read the recalled block, now or later? If the block's lost author node belongs to this agency, this node

@@ -12,7 +12,7 @@
 #include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/ownlog/statement.h"
-#include "node/control/secrecy.h"
+#include "node/engine/recall/recalled.h"
 
 #define LOST_RECALL_TYPE "comity-recall-lost"
 
@@ -37,6 +37,10 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
 /* Tells a partner again the recalls that were carried out here since that time: it was unpinned, or away until they expired. */
 enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner,
                             uint64_t since_ms) MUST_USE;
+/* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains: the other readers have
+   dropped the payload. */
+void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
+                        const uint8_t reader[static NODE_ID_BYTES]);
 /* May the store still contain items that were recalled on behalf of a lost node? */
 bool lost_recall_waits(const struct engine *engine);
 

@@ -9,6 +9,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/recall/lost_recall.h"
 
 #include <string.h>
 
@@ -121,6 +122,9 @@ static void said_keep(struct engine *engine, struct store_batch *batch, const ui
     receipt.round = recalled.round;
     receipt.index = (uint16_t)index;
     *(said->state == RECALL_ERASED ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
+    const bool serves = memcmp(recalled.by, engine->node_id, NODE_ID_BYTES) == 0 || lost_recall_of(engine, recalled.by);
+    if (err == OK && direct && recalled.told.count > 0 && serves && said->count == 0 && said->state == RECALL_ERASED)
+        lost_recall_lacked(engine, batch, block, reader);
     if (err == OK) err = receipt_keep(engine, batch, block, &receipt);
     if (err != OK && err != ERR_NOT_FOUND)
         engine_tell(engine, LOG_RECALL_FAILED, NULL, "a receipt cannot be kept: %s", err_text(err));

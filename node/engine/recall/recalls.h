@@ -219,9 +219,9 @@ void withdraw_said_again(struct engine *engine, struct store_batch *batch, const
 /* Can the pages be read from which the recall removes items? */
 bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall);
 /* Carries out a recall that an agency makes on behalf of its lost node, which published the items (lost_recall.h): removes the
-   items selected in `recall`, and sends receipts. False: the items are not stored here. */
-bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) MUST_USE;
+   items selected in `recall`, drops the payload, and sends receipts. */
+void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause);
 /* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block);

@@ -12,7 +12,6 @@
 #include "node/engine/recall/ending.h"
 #include "node/engine/objects/object.h"
 #include "node/store/read_failures.h"
-#include "node/engine/memory/copied.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -196,13 +195,7 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
     return left.map_bytes > 0;
 }
 
-/* Does the block hold another own node's copies for a partner, and is its entry here? This node waits for none of its items. */
-static bool is_foreign_copy(struct engine *engine, const uint8_t *node_id, uint64_t block) {
-    struct gossip_log_view log;
-    return gossip_log_find(engine->gossip, node_id, &log) && block <= log.head_durable && copied_block(engine, node_id, block);
-}
-
-bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) {
     struct recall_place place;
     const uint64_t block = recall->block, now_ms = engine_wall_ms(engine);
@@ -210,7 +203,6 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     struct recall marked;
     struct recall_row row;
     const bool stored = recall_place_find(engine, node_id, block, &place);
-    if (!stored && !is_foreign_copy(engine, node_id, block)) return false;
     if (recall_row_get(engine, node_id, block, &row) != OK) {
         row = (struct recall_row){.by = block + 1, .noted_ms = now_ms, .recall = {.block = block}};
         engine_must_step(engine, &event);
@@ -233,7 +225,6 @@ bool withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     recall_receipt_say(engine, batch, node_id, &row, row.state);
     recall_await_erased(engine, node_id, block);
     engine->counters.objects_withdrawn += row.count;
-    return true;
 }
 
 void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],

@@ -4,6 +4,7 @@
 #include "node/engine/policy/groups.h"
 #include "gossip/statements/share.h"
 #include "node/engine/sharing/group_errands.h"
+#include "node/engine/recall/awaited.h"
 
 #include <string.h>
 
@@ -54,6 +55,24 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
     }
 }
 
+static void reason_put(struct buf *out, const struct group_known *known) { buf_put_format(out, "the group %s is over", group_name(known)); }
+
+/* A sibling recalls its items itself, unless it is lost first. A former member hears of the end in no other way. */
+static void sibling_await(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                          const struct recall_place *place, const struct recall *marked) {
+    struct buf reason = {0};
+    reason_put(&reason, known);
+    for (uint32_t i = 0; i < 8u * marked->map_bytes; i++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (!recall_marked(marked, i) || store_item(engine->store, place->cursor + i, &head, &item, &encoded) != OK) continue;
+        const struct item_place where = item_place_of(&head, place->cursor + i);
+        awaited_add(engine, batch, &where, &item, RECALL_BY_AUTHOR, bytes_of_buf(&reason));
+    }
+    buf_free(&reason);
+}
+
 /* Purges another author's block in one step: the items, their proofs, and the payload, which the node's prekeys can open for up to
    75 days. A later recall by the author has the same effect. */
 static void block_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page_head *head) {
@@ -62,6 +81,7 @@ static void block_purge(struct engine *engine, struct store_batch *batch, struct
     if (!recall_place_find(engine, head->node_id, head->seq, &place)) return;
     block_marks(engine, &place, known->id, &marked);
     if (marked.map_bytes == 0) return;
+    if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) sibling_await(engine, batch, known, &place, &marked);
     withdraw_items(engine, batch, &place, &marked, TOMBSTONE_GROUP);
     prove_withdraw(engine, batch, head->node_id, head->seq, 0);
     withdraw_bar(engine, batch, head->node_id, head->agency_id, place.holder, &marked);
@@ -109,7 +129,7 @@ static bool walk(struct engine *engine, struct group_known *known) {
 static void task_begin(struct engine *engine, const struct group_known *known) {
     struct recall_task *task = &group_errands_of(engine)->purge;
     recall_task_free(task);
-    buf_put_format(&task->reason, "the group %s is over", group_name(known));
+    reason_put(&task->reason, known);
     task->cause = RECALL_BY_AUTHOR;
 }
 

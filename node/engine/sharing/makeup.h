@@ -17,7 +17,6 @@
 #include "node/engine/runtime/state.h"
 
 struct block_body;
-struct recall_place;
 
 /* The state in which a reader was last made up for. */
 struct makeup_reader {
@@ -75,9 +74,6 @@ bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64
    what it can no longer fetch, recalls in a lost node's place among it. */
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
-/* Queues the objects of one of the agency's blocks. `anew`: also for the nodes that the block itself was sealed to. */
-void makeup_place_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                      const uint8_t agency_id[static AGENCY_ID_BYTES], bool anew);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`. */

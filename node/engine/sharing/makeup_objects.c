@@ -205,27 +205,6 @@ static bool has_node(struct bytes node_ids, const uint8_t *node_id) {
     return false;
 }
 
-/* Queues the items of a block, without those that `recall` marks unless it is null. */
-static void remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                        const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
-    const uint32_t items = place->own ? place->items : place->map_count + 1;
-    struct spans remains = {0};
-    uint32_t held;
-    for (uint32_t i = 0; i < items && i < BLOCK_ITEMS_MAX; i++)
-        if (!(recall && recall_marked(recall, i)) && recall_place_of(place, i, &held) &&
-            spans_add(&remains, place->cursor + held, place->cursor + held + 1) != OK)
-            engine_fail(engine, "out of memory for the objects owed to an agency");
-    if (remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from)) flags |= OWED_NAMED;
-    owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), remains.list, remains.count);
-    owed_of(engine)->look_ms = 0;
-    spans_free(&remains);
-}
-
-void makeup_place_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                      const uint8_t agency_id[static AGENCY_ID_BYTES], bool anew) {
-    remains_owe(engine, batch, place, NULL, agency_id, anew ? OWED_ANEW : 0);
-}
-
 /* Was the agency left out, and may it lack the block? It has fetched all that was published before `fetched_ms`. */
 static bool missed(const struct replaced *replaced, const struct agency *agency, uint64_t fetched_ms) {
     return replaced->published_ms >= fetched_ms && exchange_is_reader(agency, bytes_of_buf(&replaced->before)) &&
@@ -260,9 +239,9 @@ void makeup_recalled(struct engine *engine, struct store_batch *batch, const uin
     for (size_t i = 0; here && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (gained_node(&replaced, agency))
-            remains_owe(engine, batch, &replaced.place, recall, agency->id, 0);
+            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, 0);
         else if (missed(&replaced, agency, online_ms(engine, agency)) && recipients_unreachable(engine, agency->id))
-            remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_ANEW);
+            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_ANEW);
     }
     buf_free(&replaced.before);
     buf_free(&replaced.after);
@@ -284,7 +263,7 @@ static enum err carrier_compare(void *context, const char *key, struct bytes val
                    carrier = value.size == 8 ? get_be64(value.data) : 0;
     if (recall_place_find(engine, engine->node_id, carrier, &replaced->place) && replaced->place.holder == holder &&
         replaced_read(engine, replaced, holder, carrier) && missed(replaced, repinned->agency, repinned->fetched_ms))
-        remains_owe(engine, repinned->batch, &replaced->place, NULL, repinned->agency->id, OWED_ANEW);
+        recall_remains_owe(engine, repinned->batch, &replaced->place, NULL, repinned->agency->id, OWED_ANEW);
     return OK;
 }
 
@@ -342,7 +321,7 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     const bool sealed = sent_to_node(readers, returned->node_id);
     if (!sent_to_agency(engine, readers, returned->agency_id) || (sealed && publisher_fetchable(engine, body->expires_ms))) return;
     if (recall_place_find(engine, node_id, seq, &returned->place) && !(own && owed_is_copy(engine, returned->place.cursor)))
-        makeup_place_owe(engine, returned->batch, &returned->place, returned->agency_id, sealed);
+        recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, sealed ? OWED_ANEW : 0);
 }
 
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,

@@ -44,7 +44,7 @@ const struct known known_histories[] = {
     {"a new pin does not reach a sibling that was away for months",
      "unpin a1 b; wait 1500; stop a2; days 76; pin a1 b; start a2; settle; publish a2 o6 red bd value", CURED},
     {"a twice restored reader requests a payload that a lost node's recall has dropped",
-     "backup c1; lose c1; publish a1 o1 green all plain; restore c1; revoke a1; recall a2 o1 filter; lose c1", OPEN},
+     "backup c1; lose c1; publish a1 o1 green all plain; restore c1; revoke a1; recall a2 o1 filter; lose c1", CURED},
     {"the payload of a kept list stays in transit when both nodes are lost",
      "edition a1 o0 c self; backup a2; revoke a1; lose a2", OPEN},
     {"an unpinned reader lacks the rest of a block that another node narrows",
@@ -159,6 +159,12 @@ const struct known known_histories[] = {
     {"a value leaves its list while its block is being replaced",
      "edition a2 o023 bcd first; stop a2; wait 1500; edition a1 o02 bd first; edition a1 o2 b first; start a2; unlist a2 "
      "o3", CURED},
+    {"a group is closed while a node is lost",
+     "group a1 hidden; admit a1 b; backup a1; publish a1 o3 red group plain; lose a1; close a2", CURED},
+    {"a former member, when the group is closed after its author's node was lost",
+     "group a1 plain; admit a1 b; settle; publish a1 o0 green group plain; settle; remove a1 b; revoke a1; close a2", CURED},
+    {"the rest of a lost node's block, for a reader that was off",
+     "backup d1; publish a1 o01 green all plain; revoke a1; recall a2 o1 id; lose d1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
