@@ -63,11 +63,13 @@
 #define FEATURE_PROTECTION (1u << 25)
 /* the node understands requests to preserve and to produce data, attachments of requests, and requests that are issued again */
 #define FEATURE_PRESERVATION (1u << 26)
+/* the node repeats a receipt when it is asked for one */
+#define FEATURE_RECEIPT_ASK (1u << 27)
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LISTS | FEATURE_STALE | FEATURE_RULES | FEATURE_RETIRED | FEATURE_STANDINGS |                 \
      FEATURE_TRANSFERS | FEATURE_LACKS | FEATURE_PERSON_KINDS | FEATURE_KEPT | FEATURE_CHARTERS | FEATURE_SAY |                    \
      FEATURE_GIVES_BACK | FEATURE_STRENGTH | FEATURE_CASES | FEATURE_CORRECTIONS | FEATURE_HITS | FEATURE_MEMORY |                 \
-     FEATURE_TEXTS_PAYLOAD | FEATURE_PROTECTION | FEATURE_PRESERVATION)
+     FEATURE_TEXTS_PAYLOAD | FEATURE_PROTECTION | FEATURE_PRESERVATION | FEATURE_RECEIPT_ASK)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
     uint64_t minutes = now_ms / FEATURES_MINUTE_MS;

@@ -496,6 +496,7 @@ static const struct message_type messages[] = {
     {INQUIRY_LONGER_TYPE, topic_hear, false},
     {ALERT_RECEIPT_TYPE, topic_hear, true},
     {RECALL_RECEIPT_TYPE, recall_receipt_take, true},
+    {RECALL_RECEIPT_ASK_TYPE, recall_receipt_asked, true},
     {LOST_RECALL_TYPE, lost_recall_take, false},
     {INTRODUCTION_TYPE, introduction_take, false},
     {PRESHARED_TYPE, preshared_take, false},

@@ -170,6 +170,8 @@
 /* followed by the node id and number of a recalled block; lists the re-shared objects in that block, for which this node still owes
    a recall receipt to their original authors */
 #define META_RECEIPT_OWED      "secret/third/"
+/* followed by NODE/BLOCK; stores that the receipt waits for those to whom objects of the block were passed on */
+#define META_PASSED_ON "passed-on/"
 #define META_RECALL_NOTICE     "secret/notice/"           /* followed by a serial number; stores who recalled an object, and why */
 /* followed by a serial number; stores a recall that another node of this agency has to carry out */
 #define META_RECALL_ORDER      "secret/order/"

@@ -5,7 +5,6 @@
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
-#include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
@@ -136,7 +135,6 @@ static void log_take_again(struct engine *engine, const struct gossip_log_view *
         err = store_meta_each(engine->store, name, ours_take, engine);
         if (err == OK) err = recalls_load_again(engine, view->node_id);
         if (err == OK) (void)unread_load(engine, view->node_id);
-        if (err == OK) recall_receipts_pinned(engine, view->node_id, end);
     }
     /* The proof of a fork is kept even if the entries are gone. */
     snprintf(name, sizeof name, META_FORK "%s", hex);

@@ -8,9 +8,12 @@
 
 #define RECALL_NOTICE_TYPE      "comity-recall"
 #define RECALL_RECEIPT_TYPE     "comity-receipt"
+#define RECALL_RECEIPT_ASK_TYPE "comity-receipt-ask"
 #define RECALL_REASON_BYTES_MAX 1024
 /* The reason with which every release recalls single versions, so that an older one may count again. */
 #define RECALL_REASON_ALONE "deleted over TAXII"
+/* The reason with which an agency recalls what it has passed on. */
+#define RECALL_REASON_PASSED "its author recalled it"
 /* The reason for items that have left their list. Their object's other versions stay, and nobody waits for receipts. */
 #define RECALL_REASON_LEFT "it has left its list"
 
@@ -56,5 +59,11 @@ struct recall_receipt {
     uint32_t index; /* of that object in the block; both fields come from the object's proof */
 };
 SCHEMA_FOR(recall_receipt);
+
+struct recall_receipt_ask {
+    uint8_t node_id[NODE_ID_BYTES]; /* the author's node */
+    uint64_t block;
+};
+SCHEMA_FOR(recall_receipt_ask);
 
 #endif

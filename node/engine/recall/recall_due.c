@@ -1,9 +1,11 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
+#include "node/engine/recall/passed_on.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* Tracks this agency's recalls that some reader has not answered yet: how many, and since when. A receipt triggers a check of its
    block. Readers that are revoked or no longer pinned are not waited for, so all blocks are also checked in turn. */
@@ -13,6 +15,7 @@
 #define STORED_MS  500 /* a receipt is on disk by then; if not, the periodic check finds it */
 #define AGAIN_MS   60000
 #define AGAIN_EACH 256
+#define ASK_MS     30000 /* a missing receipt is asked for after this time; the pause doubles up to a day */
 
 static void due_append(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
     struct recalls *recalls = recalls_of(engine);
@@ -28,6 +31,9 @@ static void due_append(struct engine *engine, struct own_block block, const stru
                                                              .noted_ms = recalled->time_ms,
                                                              .waiting = !before,
                                                              .look_ms = 1,
+                                                             .passed_on = bytes_equal_text(recalled->reason, RECALL_REASON_PASSED),
+                                                             .ask_ms = engine_monotonic_ms(engine) + ASK_MS,
+                                                             .pause_ms = ASK_MS,
                                                              .before = before};
     recalls->due_next_ms = 0;
 }
@@ -69,7 +75,19 @@ void recall_due_again(struct engine *engine, uint64_t block) {
         if (recalls->due[i].block.seq == block) look_later(recalls, &recalls->due[i], engine_monotonic_ms(engine) + STORED_MS);
 }
 
-static void reader_count(void *context, const struct recall_reader *reader) { *(uint32_t *)context += reader->awaited; }
+struct counting {
+    struct engine *engine;
+    struct own_block block;
+    uint32_t waiting;
+    bool asks, asked;
+};
+
+static void reader_count(void *context, const struct recall_reader *reader) {
+    struct counting *counting = context;
+    counting->waiting += reader->awaited;
+    if (counting->asks && reader->awaited && !reader->unknown && reader->receipt.index == RECEIPT_DIRECT)
+        counting->asked |= recall_receipt_ask(counting->engine, counting->block, reader->receipt.node_id);
+}
 
 /* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. */
 static bool is_void(struct engine *engine, struct own_block block) {
@@ -97,11 +115,15 @@ static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t 
 
 /* True when no receipt is outstanding any more. */
 static bool block_look(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
-    uint32_t waiting = 0;
+    struct counting counting = {.engine = engine, .block = due->block, .asks = engine_monotonic_ms(engine) >= due->ask_ms};
     due->look_ms = 0;
     if (is_void(engine, due->block)) return true;
-    if (recall_readers(engine, due->block, reader_count, &waiting) != OK) waiting++;
-    due->waiting = waiting;
+    if (recall_readers(engine, due->block, reader_count, &counting) != OK) counting.waiting++;
+    due->waiting = counting.waiting;
+    if (counting.asked) {
+        due->pause_ms = MIN(2 * due->pause_ms, RECALL_OVERDUE_MS);
+        due->ask_ms = engine_monotonic_ms(engine) + due->pause_ms;
+    }
     if (due->waiting > 0) {
         overdue_say(engine, due, now_ms);
         return false;
@@ -133,12 +155,16 @@ void recall_due_pump(struct engine *engine) {
             struct recall_due due = recalls->due[i];
             bool look = due.look_ms != 0 && due.look_ms <= monotonic_ms && looked < LOOK_EACH;
             looked += look;
-            if (look && block_look(engine, &due, now_ms)) continue;
+            if (look && block_look(engine, &due, now_ms)) {
+                recalls->passed_on_due |= due.passed_on;
+                continue;
+            }
             if (due.look_ms != 0) look_later(recalls, &due, due.look_ms > monotonic_ms ? due.look_ms : monotonic_ms + LOOK_MS);
             recalls->due[kept++] = due;
         }
         recalls->due_count = kept;
     }
+    passed_on_work(engine);
     engine_wake_at(engine, recalls->due_next_ms);
 }
 

@@ -3,20 +3,18 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
-#include "node/engine/objects/object.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/passed_on.h"
 
 #include <string.h>
 
 /* A receipt's key: the first bytes of the block's node 4, the block 6, the first bytes of the reader 12, the index 2. */
 #define BLOCK_BYTES 10
-#define HEIR_MS     (24ull * 3600 * 1000) /* for how long after a restore partners may still seal to the lost node alone */
-#define UNSENT_MS   (24ull * 3600 * 1000) /* for how long a receipt may have waited for a link when its author was unpinned */
 
 /* The value. Its first fields only rise, so that the greater of two values is the one that has come further. */
 struct kept_receipt {
@@ -161,13 +159,6 @@ static void send(struct engine *engine, struct store_batch *batch, const struct 
                      engine_agency_name(engine, agency_id), err_text(err));
 }
 
-/* An author counts a restored node among the readers of the lost one, also of a block whose secret it has not got. */
-static bool may_be_heir(struct engine *engine, const uint8_t *node_id, const struct recall_row *row) {
-    uint64_t restored_ms;
-    return row->recall.replacement != 0 && meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK &&
-           object_written_ms(engine, node_id, row->recall.block, 0) < restored_ms + HEIR_MS;
-}
-
 static bool keeps_memory(const struct engine *engine, const struct agency_node *node) {
     uint32_t features;
     return !node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_MEMORY) != 0;
@@ -188,15 +179,58 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
     const struct agency_node *author = agency ? agency_node_find(agency, node_id) : NULL;
     const bool own = memcmp(row->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0, reads = row->reader == OURS_YES;
     const bool here = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0, lost = author && author->revoked;
-    if (!here && !reads && (state != RECALL_ERASED || !may_be_heir(engine, node_id, row))) return;
+    if (!here && !reads) return;
     if (own) said_keep(engine, batch, engine->node_id, &receipt);
     /* The state "kept" goes only to nodes that know it. Others get "erased" when the hold is lifted. */
     if (here || (state == RECALL_KEPT && !(agency && announced_agency(engine, agency, FEATURE_KEPT)))) return;
-    send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, !reads);
+    send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, false);
     /* The author's node may be off or lost before it has told its siblings. */
     for (size_t i = 0; author && !lost && !own && state != RECALL_WITHDRAWN && i < agency->node_count; i++)
         if (&agency->nodes[i] != author && keeps_memory(engine, &agency->nodes[i]))
             send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
+}
+
+enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row) {
+    if (row->state != RECALL_ERASED) return row->state;
+    if (passed_on_awaited(engine, node_id, row->recall.block)) return RECALL_WITHDRAWN;
+    return holds_have(engine, node_id, row->recall.block) ? RECALL_KEPT : RECALL_ERASED;
+}
+
+/* --- repeating --- */
+
+static void repeat(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall_row *row,
+                   const uint8_t *to) {
+    const enum recall_state state = recall_receipt_state(engine, node_id, row);
+    const struct recall_receipt receipt = receipt_of(node_id, row, state, state == RECALL_ERASED ? row->erased_ms : row->withdrawn_ms);
+    send(engine, batch, &receipt, row->agency_id, to, true);
+}
+
+bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]) {
+    struct recall_receipt_ask ask = {.block = block.seq};
+    struct gossip_log_view log;
+    uint32_t features;
+    if (!announced_find(announced_of(engine), reader, &features) || !(features & FEATURE_RECEIPT_ASK)) return false;
+    if (!gossip_log_find(engine->gossip, reader, &log) || !log.linked) return false;
+    memcpy(ask.node_id, block.node_id, NODE_ID_BYTES);
+    const struct statement statement = {.type = RECALL_RECEIPT_ASK_TYPE,
+                                        .schema = recall_receipt_ask_schema(),
+                                        .record = &ask,
+                                        .agencies = log.agency_id,
+                                        .agency_count = memcmp(log.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .over_link = true,
+                                        .only_link = true,
+                                        .node_id = reader};
+    return statement_publish(engine, NULL, &statement) == OK;
+}
+
+void recall_receipt_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct recall_receipt_ask ask;
+    struct recall_row row;
+    if (!recall_receipt_ask_read(&ask, seen->item->text) || recall_row_get(engine, ask.node_id, ask.block, &row) != OK) return;
+    if (memcmp(row.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0 || recall_only_here(engine, ask.node_id, &row)) return;
+    if (row.state != RECALL_NOTED) repeat(engine, batch, ask.node_id, &row, seen->node_id);
 }
 
 struct repeating {
@@ -211,10 +245,7 @@ static bool row_repeat(void *context, const char *key, struct bytes value) {
     struct recall_row row;
     (void)key;
     if (recall_row_read(&row, value) != OK || row.reader != OURS_YES || row.state != RECALL_ERASED) return true;
-    const bool held = holds_have(repeating->engine, repeating->lost, row.recall.block);
-    const struct recall_receipt receipt = receipt_of(repeating->lost, &row, held ? RECALL_KEPT : RECALL_ERASED, row.erased_ms);
-    if (row.erased_ms >= repeating->since_ms)
-        send(repeating->engine, repeating->batch, &receipt, row.agency_id, repeating->heir, true);
+    if (row.erased_ms >= repeating->since_ms) repeat(repeating->engine, repeating->batch, repeating->lost, &row, repeating->heir);
     return true;
 }
 
@@ -226,9 +257,4 @@ void recall_receipts_again(struct engine *engine, struct store_batch *batch, con
     prefix[strlen(META_RECALL) + 2 * NODE_ID_BYTES + 1] = 0;
     if (store_meta_each(engine->store, prefix, row_repeat, &repeating) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of recalled blocks cannot be read");
-}
-
-void recall_receipts_pinned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t last_seq) {
-    const uint64_t heard_ms = object_written_ms(engine, node_id, last_seq, 0);
-    recall_receipts_again(engine, NULL, node_id, node_id, heard_ms > UNSENT_MS ? heard_ms - UNSENT_MS : 0);
 }

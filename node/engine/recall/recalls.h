@@ -95,6 +95,8 @@ struct recall_due {
     uint64_t look_ms;
     /* the recall was made by another node, or before this one last started, so the operator gets no notice when it completes */
     bool before;
+    bool passed_on;            /* it takes back what this agency had passed on (passed_on.h) */
+    uint64_t ask_ms, pause_ms; /* when the readers that have not answered are asked next, and the pause before that */
 };
 /* most unconfirmed recalled blocks that are tracked; only `comity recall status` shows further ones */
 #define RECALL_DUE_MAX    65536
@@ -112,6 +114,7 @@ struct recalls {
     /* monotonic time of the next periodic check of the recalled blocks that still lack receipts (`due`); this check runs even if no
        receipt arrives */
     uint64_t due_look_ms;
+    bool passed_on_due; /* a receipt that was held back may be due (passed_on.h) */
     struct recall_waiting *waiting;
     size_t count, capacity;
     /* a commit that changes stored pages is in progress; only one may run at a time, or two commits could start from the same old

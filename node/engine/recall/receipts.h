@@ -28,10 +28,11 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
 /* Repeats for a restored node the receipts that the lost one was sent since `since_ms`. */
 void recall_receipts_again(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES],
                            const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms);
-/* No receipt goes to an agency that is not pinned. Repeats the last ones for a node that is pinned again, and whose stored log ends
-   at `last_seq`. */
-void recall_receipts_pinned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t last_seq);
-statement_handler recall_receipt_take;
+/* The state that the author is told. */
+enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
+/* Asks a node for its receipt: it may have sent one in vain, or not know that it counts as a reader. False: it cannot be asked. */
+bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]);
+statement_handler recall_receipt_take, recall_receipt_asked;
 /* Merges a receipt with the earlier ones of its reader, in whatever order they come. */
 enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block,
                       const struct receipt *receipt) MUST_USE;

@@ -230,9 +230,8 @@ void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
 void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                          uint64_t block) {
     struct recall_row row;
-    if (recall_row_get(engine, node_id, block, &row) != OK || !recall_for_lost(engine, node_id, &row)) return;
-    const bool kept = row.state == RECALL_ERASED && holds_have(engine, node_id, block);
-    recall_receipt_say(engine, batch, node_id, &row, kept ? RECALL_KEPT : row.state);
+    if (recall_row_get(engine, node_id, block, &row) == OK && recall_for_lost(engine, node_id, &row))
+        recall_receipt_say(engine, batch, node_id, &row, recall_receipt_state(engine, node_id, &row));
 }
 
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
@@ -363,9 +362,9 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
     row.state = RECALL_ERASED;
     row.erased_ms = engine_wall_ms(engine);
     recall_row_put(batch, waiting->node_id, waiting->block, &row);
-    const bool held = holds_have(engine, waiting->node_id, waiting->block);
-    recall_receipt_say(engine, batch, waiting->node_id, &row, held ? RECALL_KEPT : row.state);
-    if (!held) relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
+    const enum recall_state told = recall_receipt_state(engine, waiting->node_id, &row);
+    if (told != RECALL_WITHDRAWN) recall_receipt_say(engine, batch, waiting->node_id, &row, told);
+    if (!holds_have(engine, waiting->node_id, waiting->block)) relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
     meter_stop(engine, &meter, 0);
     return true;
 }

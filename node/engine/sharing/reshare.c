@@ -18,6 +18,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/passed_on.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -26,7 +27,6 @@
    sent twice, and is recalled when the author recalls the object. */
 
 #define READERS_MAX 64
-#define REASON_GONE "its author recalled it"
 
 /* An object that this node passed on. */
 struct share_row {
@@ -134,8 +134,10 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
         if (memcmp(row.node_id, node_id, NODE_ID_BYTES) != 0) continue;
         row.gone = recall_marked(recall, row.index);
         if (!row.gone && recall->replacement == 0) continue;
-        if (row.gone) exchanges_of(engine)->withdrawing = true;
-        if (!row.gone) {
+        if (row.gone) {
+            exchanges_of(engine)->withdrawing = true;
+            passed_on_await(engine, batch, node_id, recall->block);
+        } else {
             row.index = recall_index_behind(recall, row.index);
             row.seq = recall->replacement;
         }
@@ -170,7 +172,7 @@ static enum err lost_carrier_end(struct engine *engine, const struct share_row *
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
     ending_one(engine, batch, (struct object_name){row->author, row->object_id}, cursor, RECALL_BY_AUTHOR,
-               (struct ending_reason){.text = bytes_of_text(REASON_GONE)});
+               (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
     store_commit(engine->store, batch, 0);
     return OK;
 }
@@ -200,6 +202,7 @@ static void tombstone_forget(struct engine *engine) {
             }
     store_commit(engine->store, batch, 0);
     buf_clear(numbers);
+    exchanges_of(engine)->withdrawing = true; /* the next look finds whether that was all */
 }
 
 /* Starts one task that recalls all of this node's re-shares of objects that their authors have recalled. False: there are no such
@@ -222,9 +225,10 @@ static bool tombstone_begin(struct engine *engine) {
         buf_put_u64(&exchanges->withdrawn_rows, records->rows[i].number);
         if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, "out of memory for a recall");
     }
+    if (exchanges->withdrawn_rows.size == 0 && exchanges->withdraw_ms == 0) passed_on_recalled(engine);
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;
-    buf_put_text(&exchanges->withdrawn.reason, REASON_GONE);
+    buf_put_text(&exchanges->withdrawn.reason, RECALL_REASON_PASSED);
     exchanges->withdrawn.active = true;
     return true;
 }

@@ -40,7 +40,7 @@ const struct known known_histories[] = {
      "backup b1; publish b1 o0 amber a plain; lose b1; restore b1; withdraw b1 o0", CURED},
     {"a recall is complete while a member of a hidden group is off",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; stop c1; recall b1 o0 id; "
-     "settle", OPEN},
+     "settle", CURED},
     {"a new pin does not reach a sibling that was away for months",
      "unpin a1 b; wait 1500; stop a2; days 76; pin a1 b; start a2; settle; publish a2 o6 red bd value", CURED},
     {"a twice restored reader requests a payload that a lost node's recall has dropped",
@@ -165,6 +165,8 @@ const struct known known_histories[] = {
      "group a1 plain; admit a1 b; settle; publish a1 o0 green group plain; settle; remove a1 b; revoke a1; close a2", CURED},
     {"the rest of a lost node's block, for a reader that was off",
      "backup d1; publish a1 o01 green all plain; revoke a1; recall a2 o1 id; lose d1", CURED},
+    {"a reader that cannot open the epoch after months",
+     "publish b1 o2 amber a plain; stop a2; days 76; recall b1 o2 id", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

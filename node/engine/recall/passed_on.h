@@ -1,0 +1,21 @@
+/* passed on: an author does not know to whom a reader has passed an object on. So that reader reports a recalled block as erased only
+   when its own readers have erased their copies. PROTOCOL.md 5.6
+
+   Meta key "passed-on/NODE/BLOCK": the receipt for this block is held back. Value: when the recall came, and when this
+   agency had recalled its copies (8 bytes each; 0: not yet). */
+#ifndef NODE_PASSED_ON_H
+#define NODE_PASSED_ON_H
+
+#include "crypto/agency.h"
+
+struct engine;
+struct store_batch;
+
+/* Call when an object of the block is recalled that this agency has passed on. */
+void passed_on_await(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
+/* Call when this agency has recalled all such copies. */
+void passed_on_recalled(struct engine *engine);
+bool passed_on_awaited(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
+void passed_on_work(struct engine *engine);
+
+#endif
