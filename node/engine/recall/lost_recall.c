@@ -241,11 +241,14 @@ static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *
 static bool is_settled(struct engine *engine, const struct gossip_log_view *log, uint64_t block, const uint8_t *by) {
     struct recall_place place;
     uint32_t features = FEATURES_HERE;
+    uint64_t restored_ms;
     if (recall_place_find(engine, log->node_id, block, &place)) return true;
     if (block <= log->head_durable && copied_block(engine, log->node_id, block)) return true;
     if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
-    return (features & FEATURE_RETIRED) && !gossip_payload_coming(engine->gossip, log->node_id, block) &&
-           !store_payload_exists(engine->store, log->node_id, block);
+    if (!(features & FEATURE_RETIRED) || gossip_payload_coming(engine->gossip, log->node_id, block)) return false;
+    if (!store_payload_exists(engine->store, log->node_id, block)) return true;
+    /* A relay keeps it for readers of earlier releases. A restored node's backup may open it, so that one does not. */
+    return meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK && recall_reads(engine, log->node_id, block) == OURS_NO;
 }
 
 static bool row_look(void *context, const char *key, struct bytes value) {
@@ -295,7 +298,9 @@ void lost_recall_work(struct engine *engine) {
     struct recalls *recalls = recalls_of(engine);
     struct looking looking = {.engine = engine};
     uint64_t now_ms = engine_monotonic_ms(engine);
-    if (recalls->lost_blocks.size > 0 && now_ms >= recalls->lost_again_ms) recalls->lost_due = true;
+    const bool changed = recalls->lost_changes != engine->recipients_changes;
+    recalls->lost_changes = engine->recipients_changes;
+    if (recalls->lost_blocks.size > 0 && (changed || now_ms >= recalls->lost_again_ms)) recalls->lost_due = true;
     if (!recalls->lost_due || recalls->writing || !store_terms_ready(engine->store)) return;
     engine_settle(engine); /* makes the pages of a block that has just arrived visible */
     buf_clear(&recalls->lost_blocks);

@@ -140,6 +140,7 @@ struct recalls {
     struct buf lost_blocks; /* lost nodes' recalled blocks that have not arrived yet: node id (16 bytes), block (8) */
     /* when to retry the recalls that wait for blocks of lost nodes (`lost_blocks`), even if none of these blocks has arrived */
     uint64_t lost_again_ms;
+    uint64_t lost_changes; /* those of the pinned agencies at the last look: a revocation may arrive after the recall */
 };
 MODULE_STATE(recalls);
 
