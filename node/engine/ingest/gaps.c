@@ -132,7 +132,8 @@ static bool agency_ask(struct engine *engine, const struct agency *agency) {
     bool asked = false;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         if (node->revoked || !announced_find(announced_of(engine), node->id, &features) || !(features & FEATURE_RETIRED)) continue;
-        if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked) continue;
+        if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked)
+            continue;
         asked |= successors_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
     }
     return asked;

@@ -54,7 +54,8 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
-    if (reads && content == CONTENT_OBJECTS) recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
+    if (reads && content == CONTENT_OBJECTS)
+        recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 
@@ -83,7 +84,8 @@ void gaps_copy(struct engine *engine, struct store_batch *batch, const uint8_t n
     if (!agency) return;
     makeup_returned(engine, batch, agency, node_id, since_ms);
     memcpy(row, engine->node_id, NODE_ID_BYTES);
-    if (agency != gossip_agency(engine->gossip, 0)) answer(engine, batch, agency, node_id, (struct gaps_told){bytes_of(row, sizeof row)});
+    if (agency != gossip_agency(engine->gossip, 0))
+        answer(engine, batch, agency, node_id, (struct gaps_told){bytes_of(row, sizeof row)});
 }
 
 void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms) {

@@ -145,8 +145,8 @@ void sent_work(struct engine *engine) {
     if (err != OK) engine_event(engine, LOG_STORE_DAMAGED, NULL, "the readers of an epoch cannot be recorded: %s", err_text(err));
 }
 
-void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
-                       const struct sent_reader *reader) {
+void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       uint64_t epoch, const struct sent_reader *reader) {
     uint8_t key[MEMORY_KEY_BYTES_MAX], row[ROW_BYTES];
     const struct memory_fact fact = {.kind = FACT_WITNESS, .key = bytes_of(key, sizeof key), .value = bytes_of(row, sizeof row)};
     enum err err = memory_get(engine, FACT_EPOCH, epoch_key(key, node_id, epoch), NULL);

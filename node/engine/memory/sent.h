@@ -54,8 +54,8 @@ enum err sent_audience_of_all(struct engine *engine, struct store_batch *batch, 
 enum err sent_audience_readers(struct engine *engine, const struct sent_audience *audience, struct sent_readers *out) MUST_USE;
 
 /* Records a reader of an epoch whose audience was lost with its author. */
-void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
-                       const struct sent_reader *reader);
+void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       uint64_t epoch, const struct sent_reader *reader);
 /* Records that this node has accepted `heir` as the successor of the node `lost`. */
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
                     const uint8_t lost[static NODE_ID_BYTES]);

@@ -64,8 +64,8 @@ bool recall_page_next(struct engine *engine, const struct recall_place *place, u
 bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t *held);
 /* Queues the items of one of the agency's blocks for a reader, without those that `recall` marks unless it is null. `flags` are
    those of ownlog/owed.h. */
-void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place, const struct recall *recall,
-                        const uint8_t *agency_id, unsigned flags);
+void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                        const struct recall *recall, const uint8_t *agency_id, unsigned flags);
 /* Do the rules of the object's group allow the agency `via` to re-share this object? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
 /* Did the author recall item `index` of this block? Also follows the item into later blocks, in which it was republished after

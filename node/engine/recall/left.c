@@ -216,7 +216,8 @@ static enum err row_again(void *context, const char *key, struct bytes value) {
     struct recall hidden;
     struct recall_place place;
     uint8_t node_id[NODE_ID_BYTES], author[AGENCY_ID_BYTES];
-    if (!row_read(&row, &hidden, value) || !hex_decode(node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_LEFT), 2ul * NODE_ID_BYTES)))
+    if (!row_read(&row, &hidden, value) ||
+        !hex_decode(node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_LEFT), 2ul * NODE_ID_BYTES)))
         return OK;
     if (!recall_place_find(engine, node_id, strtoull(strrchr(key, '/') + 1, NULL, 16), &place)) return OK;
     for (uint32_t i = 0; i < 8u * hidden.map_bytes; i++) {

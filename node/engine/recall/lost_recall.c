@@ -248,7 +248,8 @@ static bool is_settled(struct engine *engine, const struct gossip_log_view *log,
     if (!(features & FEATURE_RETIRED) || gossip_payload_coming(engine->gossip, log->node_id, block)) return false;
     if (!store_payload_exists(engine->store, log->node_id, block)) return true;
     /* A relay keeps it for readers of earlier releases. A restored node's backup may open it, so that one does not. */
-    return meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK && recall_reads(engine, log->node_id, block) == OURS_NO;
+    return meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK &&
+           recall_reads(engine, log->node_id, block) == OURS_NO;
 }
 
 static bool row_look(void *context, const char *key, struct bytes value) {

@@ -11,7 +11,8 @@
 
 #define CLOCKS_MS 60000 /* by which the clock of the own node that recalled a copy may differ */
 
-void passed_on_await(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
+void passed_on_await(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                     uint64_t block) {
     char name[RECALL_META_BYTES];
     recall_meta_name(name, META_PASSED_ON, node_id, block);
     meta_numbers_put(batch, name, (uint64_t[]){engine_wall_ms(engine), 0}, 2);
@@ -53,7 +54,8 @@ static enum err row_look(void *context, const char *key, struct bytes value) {
     if (any_due(engine, times)) return OK;
     store_batch_meta_delete(looking->batch, key);
     if (recall_row_get(engine, node_id, strtoull(strrchr(key, '/') + 1, NULL, 16), &row) == OK && row.state == RECALL_ERASED)
-        recall_receipt_say(engine, looking->batch, node_id, &row, holds_have(engine, node_id, row.recall.block) ? RECALL_KEPT : row.state);
+        recall_receipt_say(engine, looking->batch, node_id, &row,
+                           holds_have(engine, node_id, row.recall.block) ? RECALL_KEPT : row.state);
     return OK;
 }
 

@@ -190,7 +190,8 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
             send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
 }
 
-enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row) {
+enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES],
+                                       const struct recall_row *row) {
     if (row->state != RECALL_ERASED) return row->state;
     if (passed_on_awaited(engine, node_id, row->recall.block)) return RECALL_WITHDRAWN;
     return holds_have(engine, node_id, row->recall.block) ? RECALL_KEPT : RECALL_ERASED;
@@ -201,7 +202,8 @@ enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node
 static void repeat(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall_row *row,
                    const uint8_t *to) {
     const enum recall_state state = recall_receipt_state(engine, node_id, row);
-    const struct recall_receipt receipt = receipt_of(node_id, row, state, state == RECALL_ERASED ? row->erased_ms : row->withdrawn_ms);
+    const struct recall_receipt receipt =
+        receipt_of(node_id, row, state, state == RECALL_ERASED ? row->erased_ms : row->withdrawn_ms);
     send(engine, batch, &receipt, row->agency_id, to, true);
 }
 

@@ -29,7 +29,8 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
 void recall_receipts_again(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES],
                            const uint8_t heir[static NODE_ID_BYTES], uint64_t since_ms);
 /* The state that the author is told. */
-enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall_row *row);
+enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES],
+                                       const struct recall_row *row);
 /* Asks a node for its receipt: it may have sent one in vain, or not know that it counts as a reader. False: it cannot be asked. */
 bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]);
 statement_handler recall_receipt_take, recall_receipt_asked;

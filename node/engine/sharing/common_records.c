@@ -102,7 +102,7 @@ struct common_records {
        readers of all direct blocks in this node's log up to this entry number. */
     uint64_t looked_ms, direct_seen;
     uint64_t sealable; /* a bit for each own node that could be sealed to at the last look */
-    bool joined; /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
+    bool joined;       /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
 };
 
 struct each {

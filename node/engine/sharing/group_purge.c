@@ -55,7 +55,9 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
     }
 }
 
-static void reason_put(struct buf *out, const struct group_known *known) { buf_put_format(out, "the group %s is over", group_name(known)); }
+static void reason_put(struct buf *out, const struct group_known *known) {
+    buf_put_format(out, "the group %s is over", group_name(known));
+}
 
 /* A sibling recalls its items itself, unless it is lost first. A former member hears of the end in no other way. */
 static void sibling_await(struct engine *engine, struct store_batch *batch, const struct group_known *known,

@@ -144,6 +144,7 @@ static void from_backup(struct run *run, unsigned slot, const char *name) {
     const char *dir = run->world->dir;
     if (keeper < SLOTS) mesh_save_card(run, keeper);
     mesh_place(run, slot);
+    run->places[slot].restored = true;
     size_t host = run->places[slot].node + 1;
     mesh_must(run, slot,
               "restore %s/%s.%s --card %s/%c.card --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --advertise "
@@ -240,6 +241,7 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
+    if (only) run->forgetful |= BIT(agency);
     if (only) guards_restored(run, slot);
     for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);
     mesh_settle(run);

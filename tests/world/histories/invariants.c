@@ -185,6 +185,23 @@ static void check_evidence(struct run *run, unsigned slot, unsigned number) {
         run_fault(run, FAULT_EVIDENCE, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
 }
 
+/* After the restore of an only node, two things cannot be had: its kept lists since the backup, and the certainty that it had sent
+   nothing to a node that is restored later. `verify` has to say so. */
+static bool is_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reason, const char *end) {
+    const bool kept = HAS(run->forgetful, 0) && run->lists.each[LISTS - 1].slots;
+    if (behind(reason, end, "may lack objects that a retired node")) return HAS(run->forgetful, whom) && run->places[slot].restored;
+    if (behind(reason, end, "were removed there") || behind(reason, end, "were removed here")) return true; /* no difference */
+    return kept && strncmp(reason, "a: ", 3) == 0 && (behind(reason, end, "in transit") || behind(reason, end, "still requested"));
+}
+
+static bool all_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reasons) {
+    const char *at = reasons ? strchr(reasons, '[') : NULL, *end;
+    if (!at || at[1] != '"') return false;
+    for (; at[1] == '"' && (end = strchr(at + 2, '"')); at = end + 1)
+        if (!is_forgotten(run, slot, whom, at + 2, end)) return false;
+    return true;
+}
+
 static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) ||
         mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0)
@@ -192,6 +209,10 @@ static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     world_run(run->world, SECOND); /* a checkpoint may have been on its way */
     if (mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
     const char *reasons = strstr(world_said(run->world), "\"reasons\"");
+    if (run->forgetful && all_forgotten(run, slot, whom, reasons)) {
+        run->outcome->exempt[EXEMPT_ONLY_NODE]++;
+        return;
+    }
     run_fault(run, FAULT_VERIFY, "%s with %c: %s", slot_names[slot], 'a' + whom, reasons ? reasons : world_blamed(run->world));
 }
 

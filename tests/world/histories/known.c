@@ -46,7 +46,7 @@ const struct known known_histories[] = {
     {"a twice restored reader requests a payload that a lost node's recall has dropped",
      "backup c1; lose c1; publish a1 o1 green all plain; restore c1; revoke a1; recall a2 o1 filter; lose c1", CURED},
     {"the payload of a kept list stays in transit when both nodes are lost",
-     "edition a1 o0 c self; backup a2; revoke a1; lose a2", OPEN},
+     "edition a1 o0 c self; backup a2; revoke a1; lose a2", CURED},
     {"an unpinned reader lacks the rest of a block that another node narrows",
      "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o01 green all plain; unpin a2 d; resend a2 o1 group newest; "
      "publish a2 o0 amber+strict group value", CURED},

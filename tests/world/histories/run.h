@@ -30,7 +30,8 @@ struct place {
     unsigned standing;      /* objects on whose first value it has set a standing hold, */
     struct view evidence;   /* and the versions with that value that it has shown since */
     char stolen_id[33];
-    bool empty; /* it was added without objects */
+    bool empty;    /* it was added without objects */
+    bool restored; /* from a backup or a copy */
     bool subscribed;
     struct follower {
         struct view subscription, feed; /* `comity feed --subscription`, and /feed.jsonl */
@@ -69,6 +70,7 @@ struct run {
         unsigned object, value, openers; /* openers: slots that had its page */
     } blocks[BLOCKS_MAX];                /* those in which a node had a value when it was taken back */
     size_t block_count;
+    unsigned forgetful;                       /* agencies whose only node was restored */
     unsigned two_persons;                     /* agencies with that rule */
     unsigned planted, stolen;                 /* slots in whose node a thief has acted; those whose node was then revoked */
     char agreements[AGENCIES * AGENCIES][64]; /* their ids */
