@@ -324,6 +324,9 @@ void upkeep_tick(struct engine *engine) {
     bool done = prekey_look(engine, now_ms) && pairs_look(engine), certified = own_renew_tick(engine, now_ms);
     recovery_tick(engine, monotonic_ms);
     common_records_begin(engine);
+    /* A sibling's change goes into a file only when its record is on disk. After a crash it would count as this node's own. */
+    if (common_records_due(engine) || suspensions_due(engine)) engine_settle(engine);
+    if (engine->stopping) return;
     if (common_records_due(engine)) pins_look(engine);
     unsigned written = access_look(engine);
     if (holds_share(engine)) subscriptions_share(engine);

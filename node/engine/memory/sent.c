@@ -147,7 +147,7 @@ void sent_work(struct engine *engine) {
 
 void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                        uint64_t epoch, const struct sent_reader *reader) {
-    uint8_t key[MEMORY_KEY_BYTES_MAX], row[ROW_BYTES];
+    uint8_t key[MEMORY_KEY_BYTES_MAX] = {0}, row[ROW_BYTES] = {0};
     const struct memory_fact fact = {.kind = FACT_WITNESS, .key = bytes_of(key, sizeof key), .value = bytes_of(row, sizeof row)};
     enum err err = memory_get(engine, FACT_EPOCH, epoch_key(key, node_id, epoch), NULL);
     const size_t prefix = witness_prefix(key, node_id, epoch).size;

@@ -167,6 +167,8 @@ const struct known known_histories[] = {
      "backup d1; publish a1 o01 green all plain; revoke a1; recall a2 o1 id; lose d1", CURED},
     {"a reader that cannot open the epoch after months",
      "publish b1 o2 amber a plain; stop a2; days 76; recall b1 o2 id", CURED},
+    {"a crash while a thief's grants arrive",
+     "plant a1; crash a2 1; settle; revoke a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
