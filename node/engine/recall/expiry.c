@@ -12,6 +12,7 @@
 
 #define EXPIRY_EVERY_MS  1000
 #define EXPIRY_BACK_MS   60000
+#define EXPIRY_BEHIND_MS 60000  /* the longest wait for objects that are on their way */
 #define EXPIRY_DAMAGE_MS 600000 /* a page that cannot be read is tried again after this time */
 
 /* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */
@@ -124,6 +125,18 @@ static void sweep(struct engine *engine, uint64_t now_ms) {
     withdraw_commit(engine, batch);
 }
 
+/* An expired version hides the older ones while it is stored, and ends those that are here when it goes. So it waits for them. */
+static bool may_sweep(struct engine *engine) {
+    struct recalls *recalls = recalls_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    const bool here = gossip_caught_up(engine->gossip) && now_ms >= engine->started_monotonic_ms + EXPIRY_EVERY_MS;
+    if (here)
+        recalls->sweep_late_ms = 0;
+    else if (recalls->sweep_late_ms == 0)
+        recalls->sweep_late_ms = now_ms + EXPIRY_BEHIND_MS;
+    return here || now_ms >= recalls->sweep_late_ms;
+}
+
 void expiry_anew(struct engine *engine) {
     recalls_of(engine)->expired_until_ms = 0;
     recalls_of(engine)->sweep_due_ms = 0;
@@ -136,7 +149,7 @@ void expiry_pump(struct engine *engine) {
         /* Objects that have expired by this clock are always hidden, but they are erased and recalled only when the clock is
            right. */
         uint64_t erase_ms = clock_erase_ms(engine);
-        if (erase_ms == 0)
+        if (erase_ms == 0 || !may_sweep(engine))
             recalls->sweep_due_ms = engine_monotonic_ms(engine) + EXPIRY_EVERY_MS;
         else if (store_terms_ready(engine->store))
             sweep(engine, erase_ms);

@@ -124,6 +124,7 @@ struct recalls {
     uint64_t round_due_ms;     /* monotonic time at which removed objects are next erased from the files; 0: nothing to erase */
     uint64_t expired_until_ms; /* the expiry sweep has handled all objects that expired before this time */
     uint64_t sweep_due_ms;     /* time of the next expiry sweep */
+    uint64_t sweep_late_ms;    /* when the sweep stops waiting for the node to catch up; 0: it has caught up */
     uint64_t items_expired;
     /* Number of this node's last RECALL entry. The next recall waits until it is stored, because both may change the same pages. */
     uint64_t made_seq;

@@ -169,6 +169,9 @@ const struct known known_histories[] = {
      "publish b1 o2 amber a plain; stop a2; days 76; recall b1 o2 id", CURED},
     {"a crash while a thief's grants arrive",
      "plant a1; crash a2 1; settle; revoke a1", CURED},
+    {"a version expires before the older one has arrived",
+     "group a1 hidden; admit a1 c; settle; publish a1 o0 green all plain; publish a2 o0 amber+strict group retained; crash "
+     "a2 0; settle; wait 1500; settle; start a2; crash a2 4; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
