@@ -6,6 +6,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/markings/conditions.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -78,7 +79,12 @@ static bool last_differs(struct engine *engine, const struct item *item) {
     return found && last.modified_ms == item->modified_ms && !alike(item, &last);
 }
 
-static bool has_unpinned_reader(struct engine *engine, uint64_t block) {
+/* Has the item readers that cannot be compared: unpinned ones, or the members of a hidden group? */
+static bool has_other_readers(struct engine *engine, const struct item *item, uint64_t block) {
+    struct marks marks;
+    const bool grouped = marks_decode(&marks, item->marks) == OK && marks.group.size == HASH_BYTES;
+    const struct group_known *known = grouped ? groups_find(engine, marks.group.data) : NULL;
+    if (known && !known->group) return true;
     const struct sent_readers *readers = &address_of(engine, engine->node_id, block)->readers;
     struct gossip_log_view log;
     for (size_t i = 0; i < readers->count; i++)
@@ -88,7 +94,7 @@ static bool has_unpinned_reader(struct engine *engine, uint64_t block) {
 
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
     if (!last_differs(engine, item)) return false;
-    if (!successors_of(engine, item, NULL).same_date || has_unpinned_reader(engine, block)) return false;
+    if (!successors_of(engine, item, NULL).same_date || has_other_readers(engine, item, block)) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;

@@ -172,6 +172,9 @@ const struct known known_histories[] = {
     {"a version expires before the older one has arrived",
      "group a1 hidden; admit a1 c; settle; publish a1 o0 green all plain; publish a2 o0 amber+strict group retained; crash "
      "a2 0; settle; wait 1500; settle; start a2; crash a2 4; settle", CURED},
+    {"a hidden group's object is sent to its admin again, and its block is replaced",
+     "group b1 hidden; admit b1 a; admit b1 c; settle; publish a1 o01 green group plain; resend a1 o0 b first; publish a1 "
+     "o1 red b value", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
