@@ -135,16 +135,18 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
            confirmation */
         return true;
     inheriting.lost = row.data + 8;
+    uint64_t since_ms = get_be64(row.data);
+    if (sent_heir_since(engine, inheriting.lost, &since_ms) != OK) return false;
     inheriting.batch = store_batch_new(engine->store);
     if (!inheriting.batch) return false;
     if (store_meta_each(engine->store, META_AUDIENCE, audience_grow, &inheriting) != OK) {
         store_batch_free(inheriting.batch);
         return false;
     }
-    recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, get_be64(row.data));
-    sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost);
-    grants_owe(engine, inheriting.batch, inheriting.node_id, get_be64(row.data), true);
-    gaps_serve(engine, inheriting.batch, inheriting.node_id, get_be64(row.data));
+    recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, since_ms);
+    sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost, since_ms);
+    grants_owe(engine, inheriting.batch, inheriting.node_id, since_ms, true);
+    gaps_serve(engine, inheriting.batch, inheriting.node_id, since_ms);
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
     publisher_readers_forget(engine);

@@ -13,6 +13,7 @@
 
 #define ROW_BYTES  (NODE_ID_BYTES + AGENCY_ID_BYTES) /* of a reader in an audience */
 #define PART_BYTES (32ul * ROW_BYTES)
+#define HEIR_SETTLED_MS (24ull * 3600 * 1000) /* by then an heir has got what it was sent */
 #define EPOCH_KEY  (NODE_ID_BYTES + 8)
 
 struct sent_epoch {
@@ -23,13 +24,14 @@ SCHEMA_FOR(sent_epoch);
 
 struct sent_heir {
     uint8_t lost[NODE_ID_BYTES];
-    uint64_t seq; /* the end of the accepting node's log at that time */
+    uint64_t seq;             /* the end of the accepting node's log at that time */
+    uint64_t at_ms, since_ms; /* that time, and the one from which the heir was served */
 };
 SCHEMA_FOR(sent_heir);
 
 SCHEMA(sent_audience, FIXED(hash), UINT(count));
 SCHEMA(sent_epoch, RECORD(audience, sent_audience), UINT(strength));
-SCHEMA(sent_heir, FIXED(lost), UINT(seq));
+SCHEMA(sent_heir, FIXED(lost), UINT(seq), UINT(at_ms), UINT(since_ms));
 
 static const uint8_t no_agency[AGENCY_ID_BYTES];
 
@@ -159,8 +161,8 @@ void sent_witness_note(struct engine *engine, struct store_batch *batch, const u
 }
 
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
-                    const uint8_t lost[static NODE_ID_BYTES]) {
-    struct sent_heir row = {.seq = publisher_of(engine)->durable};
+                    const uint8_t lost[static NODE_ID_BYTES], uint64_t since_ms) {
+    struct sent_heir row = {.seq = publisher_of(engine)->durable, .at_ms = engine_wall_ms(engine), .since_ms = since_ms};
     uint8_t bytes[MEMORY_KEY_BYTES_MAX];
     const struct bytes key = heir_key(bytes, heir, engine->node_id);
     memcpy(row.lost, lost, NODE_ID_BYTES);
@@ -290,6 +292,17 @@ enum sent_state sent_block(struct engine *engine, const uint8_t node_id[static N
     const bool sent = sent_to_agency(engine, &readers, agency_id);
     sent_readers_free(&readers);
     return sent ? SENT_YES : err != OK ? SENT_UNKNOWN : SENT_NO;
+}
+
+static bool since_visit(void *context, const struct memory_fact *fact) {
+    uint64_t *since_ms = context;
+    struct sent_heir row;
+    if (sent_heir_read(&row, fact->value) && *since_ms <= row.at_ms + HEIR_SETTLED_MS) *since_ms = MIN(*since_ms, row.since_ms);
+    return true;
+}
+
+enum err sent_heir_since(const struct engine *engine, const uint8_t lost[static NODE_ID_BYTES], uint64_t *since_ms) {
+    return memory_each(engine, FACT_HEIR, bytes_of(lost, NODE_ID_BYTES), since_visit, since_ms);
 }
 
 bool sent_heir_before(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES], const uint8_t by[static NODE_ID_BYTES],

@@ -238,6 +238,7 @@ bool step_restore(struct run *run, const struct step *step) {
     from_backup(run, slot, "kept");
     model_restore(&run->model, slot);
     place->lost = false;
+    place->backed_up = place->backed_up && step->how != HOW_AGAIN;
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
