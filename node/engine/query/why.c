@@ -22,6 +22,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/blocking/verdicts.h"
+#include "node/formats/table/generate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -115,6 +116,7 @@ static unsigned strength_of(struct engine *engine, const struct page_head *head)
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view) {
     const uint64_t modified_ms = view->item.modified_ms;
+    const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
     enum sent_state best = SENT_NO;
     uint64_t *cursors = NULL;
@@ -128,7 +130,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
         struct bytes encoded;
         struct item item;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id) ||
-            item.modified_ms != modified_ms || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
+            (item.modified_ms != modified_ms && !listed) || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
         const enum sent_state state = sent_block(engine, head.node_id, head.seq, agency_id);
         const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
