@@ -19,6 +19,7 @@
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/passed_on.h"
+#include "node/engine/memory/address.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -264,20 +265,24 @@ bool reshare_any(struct engine *engine, struct bytes id) {
 }
 
 /* If the row at `index` is about a version of the object from before `modified_ms` that this node passed on, gets the row and the
-   nodes that received it. */
+   nodes that received it. `any`: also if another own node did. */
 static bool row_outdated(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, uint64_t modified_ms,
-                         struct share_row *row, struct buf *nodes) {
+                         bool any, struct share_row *row, struct buf *nodes) {
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
-    uint64_t cursor;
+    struct bytes encoded;
+    uint64_t cursor, elsewhere = 0;
     if (!share_row_read(row, records_at(share_rows_of(engine), index)) || row->gone || !bytes_equal(row->object_id, id))
         return false;
-    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0 || carrier_find(engine, row, &cursor, &head, &item, &(uint64_t){0}) != OK)
-        return false;
+    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0) return false;
+    enum err err = carrier_find(engine, row, &cursor, &head, &item, &elsewhere);
+    if (err == ERR_NOT_FOUND && any && elsewhere != 0) err = store_item(engine->store, elsewhere, &head, &item, &encoded);
+    if (err != OK || share_read(&facts, &original, item.text) != OK || original.modified_ms >= modified_ms) return false;
+    const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
     buf_clear(nodes);
-    return share_read(&facts, &original, item.text) == OK && original.modified_ms < modified_ms &&
-           recall_block_readers(engine, head.seq, nodes) == OK;
+    for (size_t i = 0; i < readers->count; i++) buf_put_raw(nodes, readers->list[i].node_id, NODE_ID_BYTES);
+    return true;
 }
 
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
@@ -285,7 +290,7 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
     struct share_row row;
     struct buf nodes = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        if (!row_outdated(engine, i, author, id, modified_ms, &row, &nodes)) continue;
+        if (!row_outdated(engine, i, author, id, modified_ms, false, &row, &nodes)) continue;
         for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
             const struct agency *agency = gossip_agency(engine->gossip, k);
             if (exchange_is_reader(agency, bytes_of_buf(&nodes)) && memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&
@@ -302,7 +307,7 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     struct share_row row;
     struct buf nodes = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        if (!row_outdated(engine, i, author, id, modified_ms, &row, &nodes)) continue;
+        if (!row_outdated(engine, i, author, id, modified_ms, true, &row, &nodes)) continue;
         if (agency && !exchange_is_reader(agency, bytes_of_buf(&nodes))) continue;
         row.gone = exchanges_of(engine)->withdrawing = true;
         exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));

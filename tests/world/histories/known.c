@@ -175,6 +175,9 @@ const struct known known_histories[] = {
     {"a hidden group's object is sent to its admin again, and its block is replaced",
      "group b1 hidden; admit b1 a; admit b1 c; settle; publish a1 o01 green group plain; resend a1 o0 b first; publish a1 "
      "o1 red b value", CURED},
+    {"a correction for a removed member, while the admin's node that passed the object on is lost",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o6 green group plain; settle; remove a2 c; "
+     "backup a1; lose a1; correct b1 o6", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
