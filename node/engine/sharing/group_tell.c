@@ -271,6 +271,23 @@ static void newcomers_note(const struct engine *engine, struct group_known *know
     }
 }
 
+/* An agency that only a losing version has added takes itself for a member. */
+static enum err losers_tell(struct engine *engine, struct store_batch *batch, const struct group_known *known,
+                            const struct roster *before) {
+    const struct roster *roster = &known->group->roster;
+    struct group_listeners losers = {0};
+    for (size_t i = 0; i < before->member_count && roster_admin(before, engine->agency_id) >= 0; i++) {
+        const uint8_t *id = before->members[i].agency_id;
+        if (roster_place(roster, id) != ROSTER_NEVER) continue;
+        group_listener_add(engine, &losers, id);
+        engine_notice(engine, "group %s: adding %s has crossed another change, and does not count", roster->name,
+                      engine_agency_name(engine, id));
+    }
+    if (losers.count == 0) return OK;
+    if (roster->hidden) return standing_say(engine, batch, known, roster, true, &losers);
+    return signed_by_us(engine, known->group) ? version_say(engine, batch, known, bytes_of_buf(&known->group->bytes), &losers) : OK;
+}
+
 void group_again(struct engine *engine, struct group_known *known) {
     known->changes++;
     engine->facts_changes++;
@@ -283,7 +300,8 @@ void group_changed(struct engine *engine, struct store_batch *batch, struct grou
     const struct roster_member *own = roster_member(&known->group->roster, engine->agency_id);
     if (own && roster_place(before, engine->agency_id) == ROSTER_MEMBER) known->removed_ms = own->removed_ms;
     group_again(engine, known);
-    if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK)
+    if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK ||
+        losers_tell(engine, batch, known, before) != OK)
         engine_notice(engine, "group %s: its members cannot be notified of a change: the queue is full", group_name(known));
 }
 
