@@ -184,7 +184,7 @@ static const struct sent_reader *reader_find(const struct sent_readers *readers,
     return NULL;
 }
 
-static enum err reader_add(struct sent_readers *readers, const uint8_t *node_id, const uint8_t *agency_id, bool heir) {
+enum err sent_reader_add(struct sent_readers *readers, const uint8_t *node_id, const uint8_t *agency_id, bool heir) {
     struct sent_reader reader = {.heir = heir};
     memcpy(reader.node_id, node_id, NODE_ID_BYTES);
     memcpy(reader.agency_id, agency_id, AGENCY_ID_BYTES);
@@ -203,7 +203,7 @@ struct reading {
 static bool part_visit(void *context, const struct memory_fact *fact) {
     struct reading *reading = context;
     for (size_t at = 0; reading->err == OK && at + ROW_BYTES <= fact->value.size; at += ROW_BYTES)
-        reading->err = reader_add(reading->readers, fact->value.data + at, fact->value.data + at + NODE_ID_BYTES, false);
+        reading->err = sent_reader_add(reading->readers, fact->value.data + at, fact->value.data + at + NODE_ID_BYTES, false);
     return reading->err == OK;
 }
 
@@ -213,7 +213,7 @@ static bool heir_visit(void *context, const struct memory_fact *fact) {
     if (fact->key.size < NODE_ID_BYTES || !sent_heir_read(&row, fact->value)) return true;
     const struct sent_reader *lost = reader_find(reading->readers, row.lost);
     if (lost && !reader_find(reading->readers, fact->key.data))
-        reading->err = reader_add(reading->readers, fact->key.data, lost->agency_id, true);
+        reading->err = sent_reader_add(reading->readers, fact->key.data, lost->agency_id, true);
     return reading->err == OK;
 }
 

@@ -34,6 +34,7 @@ struct sent_readers {
     unsigned strength; /* of the epoch's weakest slot (gossip/records/strength.h) */
 };
 void sent_readers_free(struct sent_readers *readers);
+enum err sent_reader_add(struct sent_readers *readers, const uint8_t *node_id, const uint8_t *agency_id, bool heir) MUST_USE;
 
 /* Gets the readers of block `seq` of one of this agency's nodes, also those that are no longer pinned. A replacement after a recall
    is a block of its own, and goes to no other agencies than the block that it replaces. ERR_NOT_FOUND: this node does not know all,

@@ -3,6 +3,9 @@
 
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
+#include "gossip/records/features.h"
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/announced.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -95,6 +98,25 @@ static void others_tell(const struct listing *listing, bool readers_known) {
     }
 }
 
+/* A reader that was left out of a replacement has its objects from the first block. One that cannot be asked would never answer. */
+static enum err first_readers_add(struct listing *listing, struct own_block block) {
+    struct engine *engine = listing->engine;
+    struct sent_readers first = {0}, *readers = &listing->readers;
+    struct recall_place place;
+    if (!recall_place_find(engine, block.node_id, block.seq, &place) || place.own) return OK;
+    enum err err = sent_readers(engine, block.node_id, place.holder, &first);
+    for (const struct sent_reader *reader = first.list; err == OK && reader < first.list + first.count; reader++) {
+        const struct agency *agency = agency_of(engine, reader->node_id);
+        const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
+        uint32_t features;
+        (void)announced_find(announced_of(engine), reader->node_id, &features);
+        if (sent_to_node(readers, reader->node_id) || (node && (node->revoked || !(features & FEATURE_RECEIPT_ASK)))) continue;
+        err = sent_reader_add(readers, reader->node_id, reader->agency_id, reader->heir);
+    }
+    sent_readers_free(&first);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
 static void unknown_tell(const struct listing *listing) {
     struct recall_reader reader = {.receipt.index = RECEIPT_DIRECT,
                                    .state = "readers not known here",
@@ -115,6 +137,7 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
         found = listing.recalled.told.count > 0 ? sent_audience_readers(engine, &listing.recalled.told, &listing.readers)
                                                 : sent_readers(engine, block.node_id, block.seq, &listing.readers);
     if (found != ERR_NOT_FOUND && err == OK) err = found;
+    if (err == OK && found == OK && listing.recalled.told.count == 0) err = first_readers_add(&listing, block);
     if (err == OK && found == OK) {
         reader_tell(&listing, receipt_of(&listing, listing.recalled.by));
         readers_tell(&listing);

@@ -178,6 +178,9 @@ const struct known known_histories[] = {
     {"a correction for a removed member, while the admin's node that passed the object on is lost",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o6 green group plain; settle; remove a2 c; "
      "backup a1; lose a1; correct b1 o6", CURED},
+    {"a second recall from a block, while a reader that missed the first is off",
+     "publish a1 o012 amber bd plain; settle; unpin a1 b; recall a1 o1 id; settle; stop b1; pin a1 b; settle; recall a1 o2 "
+     "id; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
