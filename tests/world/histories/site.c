@@ -68,6 +68,17 @@ struct MHD_Response *MHD_create_response_from_buffer(size_t size, void *data, en
     return response;
 }
 
+struct MHD_Response *MHD_create_response_from_callback(uint64_t size, size_t block_size, MHD_ContentReaderCallback read, void *context,
+                                                       MHD_ContentReaderFreeCallback release) {
+    struct buf body = {0};
+    char block[4096];
+    (void)block_size;
+    for (ssize_t got; body.size < size && (got = read(context, body.size, block, sizeof block)) > 0;)
+        buf_put_raw(&body, block, (size_t)got);
+    if (release) release(context);
+    return MHD_create_response_from_buffer(body.size, body.data, MHD_RESPMEM_MUST_FREE);
+}
+
 enum MHD_Result MHD_add_response_header(struct MHD_Response *response, const char *name, const char *value) {
     if (strcmp(name, "X-Comity-Position") == 0)
         (void)snprintf(response->answer.position, sizeof response->answer.position, "%s", value);
