@@ -11,10 +11,10 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define ROW_BYTES  (NODE_ID_BYTES + AGENCY_ID_BYTES) /* of a reader in an audience */
-#define PART_BYTES (32ul * ROW_BYTES)
+#define ROW_BYTES       (NODE_ID_BYTES + AGENCY_ID_BYTES) /* of a reader in an audience */
+#define PART_BYTES      (32ul * ROW_BYTES)
 #define HEIR_SETTLED_MS (24ull * 3600 * 1000) /* by then an heir has got what it was sent */
-#define EPOCH_KEY  (NODE_ID_BYTES + 8)
+#define EPOCH_KEY       (NODE_ID_BYTES + 8)
 
 struct sent_epoch {
     struct sent_audience audience;

@@ -322,7 +322,8 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
         ending_of(engine)->recall_written_ms = object_written_ms(engine, copy.node_id, written, row.noted_ms);
         row.count += withdraw_items(engine, batch, &place, &marked, TOMBSTONE_RECALL);
         ending_of(engine)->recall_written_ms = 0;
-        if (row.count > 0 && row.reader == OURS_NO && memcmp(copy.node_id, engine->node_id, NODE_ID_BYTES) != 0) row.reader = OURS_YES;
+        if (row.count > 0 && row.reader == OURS_NO && memcmp(copy.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+            row.reader = OURS_YES;
         holds_recalled(engine, batch, copy.node_id, copy.block, place.holder, &marked);
         prove_withdraw(engine, batch, copy.node_id, place.holder, copy.block);
         if (all) store_batch_block_delete(batch, copy.node_id, copy.block);

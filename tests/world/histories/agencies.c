@@ -209,16 +209,16 @@ bool step_revoke(struct run *run, const struct step *step) {
 
 bool step_backup(struct run *run, const struct step *step) {
     struct place *place = &run->places[step->slot];
-    if (!HAS(mesh_running(run), step->slot) || place->backed_up || disk_harmed(run, step->slot)) return false;
-    place->backed_up = true;
+    if (!HAS(mesh_running(run), step->slot) || disk_harmed(run, step->slot)) return false;
+    if (place->backups > 0 && step->kind == STEP_BACKUP) return false;
     mesh_start(run, step->slot);
-    mesh_must(run, step->slot, "backup %s/%s.kept", run->world->dir, slot_names[step->slot]);
+    mesh_must(run, step->slot, "backup %s/%s.%u", run->world->dir, slot_names[step->slot], ++place->backups);
     model_backup(&run->model, step->slot);
     return true;
 }
 
 bool step_lose(struct run *run, const struct step *step) {
-    if (!HAS(run->model.living, step->slot) || !run->places[step->slot].backed_up || has_lost(run, BIT(SLOTS) - 1)) return false;
+    if (!HAS(run->model.living, step->slot) || run->places[step->slot].backups == 0 || has_lost(run, BIT(SLOTS) - 1)) return false;
     node_lose(run, step->slot);
     run->places[step->slot].lost = true;
     return true;
@@ -235,10 +235,11 @@ bool step_restore(struct run *run, const struct step *step) {
     lines_heal(run);
     start_all(run, slots_of(agency) | mesh_running(run));
     mesh_settle(run);
-    from_backup(run, slot, "kept");
+    char name[12];
+    (void)snprintf(name, sizeof name, "%u", place->backups);
+    from_backup(run, slot, name);
     model_restore(&run->model, slot);
     place->lost = false;
-    place->backed_up = place->backed_up && step->how != HOW_AGAIN;
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);

@@ -190,7 +190,11 @@ static void restore(struct generator *g) {
     unsigned slot = member_of(g, g->slots), turns = soon(g);
     (void)now(g, STEP_BACKUP, slot);
     (void)later(g, turns, STEP_LOSE, slot);
-    (void)later(g, turns + below(g, 4), STEP_RESTORE, slot);
+    turns += below(g, 4);
+    (void)later(g, turns, STEP_RESTORE, slot);
+    if ((g->turn + turns) % 5 != 0) return;
+    (void)later(g, turns, STEP_BACKUP_ANEW, slot); /* of a node that is still recovering */
+    (void)later(g, turns + 1, STEP_LOSE, slot);
 }
 
 /* The stolen node is revoked by a sibling, or replaced from a backup, which may have the thief's grants. */

@@ -181,6 +181,8 @@ const struct known known_histories[] = {
     {"a second recall from a block, while a reader that missed the first is off",
      "publish a1 o012 amber bd plain; settle; unpin a1 b; recall a1 o1 id; settle; stop b1; pin a1 b; settle; recall a1 o2 "
      "id; settle", CURED},
+    {"a restore from a backup that was made just after a restore",
+     "backup b1; publish a1 o0 green bc plain; lose b1; restore b1; backup-anew b1; lose b1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

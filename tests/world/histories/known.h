@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define KNOWN_MAX 100
+#define KNOWN_MAX 200
 
 struct known {
     const char *name, *steps;

@@ -21,9 +21,10 @@ static inline int newest_in(const struct view *view, unsigned object) {
 
 struct place {
     size_t node; /* in the world */
-    bool used, lost, backed_up;
-    char id[33];     /* of a lost node, which is revoked after the restore */
-    uint64_t looked; /* the node's number of commits when `shown` was read */
+    bool used, lost;
+    unsigned backups; /* the last one is used */
+    char id[33];      /* of a lost node, which is revoked after the restore */
+    uint64_t looked;  /* the node's number of commits when `shown` was read */
     struct view shown;
     int highest[OBJECTS];   /* the newest version that it has shown, */
     bool withdrew[OBJECTS]; /* and whether it has shown none since */

@@ -68,8 +68,8 @@ struct MHD_Response *MHD_create_response_from_buffer(size_t size, void *data, en
     return response;
 }
 
-struct MHD_Response *MHD_create_response_from_callback(uint64_t size, size_t block_size, MHD_ContentReaderCallback read, void *context,
-                                                       MHD_ContentReaderFreeCallback release) {
+struct MHD_Response *MHD_create_response_from_callback(uint64_t size, size_t block_size, MHD_ContentReaderCallback read,
+                                                       void *context, MHD_ContentReaderFreeCallback release) {
     struct buf body = {0};
     char block[4096];
     (void)block_size;

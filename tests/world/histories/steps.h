@@ -54,6 +54,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(ADD, "add", "nh")                                                                                                            \
     X(REVOKE, "revoke", "n")                                                                                                       \
     X(BACKUP, "backup", "n")                                                                                                       \
+    X(BACKUP_ANEW, "backup-anew", "n") /* also if it has a backup */                                                               \
     X(LOSE, "lose", "n")                                                                                                           \
     X(RESTORE, "restore", "n")                                                                                                     \
     X(RELOAD, "reload", "n")                                                                                                       \
