@@ -44,7 +44,7 @@ bool step_two_persons(struct run *run, const struct step *step) {
     unsigned agency = agency_of(step->slot);
     bool early = run->model.living == FIRST_SLOTS && !HAS(run->two_persons, agency);
     for (unsigned object = 0; object < OBJECTS; object++) early &= run->model.objects[object].count == 0;
-    for (unsigned slot = 0; slot < SLOTS; slot++) early &= !run->places[slot].backed_up;
+    for (unsigned slot = 0; slot < SLOTS; slot++) early &= run->places[slot].backups == 0;
     if (!early) return false;
     run_calm(run);
     enum err err = dir_write(mesh_node(run, step->slot)->dir, DIR_POLICY,
