@@ -22,6 +22,10 @@ struct MHD_Connection {
 
 struct MHD_Response {
     struct site_answer answer;
+    uint64_t size; /* of a body that is read in blocks */
+    MHD_ContentReaderCallback read;
+    MHD_ContentReaderFreeCallback release;
+    void *context;
 };
 
 struct MHD_Daemon {
@@ -70,13 +74,20 @@ struct MHD_Response *MHD_create_response_from_buffer(size_t size, void *data, en
 
 struct MHD_Response *MHD_create_response_from_callback(uint64_t size, size_t block_size, MHD_ContentReaderCallback read,
                                                        void *context, MHD_ContentReaderFreeCallback release) {
-    struct buf body = {0};
-    char block[4096];
+    struct MHD_Response *response = malloc(sizeof *response);
     (void)block_size;
-    for (ssize_t got; body.size < size && (got = read(context, body.size, block, sizeof block)) > 0;)
-        buf_put_raw(&body, block, (size_t)got);
-    if (release) release(context);
-    return MHD_create_response_from_buffer(body.size, body.data, MHD_RESPMEM_MUST_FREE);
+    assert(response);
+    *response = (struct MHD_Response){.size = size, .read = read, .release = release, .context = context};
+    return response;
+}
+
+static void body_read(struct MHD_Response *response) {
+    struct buf *body = &response->answer.body;
+    char block[4096];
+    for (ssize_t got;
+         body->size < response->size && (got = response->read(response->context, body->size, block, sizeof block)) > 0;)
+        buf_put_raw(body, block, (size_t)got);
+    buf_put_u8(body, 0);
 }
 
 enum MHD_Result MHD_add_response_header(struct MHD_Response *response, const char *name, const char *value) {
@@ -86,12 +97,16 @@ enum MHD_Result MHD_add_response_header(struct MHD_Response *response, const cha
 }
 
 enum MHD_Result MHD_queue_response(struct MHD_Connection *connection, unsigned status, struct MHD_Response *response) {
+    if (response->read) body_read(response);
     *connection->answer = response->answer;
     connection->answer->status = status;
     return MHD_YES;
 }
 
-void MHD_destroy_response(struct MHD_Response *response) { free(response); }
+void MHD_destroy_response(struct MHD_Response *response) {
+    if (response->release) response->release(response->context);
+    free(response);
+}
 
 /* --- in place of the parent and of the web process's main thread --- */
 
