@@ -1,10 +1,12 @@
 #include "node/web/spool.h"
 
+#include <malloc.h>
 #include <pthread.h>
 #include <stdlib.h>
 #include <zstd.h>
 
-#define PACK_LEVEL 1
+#define PACK_LEVEL  1
+#define LARGE_BYTES ((uint64_t)2 * 1024 * 1024)
 
 struct spool_block {
     struct spool_block *next;
@@ -89,5 +91,6 @@ void spool_free(struct spool *spool) {
     }
     buf_free(&spool->tail);
     buf_free(&spool->block);
+    if (spool->size >= LARGE_BYTES) malloc_trim(0); /* or each thread's arena would keep the memory of its largest list */
     *spool = (struct spool){0};
 }
