@@ -12,7 +12,8 @@
 #define SPANS          (STORE_STRETCH_CURSORS / LABELMAP_SPAN)
 #define MARKS_AT       (SPANS_AT + SPANS)
 #define AHEAD_BYTES    64
-static_assert((IDSET_PLACES - 1) >> PLACE_BITS == 0 && (HELDLABELS_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits");
+static_assert((IDSET_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits for an id");
+static_assert((HELDLABELS_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits for a value");
 
 static uint32_t version(void) { return particular_terms_version() << 8 | LAYOUT_VERSION; }
 
