@@ -1,9 +1,11 @@
 /* Erases all data held about a value. The objects that contain it end, with their older versions (recall/ending.h): this agency's
-   are recalled, and those of others are removed with the payloads that could restore them. So are objects in the outbox, the details
-   of ledger rows that contain the value, and the value in the status documents of posts. A ledger row records the erasure, without
-   the value. */
+   are recalled, and those of others are removed with the payloads that could restore them. So are objects, requests and shares that
+   wait to be sent, the details of ledger rows that contain the value, and the value in the status documents of posts. A ledger row
+   records the erasure, without the value. */
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/ledger/subject_rules.h"
+#include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/list_rows.h"
@@ -208,13 +210,34 @@ static void objects_end(struct erasing *erasing) {
     buf_free(&erasing->ended);
 }
 
+/* --- what waits to be sent --- */
+
+/* No index has such an item yet. The candidate without a kind is the term as it was typed. */
+static bool waiting_tells(const struct erasing *erasing, const struct item *item) {
+    for (const struct observable *asked = erasing->candidates; asked < erasing->candidates + erasing->candidate_count; asked++)
+        if (ledger_asked_tells(item, *asked) || (asked->kind == 0 && subject_in_kept(item, asked->value) == SUBJECT_EXACT))
+            return true;
+    return false;
+}
+
 static bool waiting_erase(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
     struct erasing *erasing = context;
-    bool tells = false;
-    for (size_t i = 0; i < erasing->candidate_count && !tells; i++) tells = ledger_asked_tells(item, erasing->candidates[i]);
+    const bool tells = waiting_tells(erasing, item);
     if (tells) ledger_id_add(&erasing->ids, item->id);
     return tells;
+}
+
+/* The end of a request also removes its row, at all nodes of the agency. */
+static bool statement_erase(void *context, const struct item *item) {
+    struct erasing *erasing = context;
+    const bool request = bytes_equal_text(item->type, INQUIRY_TYPE);
+    const struct object_name name = {erasing->engine->agency_id, item->id};
+    if (!(request || bytes_equal_text(item->type, SHARE_TYPE)) || !waiting_tells(erasing, item)) return false;
+    if (!request) return true;
+    const struct end end = ending_upto(erasing->engine, name, END_ERASED, item->modified_ms);
+    ending_put(erasing->engine, erasing->batch, name, &end, reason_told());
+    return true;
 }
 
 /* --- status documents of posts to the web process --- */
@@ -313,6 +336,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);
     if (erasing.err == OK) erasing.err = outbox_take_back(engine, erasing.batch, waiting_erase, &erasing, &erasing.waited);
+    if (erasing.err == OK) erasing.err = statement_take_back(engine, erasing.batch, statement_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);

@@ -339,3 +339,32 @@ void statement_again(struct engine *engine) {
     waiting->again_ms = 0;
     if (waiting->open && waiting->publication.last_seq == 0) block_drop(engine);
 }
+
+/* --- taking back --- */
+
+struct taking_back {
+    struct store_batch *batch;
+    statement_takes_back *takes;
+    void *context;
+    uint64_t dropped;
+};
+
+static bool record_take_back(void *context, const char *key, struct bytes value) {
+    struct taking_back *taking = context;
+    struct record record;
+    struct item item;
+    if (!record_read(&record, value) || item_decode(&item, record.item) != OK || !taking->takes(taking->context, &item))
+        return true;
+    store_batch_erase_meta(taking->batch, key);
+    taking->dropped++;
+    return true;
+}
+
+enum err statement_take_back(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context,
+                             uint64_t *dropped) {
+    struct taking_back taking = {batch, takes, context, 0};
+    const enum err err = store_meta_each(engine->store, META_STATEMENT, record_take_back, &taking);
+    if (taking.dropped > 0) statement_again(engine);
+    *dropped += taking.dropped;
+    return err;
+}

@@ -93,6 +93,12 @@ bool statement_take_said(struct engine *engine, struct store_batch *batch, const
 bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item, unsigned *needs);
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 
+/* Removes the queued statements for which `takes` is true, and adds their number to *dropped. Call engine_settle before, and again
+   when the batch is committed. */
+typedef bool statement_takes_back(void *context, const struct item *item);
+enum err statement_take_back(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context,
+                             uint64_t *dropped) MUST_USE;
+
 /* loads the queue of statements that wait to be published; call once the store is open */
 enum err statement_load(struct engine *engine) MUST_USE;
 void statement_free(struct engine *engine);

@@ -183,6 +183,8 @@ const struct known known_histories[] = {
      "id; settle", CURED},
     {"a restore from a backup that was made just after a restore",
      "backup b1; publish a1 o0 green bc plain; lose b1; restore b1; backup-anew b1; lose b1", CURED},
+    {"an erasure while a request about the value waits to be sent",
+     "publish b1 o1 amber a plain; stop b1; start b1; request b1 o1 a; erase b1 o1 first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
