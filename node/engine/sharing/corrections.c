@@ -138,7 +138,7 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
-/* For an agency to which this node passed an object on: if that version was corrected, passes the newest version on, or recalls the
+/* For an agency to which this node passed an object on: if that version was corrected, passes the correction on, or recalls the
    wrong one if that is still impossible after CORRECTION_WAIT_MS. True: nothing is left to do. */
 static bool onward_look(struct engine *engine, struct store_batch *batch, struct correction_row *row) {
     struct corrections *corrections = corrections_of(engine);
@@ -146,8 +146,9 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     const uint64_t now_ms = engine_wall_ms(engine), until_ms = row->since_ms + CORRECTION_WAIT_MS;
     if (object_view_newest(engine, &view, row->id, row->author) != OK) return true;
     const uint64_t modified_ms = view.item.modified_ms;
-    const enum err err = reshare_to(engine, row->corrected ? batch : NULL, &view, row->reader);
-    if (err == ERR_EXISTS || (err == OK && row->corrected)) return true;
+    const bool follows = row->corrected && is_correction(&view.item); /* a later version may be meant for fewer readers */
+    const enum err err = reshare_to(engine, follows ? batch : NULL, &view, row->reader);
+    if (err == ERR_EXISTS || (err == OK && follows)) return true;
     row->permitted = err != ERR_NOT_FOUND && err != ERR_EXPIRED;
     if (!row->corrected || row->taken_back) return false;
     if (now_ms < until_ms) {

@@ -185,6 +185,9 @@ const struct known known_histories[] = {
      "backup b1; publish a1 o0 green bc plain; lose b1; restore b1; backup-anew b1; lose b1", CURED},
     {"an erasure while a request about the value waits to be sent",
      "publish b1 o1 amber a plain; stop b1; start b1; request b1 o1 a; erase b1 o1 first", CURED},
+    {"a version for fewer readers follows a correction that waits to be passed on",
+     "group b1 hidden-history; admit b1 c; admit b1 d; settle; backup d1; publish c1 o2 amber group plain; "
+     "resend c1 o2 abd newest; lose d1; correct c1 o2; wait 15; publish c1 o2 green ab plain", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
