@@ -21,6 +21,7 @@ struct shown {
     const struct held_version *held;
     uint32_t version;
     bool listed; /* a value of a list: each list has a version of its own, and none replaces another */
+    bool twin;   /* the same version is also shown with a group's mark, or without one */
     struct holders holders;
 };
 
@@ -73,15 +74,21 @@ static enum err shown_gather(struct weighing *weighing, struct held_versions hel
         struct page_head head;
         struct item item;
         struct bytes encoded;
-        size_t same = 0;
+        bool known = false, twin = false;
         if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
         if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
         const uint32_t version = part_version(&item);
-        while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
-        if (same < weighing->shown_count) continue;
+        for (struct shown *other = weighing->shown; other < weighing->shown + weighing->shown_count; other++) {
+            if (other->version != version) continue;
+            const bool differs = other->held->grouped != held.list[i].grouped;
+            other->twin |= differs;
+            twin |= differs;
+            known |= !differs;
+        }
+        if (known) continue;
         struct shown *shown = &weighing->shown[weighing->shown_count++];
-        *shown = (struct shown){.held = &held.list[i], .version = version};
+        *shown = (struct shown){.held = &held.list[i], .version = version, .twin = twin};
         shown->listed = held.count > 1 && generate_made(engine->agency_id, &item);
         buf_clear(&copy);
         buf_put(&copy, encoded); /* its page may leave the cache */
@@ -128,7 +135,8 @@ static enum publication_reach nearest(const struct weighing *weighing, bool reca
 /* Does a standing publication keep exactly this version alive? An older one must not become current again. */
 static bool keeps(const struct weighing *weighing, const struct claim *claim, const struct shown *shown) {
     const bool newest = shown->held->version.modified_ms == weighing->shown->held->version.modified_ms;
-    return !claim->recalled && claim->version == shown->version && (newest || shown->listed);
+    const bool same_form = !shown->twin || publication_grouped(&claim->head) == shown->held->grouped;
+    return !claim->recalled && claim->version == shown->version && same_form && (newest || shown->listed);
 }
 
 /* The holders do not tell of a copy that a sibling sealed to one partner alone, but the register does. */

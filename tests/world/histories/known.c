@@ -188,6 +188,9 @@ const struct known known_histories[] = {
     {"a version for fewer readers follows a correction that waits to be passed on",
      "group b1 hidden-history; admit b1 c; admit b1 d; settle; backup d1; publish c1 o2 amber group plain; "
      "resend c1 o2 abd newest; lose d1; correct c1 o2; wait 15; publish c1 o2 green ab plain", CURED},
+    {"a part stays with a named reader that has left the group to which it also went",
+     "group a1 history; admit a1 c; admit a1 d; publish c1 o0 amber a plain; publish c1 o0 amber ad value; settle; "
+     "resend c1 o0 group newest; leave d1; settle; withdraw c1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
