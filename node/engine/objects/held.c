@@ -4,6 +4,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/read_failures.h"
@@ -101,6 +102,20 @@ static bool is_shown(struct engine *engine, const struct held_version *held, str
     return !revocation_hides(engine, held->node_id, held->seq) && !owed_is_copy(engine, held->cursor);
 }
 
+/* A group's form of a version that crossed its author's removal must not hide the form that came outside the group. */
+static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot, const struct held_version *held) {
+    struct page_head head;
+    const struct bytes group = bytes_of(held->group_id, HASH_BYTES);
+    if (!held->grouped || !groups_shut_out(engine, group, held->author, UINT64_MAX)) return false;
+    if (store_page_head(engine->store, held->cursor, &head) != OK || !groups_shut_out(engine, group, held->author, head.arrived_ms))
+        return false;
+    for (const struct held_version *other = slot->list; other < slot->list + slot->count; other++)
+        if (!other->grouped && other->version.modified_ms == held->version.modified_ms &&
+            memcmp(other->author, held->author, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
 /* Judges the versions of the author of the one at `first`, which is that author's first. */
 static void author_judge(struct engine *engine, struct held_slot *slot, struct bytes id, size_t first, bool *judged) {
     struct version *versions = calloc(slot->count, sizeof *versions);
@@ -115,7 +130,7 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
         held->shown = is_shown(engine, held, ends_of(engine, name));
         places[count] = i;
         versions[count] = held->version;
-        count += held->shown;
+        count += held->shown && !is_crossed_twin(engine, slot, held);
     }
     const size_t current = count > 0 ? standing_current(ends_of(engine, name), versions, count) : SIZE_MAX;
     if (current != SIZE_MAX) slot->list[places[current]].current = true;

@@ -191,6 +191,8 @@ const struct known known_histories[] = {
     {"a part stays with a named reader that has left the group to which it also went",
      "group a1 history; admit a1 c; admit a1 d; publish c1 o0 amber a plain; publish c1 o0 amber ad value; settle; "
      "resend c1 o0 group newest; leave d1; settle; withdraw c1 o0", CURED},
+    {"an object for all is sent to a group too, and crosses its author's removal",
+     "group b1 history; admit b1 a; publish a1 o1 amber all value; settle; resend a2 o1 group newest; remove b1 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
