@@ -71,12 +71,12 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
 typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);
 bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context);
 /* For a node that was last online at `since_ms`, and whose keys have lapsed since: queues what went to its agency without it, and
-   what it can no longer fetch, recalls in a lost node's place among it. */
-void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
-                     const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
+   what it can no longer fetch, recalls in a lost node's place among it. A null `node_id`: the latter alone, for all its nodes. */
+void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
+                     uint64_t since_ms);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
-/* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`. */
+/* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`, and queues what has expired since. */
 enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
                          uint64_t unpinned_ms) MUST_USE;
 void makeup_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -267,17 +267,6 @@ static enum err carrier_compare(void *context, const char *key, struct bytes val
     return OK;
 }
 
-enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
-    /* A reader that had not fetched a block for this long counted as away. */
-    const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
-    struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
-    enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
-    if (err == OK) err = lost_recall_repeat(engine, batch, agency, fetched_ms);
-    buf_free(&repinned.replaced.before);
-    buf_free(&repinned.replaced.after);
-    return err;
-}
-
 /* --- what one node has missed --- */
 
 /* A block that was recalled in a lost node's name has no replacement, and may still have objects. */
@@ -318,17 +307,17 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     struct engine *engine = returned->engine;
     const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    const bool sealed = sent_to_node(readers, returned->node_id);
+    const bool sealed = !returned->node_id || sent_to_node(readers, returned->node_id);
     if (!sent_to_agency(engine, readers, returned->agency_id) || (sealed && publisher_fetchable(engine, body->expires_ms))) return;
     if (recall_place_find(engine, node_id, seq, &returned->place) && !(own && owed_is_copy(engine, returned->place.cursor)))
         recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, sealed ? OWED_ANEW : 0);
 }
 
-void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
-                     const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
+                     uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id};
-    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    if (node_id && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     bool whole = agency == own || lost_recall_repeat(engine, batch, agency, since_ms) == OK;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
@@ -337,4 +326,15 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
     if (!whole)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
                      engine_agency_name(engine, agency->id));
+}
+
+enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
+    /* A reader that had not fetched a block for this long counted as away. */
+    const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
+    struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
+    enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    if (err == OK) makeup_returned(engine, batch, agency, NULL, fetched_ms);
+    buf_free(&repinned.replaced.before);
+    buf_free(&repinned.replaced.after);
+    return err;
 }

@@ -193,6 +193,8 @@ const struct known known_histories[] = {
      "resend c1 o0 group newest; leave d1; settle; withdraw c1 o0", CURED},
     {"an object for all is sent to a group too, and crosses its author's removal",
      "group b1 history; admit b1 a; publish a1 o1 amber all value; settle; resend a2 o1 group newest; remove b1 a", CURED},
+    {"a reader is unpinned before it has fetched, until the payload has expired",
+     "publish c1 o02 amber b plain; stop b1; unpin c1 b; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
