@@ -252,6 +252,7 @@ bool step_restore(struct run *run, const struct step *step) {
             run_fault(run, FAULT_STUCK, "%s shows or publishes nothing, minutes after its restore", slot_names[slot]);
             return true;
         }
+    world_run(run->world, 10 * SECOND); /* a payload that only its author has is asked for again after a pause */
     mesh_settle(run);
     for (unsigned stolen = 0; stolen < SLOTS && only; stolen++)
         if (HAS(run->stolen & slots_of(agency), stolen)) theft_report(run, slot, stolen);

@@ -195,6 +195,14 @@ const struct known known_histories[] = {
      "group b1 history; admit b1 a; publish a1 o1 amber all value; settle; resend a2 o1 group newest; remove b1 a", CURED},
     {"a reader is unpinned before it has fetched, until the payload has expired",
      "publish c1 o02 amber b plain; stop b1; unpin c1 b; days 76", CURED},
+    {"a part is passed on to a reader that lost it with a publication",
+     "publish b1 o0 amber+strict ac plain; resend b1 o0 ad newest; wait 15; settle; withdraw b1 o0; share d1 o0 c", CURED},
+    {"a version with the same date is passed on to a reader of the earlier one",
+     "publish a2 o3 red cd plain; publish a2 o3 amber+strict b tied; settle; share b1 o3 d", CURED},
+    {"a correction follows a share of an earlier version",
+     "publish b1 o0 red d value; settle; share d1 o0 c; publish b1 o0 amber+strict ad value; correct b1 o0", CURED},
+    {"a restored admin removes the author of a TLP:RED object",
+     "group b1 plain; admit b1 a; backup b1; lose b1; publish a2 o4 red group plain; restore b1; remove b1 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -169,11 +169,13 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         struct claim *old = &wrong->claims[agency], *member = &members.claims[agency];
         enum exemption exemption = !sure ? EXEMPT_UNANSWERED : old->unsure ? old->unsure : old->may_end;
         if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
-        if (old->ways & WAY_SHARE) exemption = EXEMPT_PASSED_ON;
+        unsigned shared = 0;
+        for (const struct version *each = object->versions; each < wrong; each++) shared |= each->claims[agency].ways & WAY_SHARE;
+        if ((old->ways & WAY_SHARE) || (shared && !old->ways)) exemption = EXEMPT_PASSED_ON;
         if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
         if (grouped && object->shared) exemption = EXEMPT_SHARED_PART;
         if (model_may_bar(model, version, agency, old->ways)) exemption = EXEMPT_BARRED;
-        const unsigned ways = (old->ended == END_RECALLED ? 0 : old->ways) | member->ways;
+        const unsigned ways = (old->ended == END_RECALLED ? 0 : old->ways ? old->ways : shared) | member->ways;
         if (ways) send(model, version->fact, &version->claims[agency], ways, exemption);
         if (old->ways) version->claims[agency].slots &= old->slots;
         end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
@@ -222,8 +224,10 @@ void model_share(struct model *model, unsigned slot, unsigned number, unsigned i
         struct claim *claim = &version->claims[whom];
         if (version != &object->versions[index] && !version->corrects) break;
         bool plain = sure && version == newest(object) && version == &object->versions[index] && !source->ended && !source->may_end;
-        send(model, fact, claim, WAY_SHARE, plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
-        if (claim->ended == END_NARROWED || claim->ended == END_CLOSED || claim->ended == END_REPLACED)
+        const bool tied = version->how == HOW_TIED && version[-1].claims[whom].ways;
+        send(model, fact, claim, WAY_SHARE, tied ? EXEMPT_SAME_DATE : plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
+        if (claim->ended == END_NARROWED || claim->ended == END_CLOSED || claim->ended == END_REPLACED ||
+            (claim->ended == END_RECALLED && !version->recalled))
             reopen(claim, EXEMPT_PASSED_ON);
     }
 }
