@@ -148,8 +148,12 @@ static enum err unknown_refuse(const struct engine *engine, struct client *clien
         list[9 * i] = ' ';
         hex_encode(list + 9 * i + 1, bytes_of(nodes[i], 4));
     }
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    const char *doubt = "";
+    for (size_t i = 0; i < own->node_count; i++)
+        if (own->nodes[i].revoked) doubt = ". A node that was lost may have recalled it before any reader had it";
     return server_refuse(client, ERR_NOT_FOUND, "no recall of this object by this agency is known%s%s",
-                         count > 0 ? " here; these of its nodes may know of one:" : "", list);
+                         count > 0 ? " here; these of its nodes may know of one:" : doubt, list);
 }
 
 enum err recall_status_ask(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -203,6 +203,8 @@ const struct known known_histories[] = {
      "publish b1 o0 red d value; settle; share d1 o0 c; publish b1 o0 amber+strict ad value; correct b1 o0", CURED},
     {"a restored admin removes the author of a TLP:RED object",
      "group b1 plain; admit b1 a; backup b1; lose b1; publish a2 o4 red group plain; restore b1; remove b1 a", CURED},
+    {"an only node is lost after a recall of what no reader had",
+     "backup c1; publish c1 o2 amber ad plain; recall c1 o2 id; lose c1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
