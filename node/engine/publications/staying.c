@@ -21,7 +21,6 @@ struct shown {
     const struct held_version *held;
     uint32_t version;
     bool listed; /* a value of a list: each list has a version of its own, and none replaces another */
-    bool twin;   /* the same version is also shown with a group's mark, or without one */
     struct holders holders;
 };
 
@@ -74,21 +73,15 @@ static enum err shown_gather(struct weighing *weighing, struct held_versions hel
         struct page_head head;
         struct item item;
         struct bytes encoded;
-        bool known = false, twin = false;
+        size_t same = 0;
         if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
         if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
         const uint32_t version = part_version(&item);
-        for (struct shown *other = weighing->shown; other < weighing->shown + weighing->shown_count; other++) {
-            if (other->version != version) continue;
-            const bool differs = other->held->grouped != held.list[i].grouped;
-            other->twin |= differs;
-            twin |= differs;
-            known |= !differs;
-        }
-        if (known) continue;
+        while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
+        if (same < weighing->shown_count) continue;
         struct shown *shown = &weighing->shown[weighing->shown_count++];
-        *shown = (struct shown){.held = &held.list[i], .version = version, .twin = twin};
+        *shown = (struct shown){.held = &held.list[i], .version = version};
         shown->listed = held.count > 1 && generate_made(engine->agency_id, &item);
         buf_clear(&copy);
         buf_put(&copy, encoded); /* its page may leave the cache */
@@ -135,8 +128,7 @@ static enum publication_reach nearest(const struct weighing *weighing, bool reca
 /* Does a standing publication keep exactly this version alive? An older one must not become current again. */
 static bool keeps(const struct weighing *weighing, const struct claim *claim, const struct shown *shown) {
     const bool newest = shown->held->version.modified_ms == weighing->shown->held->version.modified_ms;
-    const bool same_form = !shown->twin || publication_grouped(&claim->head) == shown->held->grouped;
-    return !claim->recalled && claim->version == shown->version && same_form && (newest || shown->listed);
+    return !claim->recalled && claim->version == shown->version && (newest || shown->listed);
 }
 
 /* The holders do not tell of a copy that a sibling sealed to one partner alone, but the register does. */
@@ -210,15 +202,24 @@ static const struct shown *kept_by(const struct weighing *weighing, const uint8_
     return shown < end && nearest(weighing, false, agency_id, shown) >= nearest(weighing, true, agency_id, shown) ? shown : NULL;
 }
 
+/* Is it the version outside a group, which the agency was sent besides the group's form? It may have left that group. */
+static bool also_sent(const struct weighing *weighing, const struct shown *shown, const struct shown *kept, const uint8_t *id) {
+    const struct version *one = &shown->held->version, *other = &kept->held->version;
+    return kept->held->grouped && !shown->held->grouped && one->modified_ms == other->modified_ms && one->tlp == other->tlp &&
+           was_sent(weighing, shown, id);
+}
+
 static enum err stays_find(struct weighing *weighing) {
     struct engine *engine = weighing->engine;
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
-        const struct shown *shown = kept_by(weighing, agency->id);
-        if (!shown || !may_have(weighing, shown, agency)) continue;
-        struct stay *stay = stay_of(weighing, shown);
-        if (stay) buf_put_raw(&stay->agencies, agency->id, AGENCY_ID_BYTES);
-        if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
+        const struct shown *kept = kept_by(weighing, agency->id);
+        for (const struct shown *shown = kept; kept && shown < weighing->shown + weighing->shown_count; shown++) {
+            if ((shown != kept && !also_sent(weighing, shown, kept, agency->id)) || !may_have(weighing, shown, agency)) continue;
+            struct stay *stay = stay_of(weighing, shown);
+            if (stay) buf_put_raw(&stay->agencies, agency->id, AGENCY_ID_BYTES);
+            if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
+        }
     }
     return OK;
 }
