@@ -265,7 +265,7 @@ MUTANTS = [
     ("world/test_clocks", "an older version comes back when the newest is recalled",
      "    older_versions_out(engine, batch, waiting,", "    if (!engine) older_versions_out(engine, batch, waiting,"),
     ("world/test_recalls", "a reader does not say that it complied",
-     "    if (!here && !reads && (state", "    if (!here && reads && (state"),
+     "    if (!here && !reads) return;", "    if (!here && reads) return;"),
     ("world/test_ledger", "a block leaves without a row", "    if (draft->type == ENTRY_BLOCK) ledger_out(",
      "    if (!draft) ledger_out("),
     ("world/test_ledger", "what comes in has no row", "        if (err == OK && !known) ledger_in(",

@@ -19,8 +19,8 @@
 enum gap { GAP_UNANSWERED = 0, GAP_UNKNOWN = 1, GAP_CERTAIN = 2, GAP_NONE = 3 };
 
 struct gaps_told {
-    /* For each retired node, or for the sender itself: its id, GAP_UNKNOWN or GAP_NONE, and its last block for the lost node that cannot be copied (0: none).
-       The backup may have that block. */
+    /* For each retired node, or for the sender itself: its id, GAP_UNKNOWN or GAP_NONE, and its last block for the lost node that
+       cannot be copied (0: none). The backup may have that block. */
     struct bytes rows;
 };
 SCHEMA_FOR(gaps_told);

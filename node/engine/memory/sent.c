@@ -217,7 +217,7 @@ static bool heir_visit(void *context, const struct memory_fact *fact) {
     return reading->err == OK;
 }
 
-/* Reads the readers in the facts of this kind and prefix, and their heirs. `count` is the number that must be there, or SIZE_MAX. */
+/* Reads the readers in the facts of this kind and prefix, and their heirs. `count` is how many must be there, or SIZE_MAX. */
 static enum err readers_read(struct engine *engine, uint8_t kind, struct bytes prefix, size_t count, struct sent_readers *out) {
     struct reading reading = {out, OK};
     out->count = 0;

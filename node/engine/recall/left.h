@@ -38,7 +38,7 @@ void left_hide(struct engine *engine, struct store_batch *batch, const uint8_t n
 void left_remove(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct recall_place *place,
                  const struct recall *marked, struct recall *hidden);
 
-/* Call when an own node has been revoked. It may not have told its readers, so the ends of all hidden items are carried out again. */
+/* Call when an own node is revoked. It may not have told its readers, so the ends of all hidden items are carried out again. */
 enum err left_again(struct engine *engine, struct store_batch *batch) MUST_USE;
 
 statement_handler left_take;

@@ -1,5 +1,5 @@
-/* passed on: an author does not know to whom a reader has passed an object on. So that reader reports a recalled block as erased only
-   when its own readers have erased their copies. PROTOCOL.md 5.6
+/* passed on: an author does not know to whom a reader has passed an object on. So that reader reports a recalled block as erased
+   only when its own readers have erased their copies. PROTOCOL.md 5.6
 
    Meta key "passed-on/NODE/BLOCK": the receipt for this block is held back. Value: when the recall came, and when this
    agency had recalled its copies (8 bytes each; 0: not yet). */

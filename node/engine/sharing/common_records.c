@@ -61,20 +61,6 @@ struct joined {
 SCHEMA_FOR(joined);
 SCHEMA(joined, IS(2), BOOL(complete), BINS(records));
 
-/* --- kinds of shared records; their numbers must never change --- */
-
-enum kind {
-    KIND_AGREEMENT = 1,
-    KIND_GROUP = 2,
-    KIND_PERMISSION = 3,
-    KIND_INQUIRY = 4,
-    KIND_PIN = COMMON_PIN,
-    KIND_ORDER = 6,
-    KIND_BLOCK = 7,
-    KIND_ACCESS = COMMON_ACCESS,
-    KIND_SIGHTING = 9
-};
-
 struct answer {
     /* id of an answer, sent in several parts, in which a sibling node is sending the agency's shared records; 0: this slot is
        free */
@@ -105,96 +91,11 @@ struct common_records {
     bool joined;       /* the file DIR/joined, with a new node's first records, exists and has not been read yet */
 };
 
-struct each {
-    common_record_visit *visit;
-    void *context;
-    unsigned kind;
-};
-static void each_visit(void *context, struct bytes value, struct bytes essence) {
-    const struct each *each = context;
-    each->visit(each->context, each->kind, value, essence);
-}
-
-/* Visits all records that this agency's nodes share. With `news`, which selects what is sent to the sibling nodes unasked, omits
-   sightings, because those nodes receive sightings directly. */
-static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
-    struct each each = {visit, context, KIND_GROUP};
-    const struct copy_visitor visitor = {each_visit, &each};
-    struct buf value = {0};
-    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
-        /* The agreement's field `introducer` differs between this agency's nodes, but their shared record must be identical. So
-           overwrite that field in a shallow copy. */
-        struct agreement_known agreement = *agreements_of(engine)->list[i];
-        memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
-        buf_clear(&value);
-        if (agreement_kept_write(&value, &agreement) == OK)
-            visit(context, KIND_AGREEMENT, bytes_of_buf(&value), bytes_of_buf(&value));
-    }
-    buf_free(&value);
-    group_copies(engine, &visitor);
-    each.kind = KIND_PERMISSION;
-    topic_copies(engine, &topic_permissions, each_visit, &each);
-    each.kind = KIND_INQUIRY;
-    topic_copies(engine, &topic_inquiries, each_visit, &each);
-    if (!news) {
-        each.kind = KIND_SIGHTING;
-        topic_copies(engine, &topic_sightings, each_visit, &each);
-    }
-    each.kind = KIND_ORDER;
-    orders_each(engine, each_visit, &each);
-    each.kind = KIND_BLOCK;
-    sister_blocks_each(engine, &visitor);
-    each.kind = KIND_PIN;
-    topic_copies(engine, &topic_pins, each_visit, &each);
-    each.kind = KIND_ACCESS;
-    topic_copies(engine, &topic_access, each_visit, &each);
-}
-
-void common_records_each(struct engine *engine, common_record_visit *visit, void *context) {
-    records_each(engine, false, visit, context);
-}
-
-struct common_row {
-    uint64_t kind;
-    struct bytes value;
-};
-SCHEMA_FOR(common_row);
-SCHEMA(common_row, UINT(kind), BIN(value));
-
-void common_record_write(struct buf *out, unsigned kind, struct bytes value) {
-    common_row_write(out, &(struct common_row){kind, value});
-}
-
-enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record, const struct origin *origin) {
-    struct common_row row;
-    if (!common_row_read(&row, record)) return ERR_FORMAT;
-    switch (row.kind) {
-    case KIND_AGREEMENT: return agreements_merge(engine, batch, row.value);
-    case KIND_GROUP: return group_copy_take(engine, batch, row.value);
-    case KIND_PERMISSION: return topic_copy_take(engine, batch, &topic_permissions, row.value);
-    case KIND_INQUIRY: return topic_copy_take(engine, batch, &topic_inquiries, row.value);
-    case KIND_SIGHTING: return topic_copy_take(engine, batch, &topic_sightings, row.value);
-    case KIND_PIN: return pin_take(engine, batch, row.value, origin);
-    case KIND_ORDER: return order_take(engine, batch, row.value);
-    case KIND_BLOCK: return sister_block_take(engine, batch, row.value);
-    case KIND_ACCESS: return access_take(engine, batch, row.value, origin);
-    case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
-    default: return ERR_VERSION;
-    }
-}
-
-static const struct topic *derived_topic(uint64_t kind) {
-    return kind == KIND_PERMISSION ? &topic_permissions : kind == KIND_INQUIRY ? &topic_inquiries : NULL;
-}
-
 void common_page_derived(struct bytes text, common_derived_visit *visit, void *context) {
     struct common_page page;
-    struct common_row row;
     if (!common_page_read(&page, text)) return;
     struct pack_reader records = pack_reader_of(page.records.values);
-    for (uint32_t i = 0; i < page.records.count; i++)
-        if (common_row_read(&row, pack_read_bin(&records)) && derived_topic(row.kind))
-            visit(context, derived_topic(row.kind), row.value);
+    for (uint32_t i = 0; i < page.records.count; i++) common_record_derived(pack_read_bin(&records), visit, context);
 }
 
 static uint64_t hash(unsigned kind, struct bytes essence) {
@@ -259,8 +160,8 @@ static void record_put(void *context, unsigned kind, struct bytes value, struct 
     if (telling->unheard && heard_of(agreements_of(telling->engine)->records, one)) return;
     common_record_write(&record, kind, value);
     bool fits = telling->page_count > 0 && telling->pages[telling->page_count - 1].size + record.size < PAGE_BYTES;
-    fits = fits && telling->derived == (derived_topic(kind) != NULL);
-    telling->derived = derived_topic(kind) != NULL;
+    fits = fits && telling->derived == (common_derived_topic(kind) != NULL);
+    telling->derived = common_derived_topic(kind) != NULL;
     if (!fits && telling->page_count < PAGES_MAX && telling->pages) telling->page_count++;
     if (record.failed || !telling->pages || record.size + 64 > STATEMENT_TEXT_BYTES_MAX) {
         telling->failed = true;
@@ -321,7 +222,7 @@ static enum err pages_say(struct engine *engine, struct store_batch *batch, stru
 static void news_tell(struct engine *engine, bool alone) {
     struct common_records *records = agreements_of(engine)->records;
     struct telling telling = {.unheard = records->begun};
-    if (telling_begin(&telling, engine)) records_each(engine, true, record_put, &telling);
+    if (telling_begin(&telling, engine)) common_news_each(engine, record_put, &telling);
     if (records->begun && !alone && telling.page_count > 0 && pages_say(engine, NULL, &telling) != OK)
         engine_notice(engine, "other nodes of this agency cannot be notified of a change: the queue is full");
     if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, compare);

@@ -30,6 +30,7 @@ struct store_batch;
 /* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);
 void common_records_each(struct engine *engine, common_record_visit *visit, void *context);
+void common_news_each(struct engine *engine, common_record_visit *visit, void *context); /* those that are sent unasked */
 void common_record_write(struct buf *out, unsigned kind, struct bytes value);
 /* Merges a shared record that came from a sibling node into this node's records. ERR_VERSION: the kind of record is known only to a
    later release. `origin` (origins.h) names the node that signed the log entry that carried the record; null: the record comes from
@@ -46,6 +47,8 @@ statement_handler common_hear_ask, common_hear_records;
 struct topic;
 typedef void common_derived_visit(void *context, const struct topic *topic, struct bytes value);
 void common_page_derived(struct bytes text, common_derived_visit *visit, void *context);
+void common_record_derived(struct bytes record, common_derived_visit *visit, void *context);
+const struct topic *common_derived_topic(uint64_t kind); /* null: records of this kind end with no source */
 /* Encodes DIR/joined, the file in which `comity node add` gives a new node the agency's records. `records` contains `count`
    MessagePack bin values; `complete`: the agency has no other records. */
 enum err common_joined_write(struct buf *out, bool complete, struct bytes records, uint32_t count) MUST_USE;
