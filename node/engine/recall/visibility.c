@@ -175,13 +175,22 @@ static bool came_since(struct engine *engine, const uint8_t *agency_id, uint64_t
     return true;
 }
 
+static uint32_t removed_until(const struct group_known *known, uint64_t until_ms) {
+    uint32_t count = 0;
+    for (size_t i = 0; known && known->group && i < known->group->roster.member_count; i++) {
+        const uint64_t removed_ms = known->group->roster.members[i].removed_ms;
+        count += removed_ms != 0 && removed_ms <= until_ms;
+    }
+    return count;
+}
+
 static bool group_differs(struct engine *engine, struct bytes before, struct bytes now) {
     struct visibility_group was, is;
     if (schema_read(&was, visibility_group_schema(), before) != OK || schema_read(&is, visibility_group_schema(), now) != OK)
         return true;
     if (was.member && !is.member) return true;
     const struct group_known *known = groups_find(engine, was.id);
-    if (is.removed < was.removed) return true; /* a removed member is back, so the objects that it sent meanwhile are shown */
+    if (removed_until(known, was.newest_ms) < was.removed) return true; /* one is back, so what it sent meanwhile is shown */
     if (!known || !known->group || (is.removed == was.removed && is.newest_ms <= was.newest_ms)) return false;
     for (size_t i = 0; i < known->group->roster.member_count; i++) {
         const struct roster_member *row = &known->group->roster.members[i];

@@ -205,6 +205,9 @@ const struct known known_histories[] = {
      "group b1 plain; admit b1 a; backup b1; lose b1; publish a2 o4 red group plain; restore b1; remove b1 a", CURED},
     {"an only node is lost after a recall of what no reader had",
      "backup c1; publish c1 o2 amber ad plain; recall c1 o2 id; lose c1", CURED},
+    {"one member returns to a group while another is removed",
+     "group b1 plain; admit b1 a; settle; publish a1 o0 green group plain; remove b1 a; "
+     "publish a2 o0 amber+strict group revoked; settle; admit b1 d; poll; admit b1 a; remove b1 d", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
