@@ -208,6 +208,10 @@ const struct known known_histories[] = {
     {"one member returns to a group while another is removed",
      "group b1 plain; admit b1 a; settle; publish a1 o0 green group plain; remove b1 a; "
      "publish a2 o0 amber+strict group revoked; settle; admit b1 d; poll; admit b1 a; remove b1 d", CURED},
+    {"a revocation at a node that has not got the object yet",
+     "publish a2 o2 green b plain; publish a1 o2 red b ended", CURED},
+    {"a publication is recalled at a node that has just been added",
+     "publish b1 o2 amber a plain; add b2 empty; withdraw b2 o2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -327,7 +327,7 @@ void model_close(struct model *model, unsigned slot) {
 void model_add(struct model *model, unsigned slot, unsigned from, bool copy) {
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         if (!HAS(fact->seen, from) || (fact->topic < OBJECTS && !copy)) continue;
-        fact->seen |= BIT(slot);
+        if (copy || fact->topic != TOPIC_WHOLES) fact->seen |= BIT(slot);
         fact->audience |= BIT(slot);
     }
     EACH_OBJECT (object, model)

@@ -115,8 +115,8 @@ bool step_publish(struct run *run, const struct step *step) {
     }
     if (!objects) return false;
     enum result result = send(run, step, file, &versions[first_of(objects)], "");
-    bool ends_nothing =
-        step->how == HOW_ENDED && model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world)).nothing;
+    const struct allowed before = model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world));
+    const bool ends_nothing = step->how == HOW_ENDED && (before.nothing || !informed(run, step->slot, first_of(objects)));
     if (result == REFUSED && !refusable(run, step) && !ends_nothing)
         run_fault(run, FAULT_REFUSED, "%s o%u: %s%s", slot_names[step->slot], first_of(objects), world_blamed(run->world),
                   world_said(run->world));
