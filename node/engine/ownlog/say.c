@@ -185,7 +185,8 @@ static bool record_resend(struct engine *engine, struct say_queue *queue, unsign
 }
 
 static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t now_ms) {
-    bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;
+    const bool again = queue->open != 0 && now_ms >= queue->answer_ms, waits = queue->open != 0 && !again;
+    bool sent = false;
     enum err err = OK;
     /* messages went unacknowledged: send the encrypted session key again with the next one, since the peer may have forgotten it */
     if (again) say_session_again(engine, queue->node_id);
@@ -201,7 +202,7 @@ static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t 
         }
         queue->at++;
     }
-    if (sent) queue->answer_ms = now_ms + ANSWER_MS;
+    if (sent && !waits) queue->answer_ms = now_ms + ANSWER_MS; /* new messages must not put off the repeat of older ones */
     queue->due_ms = err == ERR_NO_PREKEY ? now_ms + ANSWER_MS : err == ERR_BUSY || queue->open == 0 ? 0 : queue->answer_ms;
 }
 

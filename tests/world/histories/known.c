@@ -212,6 +212,11 @@ const struct known known_histories[] = {
      "publish a2 o2 green b plain; publish a1 o2 red b ended", CURED},
     {"a publication is recalled at a node that has just been added",
      "publish b1 o2 amber a plain; add b2 empty; withdraw b2 o2", CURED},
+    {"a sibling cannot open the first session after a long sleep, and news keep coming",
+     "publish a1 o4 green bd plain; stop b1; days 76; resend a1 o4 bcd newest; settle; withdraw a2 o4", CURED},
+    {"a sibling's copy for a new member outranks a version with the same date",
+     "group b1 history; admit b1 a; settle; publish a2 o1 amber group plain; settle; publish a1 o1 green bc tied; admit b1 d",
+     OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
