@@ -5,6 +5,7 @@
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_console.h"
 #include "node/control/verdict_told.h"
+#include "node/engine/blocking/verdicts.h"
 #include "tests/world/blockers.h"
 #include "node/base/dir.h"
 
@@ -386,8 +387,38 @@ static void related_values(void **unused) {
     world_close(world);
 }
 
+/* The newest reports of a common value are weighed once for all older ones. Each value keeps its own result. */
+static void common_values(void **unused) {
+    (void)unused;
+    enum { EACH = 100, VALUES = CROWD_VERDICTS + 1 };
+    struct world *world = world_open(2, 4);
+    struct buf file = {0};
+    for (unsigned i = 0; i < EACH * VALUES; i++)
+        buf_put_format(
+            &file,
+            "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2020-01-01T00:00:00.000Z\","
+            "\"modified\":\"2020-01-01T00:00:00.000Z\",\"valid_from\":\"2020-01-01T00:00:00Z\",\"pattern_type\":\"stix\","
+            "\"pattern\":\"[domain-name:value = 'common%u.example']\"}\n",
+            said_id(1000 + i), i % VALUES);
+    buf_put_u8(&file, 0);
+    world_must(world, B, "publish %s --tlp green --pap amber --to a", world_file(world, "common.json", (const char *)file.data));
+    buf_free(&file);
+    world_run(world, MINUTE);
+    for (unsigned i = 0; i < VALUES; i += 2) {
+        char value[32];
+        (void)snprintf(value, sizeof value, "common%u.example", i);
+        said_publish(world, B, (struct said){i + 1, value, .how = "--tlp green --to a"});
+    }
+    unsigned blocked = 0;
+    for (const char *at = world_must(world, A, "feed --json"); (at = strstr(at, "\"verdict_reason\":\"reported\"")); at++)
+        blocked++;
+    assert_int_equal(blocked, (VALUES + 1) / 2 * (EACH + 1));
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(seams), world_test(seen_here), world_test(related_values)};
+    const struct CMUnitTest tests[] = {world_test(seams), world_test(seen_here), world_test(related_values),
+                                       world_test(common_values)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

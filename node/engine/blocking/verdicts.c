@@ -264,6 +264,7 @@ struct question {
     size_t reads;   /* how many more objects may be read; SIZE_MAX: all */
     size_t work;    /* how much more work may be done (verdict_witness) */
     uint64_t witness;
+    uint64_t oldest; /* the answer: the cursor of the newest object that ATTACHED_READS do not reach; 0: they reach all */
     struct value_verdict *verdict;
 };
 
@@ -320,6 +321,7 @@ static bool holders_add(struct verdict_reader *reader, struct question *question
     for (size_t i = 0; i < found.count; i++)
         if (found.cursors[i] != question->known) found.cursors[others++] = found.cursors[i];
     found.count = others;
+    question->oldest = others > ATTACHED_READS ? found.cursors[others - ATTACHED_READS - 1] : 0;
     struct walk walk = {.engine = reader->engine, .depth = WALK_OBJECTS, .backwards = true, .among = &found};
     if (question->reads != SIZE_MAX) walk.items_max = question->reads;
     const uint64_t reasons_reads = question->reads != SIZE_MAX || question->exact ? 0 : REASONS_READS;
@@ -380,6 +382,24 @@ static enum verdict_reason whole_reason(const struct verdict_reader *reader, con
     return said_now(reader, claim, claim->text == VERDICT_REPORTED ? VERDICT_PATTERN : claim->text);
 }
 
+/* Like holders_add, but reads the newest reports of a common value once for all its older objects. */
+static bool others_add(struct verdict_reader *reader, struct question *question) {
+    const uint64_t key = store_id_mark(reader->engine->store, question->value.value) + question->value.kind;
+    struct crowd_verdict *kept = &reader->crowds[key % CROWD_VERDICTS];
+    struct crowd_verdict made = {.key = key, .reads = question->reads, .before = question->verdict->reason};
+    if (kept->key == key && kept->reads == made.reads && kept->before == made.before && question->known < kept->oldest) {
+        question->verdict->reason = kept->after;
+        question->reads = kept->reads_left;
+        return kept->known;
+    }
+    made.known = holders_add(reader, question);
+    made.oldest = question->oldest;
+    made.reads_left = question->reads;
+    made.after = question->verdict->reason;
+    if (question->known < made.oldest) *kept = made;
+    return made.known;
+}
+
 static struct object_verdict object_verdict_of(struct verdict_reader *reader, const struct object_view *view) {
     struct object_verdict out = {0};
     struct claim claim;
@@ -395,7 +415,7 @@ static struct object_verdict object_verdict_of(struct verdict_reader *reader, co
         struct value_verdict verdict = {.reason = (enum verdict_reason)reasons[i]};
         struct question question = {view->item.observables[i], .known = view->cursor, .reads = reads, .work = SIZE_MAX,
                                     .verdict = &verdict};
-        const bool known = verdict.reason == VERDICT_REPORTED || holders_add(reader, &question);
+        const bool known = verdict.reason == VERDICT_REPORTED || others_add(reader, &question);
         reads = question.reads;
         weakest(&out.own, (enum verdict_reason)reasons[i]);
         weakest(known ? &out.value : &open, verdict.reason);

@@ -20,6 +20,15 @@
 
 struct principal;
 
+/* What the newest reports of a common value made of a verdict. It holds for every older object with that value. */
+struct crowd_verdict {
+    uint64_t key, oldest; /* a hash of the value; a cursor before all that were read, or 0 */
+    size_t reads, reads_left;
+    enum verdict_reason before, after;
+    bool known;
+};
+#define CROWD_VERDICTS 16
+
 /* The reader for whom verdicts are made: which objects it may see. Valid for one round of the engine's loop. */
 struct verdict_reader {
     struct engine *engine;
@@ -35,6 +44,7 @@ struct verdict_reader {
        change it */
     bool conditional;
     struct policy_facts blocking;
+    struct crowd_verdict crowds[CROWD_VERDICTS];
 };
 
 /* Initialises `out` for making verdicts for a reader who may see these labels and groups through the output channel `exit`. */
