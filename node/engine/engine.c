@@ -188,8 +188,9 @@ bool engine_round(struct engine *engine, int wait_ms) {
 /* --- between long rounds --- */
 
 #define LONG_ROUND_MS 2
-#define SILENCE_MS    2   /* a command that has its answer sends its next question sooner */
-#define COMMAND_MS    200 /* after so long, a client is no short command */
+#define SILENCE_MS    2 /* a command that has its answer sends its next question sooner */
+#define SERVE_MS      200
+#define COMMAND_MS    1000 /* after so long, a client is no short command */
 
 static bool ledger_awaited(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++)
@@ -200,7 +201,7 @@ static bool ledger_awaited(const struct engine *engine) {
 void engine_commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *new_until_ms) {
     struct pollfd fds[POLL_CLIENTS + CONTROL_CLIENTS_MAX], listener = {.fd = engine->listener, .events = POLLIN};
     uint64_t now_ms = engine_monotonic_ms(engine);
-    const uint64_t end_ms = now_ms + (round_ms < COMMAND_MS ? round_ms : COMMAND_MS);
+    const uint64_t end_ms = now_ms + (round_ms < SERVE_MS ? round_ms : SERVE_MS);
     if (poll(&listener, 1, 0) > 0) *new_until_ms = now_ms + COMMAND_MS;
     for (; now_ms < *new_until_ms && now_ms < end_ms && !engine->stopping; now_ms = engine_monotonic_ms(engine)) {
         poll_fill(engine, fds);

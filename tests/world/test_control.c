@@ -114,7 +114,7 @@ static void test_commands_between_rounds(void **state) {
     assert_true(answered_between_rounds(&asker, 50, &new_until_ms));
     assert_true(answered_between_rounds(&asker, 50, &new_until_ms));
     assert_false(answered_between_rounds(&asker, 0, &new_until_ms));
-    world_run(world, SECOND);
+    world_run(world, 2 * SECOND);
     assert_false(answered_between_rounds(&asker, 50, &new_until_ms));
     channel_close(&newcomer);
     asker_close(&asker);
