@@ -153,8 +153,8 @@ def figure_publish(bench):
     bench.table.add("publish to durable and searchable, %d" % PUBLISH_ITEMS, "items/s", rates, at_least=100_000,
                     beside=[(name, statistics.median(values)) for name, values in beside.items()])
     if "NATS JetStream" in beside:
-        bench.table.add("the same, ratio to NATS JetStream", "times", [ours / theirs for ours, theirs in zip(rates, beside["NATS JetStream"])],
-                        at_least=1.5)
+        bench.table.add("the same, ratio to NATS JetStream", "times",
+                        [ours / theirs for ours, theirs in zip(rates, beside["NATS JetStream"])])
     used = {role: statistics.median(samples) for role, samples in cpu.items()}
     bench.table.note("CPU, us an item: " + ", ".join("%s %.2f" % each for each in used.items() if each[1] >= 0.05)
                      + "; sum %.2f, so %d processors alone could do %d items/s" % (

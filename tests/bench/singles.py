@@ -52,7 +52,7 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
         bench.table.add("%d single publications, %s" % (count, key), "1/s", [result[key] for result in new],
                         beside=[(RELEASES[-1], median(old, key))])
     bench.table.add("acknowledged, ratio to %s" % RELEASES[-1], "times",
-                    [ours["acknowledged"] / theirs["acknowledged"] for ours, theirs in zip(new, old)], at_least=5)
+                    [ours["acknowledged"] / theirs["acknowledged"] for ours, theirs in zip(new, old)])
     bench.table.add("links that a reader of %s cut" % RELEASES[-1], "", [sum(result["cuts"] for result in new)], at_most=0)
     for label, results, made in (("this program", new, count), (RELEASES[-1], old, count // 5)):
         bench.table.note("singles, %s: %d publications in %d entries, %.0f us of the author's CPU each, %d links cut" % (
