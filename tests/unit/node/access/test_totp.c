@@ -77,8 +77,9 @@ static void address_for_apps(void **state) {
     (void)state;
     totp_uri(&uri, secret, "A&B: Köln", bytes_of_text("anna.b"));
     buf_put_u8(&uri, 0);
-    assert_string_equal(uri.data, "otpauth://totp/Comity%20A%26B%20%20K%C3%B6ln:anna.b?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"
-                                  "&issuer=Comity%20A%26B%20%20K%C3%B6ln");
+    assert_string_equal((const char *)uri.data,
+                        "otpauth://totp/Comity%20A%26B%20%20K%C3%B6ln:anna.b?secret=GEZDGNBVGY3TQOJQGEZDGNBVGY3TQOJQ"
+                        "&issuer=Comity%20A%26B%20%20K%C3%B6ln");
     buf_free(&uri);
 }
 

@@ -70,7 +70,7 @@ static void test_crc_mend(void **state) {
     for (unsigned bit = 0; bit < 72; bit++) {
         text[bit / 8] ^= (uint8_t)(1 << bit % 8);
         assert_true(crc32c_mend(text, 9, masked));
-        assert_string_equal(text, "123456789");
+        assert_string_equal((const char *)text, "123456789");
     }
     text[2] ^= 3;
     assert_false(crc32c_mend(text, 9, masked));
