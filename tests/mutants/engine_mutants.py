@@ -281,8 +281,8 @@ MUTANTS = [
      "    bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && says_of(engine);",
      "    bool all = false;"),
     ("world/test_recalls", "a receipt that got lost is not said again",
-     "    bool again = queue->open != 0 && now_ms >= queue->answer_ms, sent = false;",
-     "    bool again = false, sent = false;"),
+     "    const bool again = queue->open != 0 && now_ms >= queue->answer_ms, waits",
+     "    const bool again = false, waits"),
     # several nodes of one agency, several admins of one group
     ("world/test_sisters", "a removed partner comes back by another node's pin",
      "    if (said->pinned != held->pinned) return !said->pinned;\n",

@@ -101,7 +101,7 @@ static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, un
         *strength = slots_fill_one(engine, reader);
     else
         *strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
-    /* A secret from a payload may be the one that the recipient has missed. A message that needs ML-KEM then opens a new session. */
+    /* The recipient may have missed a secret from a payload, so a message that needs ML-KEM opens a new session. */
     if (!(needs & STRENGTH_ML_KEM) && pairs_due(engine, &one, PAIRS_IN_ENTRY)) *strength &= ~(unsigned)STRENGTH_ML_KEM;
     return strength_covers(*strength, needs) ? OK : ERR_DENIED;
 }
