@@ -217,6 +217,11 @@ const struct known known_histories[] = {
     {"a sibling's copy for a new member outranks a version with the same date",
      "group b1 history; admit b1 a; settle; publish a2 o1 amber group plain; settle; publish a1 o1 green bc tied; admit b1 d",
      OPEN},
+    {"a revocation for a group without other members",
+     "group b1 history; publish b1 o1 green all plain; publish b1 o1 green group revoked", CURED},
+    {"the model lacks the form of a correction for the readers of an earlier version with the same date",
+     "group a1 history; admit a1 d; settle; publish a1 o1 amber+strict group plain; settle; publish a2 o1 green bc tied; "
+     "correct a2 o1", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

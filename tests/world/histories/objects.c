@@ -120,6 +120,9 @@ bool step_publish(struct run *run, const struct step *step) {
     if (result == REFUSED && !refusable(run, step) && !ends_nothing)
         run_fault(run, FAULT_REFUSED, "%s o%u: %s%s", slot_names[step->slot], first_of(objects), world_blamed(run->world),
                   world_said(run->world));
+    /* A revocation that may not go out recalls the object. */
+    if (step->how == HOW_REVOKED && result == DONE && refusable(run, step) && !mesh_said(run, "\"publication\":"))
+        for (unsigned object = 0; object < OBJECTS; object++) versions[object].until_ms = world_now_ms(run->world);
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
         if (HAS(objects, object)) model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE);
     if (result != REFUSED) publication_note(run, step, objects, VERSIONS_MAX, result == DONE);
