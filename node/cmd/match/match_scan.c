@@ -4,6 +4,7 @@
 #include "node/formats/values/fingerprint.h"
 
 #include <pthread.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -11,7 +12,7 @@
 /* the most following matches that are examined to find out whether a possible match is followed by a certain one of the same value
    in the same line */
 #define LOOK_AHEAD_MAX   64
-#define PART_BYTES_LEAST (64 * 1024) /* the least text worth giving to a thread: less is scanned faster than a thread wakes up */
+#define PART_BYTES_LEAST (64 * 1024) /* the least text worth giving to a thread: less is scanned faster than a thread starts */
 #define THREADS_MAX      15          /* beside the caller's */
 
 /* A run's text is split into more parts than there are threads, so that no thread waits long for a slower one. */
@@ -38,12 +39,9 @@ struct match_scan {
     uint8_t key[FINGERPRINT_KEY_BYTES];
     uint8_t tail[LOGSCAN_BEFORE_BYTES]; /* the end of the last run's lines */
     size_t tail_size;
-    pthread_t threads[THREADS_MAX];
-    size_t thread_count;
-    pthread_mutex_t lock; /* mutex that protects the members of this struct after it, which the threads share */
-    pthread_cond_t changed;
-    size_t part_count, taken, done; /* how many parts the last run has, how many a thread has taken, and how many are scanned */
-    bool over;
+    size_t processors;
+    size_t part_count;   /* of the last run */
+    atomic_size_t taken; /* parts of it that a thread has begun */
 };
 
 static void on_found(void *context, struct bytes line, struct observable held, enum logscan_doubt doubt) {
@@ -76,53 +74,41 @@ static void part_look(struct part *part) {
     logscan_lines(&part->logscan, part->lines);
 }
 
-/* Scans parts until all are taken. The caller holds the lock. */
-static void parts_take(struct match_scan *scan) {
-    while (scan->taken < scan->part_count) {
-        struct part *part = &scan->parts[scan->taken++];
-        pthread_mutex_unlock(&scan->lock);
-        part_look(part);
-        pthread_mutex_lock(&scan->lock);
-        if (++scan->done == scan->part_count) pthread_cond_broadcast(&scan->changed);
-    }
+static void *parts_take(void *context) {
+    struct match_scan *scan = context;
+    for (size_t i; (i = atomic_fetch_add(&scan->taken, 1)) < scan->part_count;) part_look(&scan->parts[i]);
+    return NULL;
 }
 
-static void *work(void *context) {
-    struct match_scan *scan = context;
-    pthread_mutex_lock(&scan->lock);
-    for (parts_take(scan); !scan->over; parts_take(scan)) pthread_cond_wait(&scan->changed, &scan->lock);
-    pthread_mutex_unlock(&scan->lock);
-    return NULL;
+/* No thread outlives a run: between runs the command may fork a document's converter, which would inherit the locks they hold. */
+static void parts_look(struct match_scan *scan) {
+    pthread_t threads[THREADS_MAX];
+    size_t count = 0;
+    atomic_store(&scan->taken, 0);
+    while (count < THREADS_MAX && count + 1 < scan->processors && count + 1 < scan->part_count &&
+           pthread_create(&threads[count], NULL, parts_take, scan) == 0)
+        count++;
+    (void)parts_take(scan);
+    while (count > 0) pthread_join(threads[--count], NULL);
 }
 
 struct match_scan *match_scan_new(const struct valueset *set) {
     struct match_scan *scan = calloc(1, sizeof *scan);
     const long processors = sysconf(_SC_NPROCESSORS_ONLN);
     if (!scan) return NULL;
-    pthread_mutex_init(&scan->lock, NULL);
-    pthread_cond_init(&scan->changed, NULL);
+    scan->processors = processors > 1 ? (size_t)processors : 1;
     for (struct part *part = scan->parts; part < scan->parts + MATCH_PARTS_MAX; part++)
         *part = (struct part){.scan = scan, .logscan = {.set = set, .found = on_found, .context = part}};
-    while (scan->thread_count < THREADS_MAX && (long)scan->thread_count + 1 < processors &&
-           pthread_create(&scan->threads[scan->thread_count], NULL, work, scan) == 0)
-        scan->thread_count++;
     return scan;
 }
 
 void match_scan_free(struct match_scan *scan) {
     if (!scan) return;
-    pthread_mutex_lock(&scan->lock);
-    scan->over = true;
-    pthread_cond_broadcast(&scan->changed);
-    pthread_mutex_unlock(&scan->lock);
-    for (size_t i = 0; i < scan->thread_count; i++) pthread_join(scan->threads[i], NULL);
     for (struct part *part = scan->parts; part < scan->parts + MATCH_PARTS_MAX; part++) {
         logscan_free(&part->logscan);
         buf_free(&part->found);
         buf_free(&part->met);
     }
-    pthread_cond_destroy(&scan->changed);
-    pthread_mutex_destroy(&scan->lock);
     free(scan);
 }
 
@@ -143,13 +129,8 @@ static size_t split(struct match_scan *scan, struct bytes lines) {
 bool match_scan_run(struct match_scan *scan, struct bytes lines, uint64_t *count) {
     bool whole = true;
     scan->reading = scan->read = 0;
-    pthread_mutex_lock(&scan->lock);
     scan->part_count = split(scan, lines);
-    scan->taken = scan->done = 0;
-    if (scan->part_count > 1) pthread_cond_broadcast(&scan->changed);
-    parts_take(scan);
-    while (scan->done < scan->part_count) pthread_cond_wait(&scan->changed, &scan->lock);
-    pthread_mutex_unlock(&scan->lock);
+    parts_look(scan);
     scan->tail_size = lines.size < sizeof scan->tail ? lines.size : sizeof scan->tail;
     if (lines.size > 0) memcpy(scan->tail, lines.data + lines.size - scan->tail_size, scan->tail_size);
     *count = 0;
