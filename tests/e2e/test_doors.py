@@ -328,7 +328,8 @@ def strangers(place):
     # Two each: of the two crowds as they stand at once, of those that are being ended, and of the clients.
     check(most_open - open_before < 2 * (2 * 64 + 32) + 40, "and no more descriptors than stand at once", most_open - open_before)
     must(lambda: descriptors() <= open_before + 8, 30, "which it gives back", lambda: (open_before, descriptors()))
-    check(len(node.log().splitlines()) - lines <= 12 * (seconds + 2), "the log grew by time", lambda: len(node.log().splitlines()) - lines)
+    told_of_strangers = [line for line in node.log().splitlines()[lines:] if not line.endswith((": publish", "soc follows everything"))]
+    check(len(told_of_strangers) <= 12 * (seconds + 2), "the log grew by time", told_of_strangers[-20:])
     check_equal(node.pid_of("live"), pid, "the process is the same")
     again = live.Session(node, keys, credit=len(wanted), server=server)
     check_equal(again.objects(len(wanted)), wanted, "and gives all of it to who comes afterwards")
