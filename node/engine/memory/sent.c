@@ -162,7 +162,9 @@ void sent_witness_note(struct engine *engine, struct store_batch *batch, const u
 
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
                     const uint8_t lost[static NODE_ID_BYTES], uint64_t since_ms) {
-    struct sent_heir row = {.seq = publisher_of(engine)->durable, .at_ms = engine_wall_ms(engine), .since_ms = since_ms};
+    struct gossip_log_view log = {0};
+    (void)gossip_log_find(engine->gossip, engine->node_id, &log);
+    struct sent_heir row = {.seq = log.head_durable, .at_ms = engine_wall_ms(engine), .since_ms = since_ms};
     uint8_t bytes[MEMORY_KEY_BYTES_MAX];
     const struct bytes key = heir_key(bytes, heir, engine->node_id);
     memcpy(row.lost, lost, NODE_ID_BYTES);

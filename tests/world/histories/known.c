@@ -222,6 +222,8 @@ const struct known known_histories[] = {
     {"the model lacks the form of a correction for the readers of an earlier version with the same date",
      "group a1 history; admit a1 d; settle; publish a1 o1 amber+strict group plain; settle; publish a2 o1 green bc tied; "
      "correct a2 o1", OPEN},
+    {"a reader is restored while the author of a finished recall is off",
+     "publish c1 o0 green ad plain; recall c1 o0 id; settle; backup d1; stop c1; lose d1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
