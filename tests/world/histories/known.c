@@ -224,6 +224,10 @@ const struct known known_histories[] = {
      "correct a2 o1", OPEN},
     {"a reader is restored while the author of a finished recall is off",
      "publish c1 o0 green ad plain; recall c1 o0 id; settle; backup d1; stop c1; lose d1", CURED},
+    {"a lapsed node is left out of a replacement",
+     "stop a2; publish a1 o24 amber+strict bcd plain; days 76; publish a1 o4 red bd value", CURED},
+    {"a second restore from one backup, after a replacement",
+     "backup b1; publish c1 o23 green b plain; lose b1; restore b1; publish c1 o3 amber b expiring; lose b1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
