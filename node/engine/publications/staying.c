@@ -189,6 +189,7 @@ static struct stay *stay_of(struct weighing *weighing, const struct shown *shown
         memcpy(stay->group_id, claim->head.group_id, HASH_BYTES);
         buf_put(&stay->withheld, claim->head.withheld);
     }
+    stay->group_lost = shown->held->grouped && !stay->grouped;
     return stay;
 }
 

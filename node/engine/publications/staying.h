@@ -19,6 +19,7 @@ struct stay {
     uint64_t cursor;
     struct buf agencies; /* whole ids, without this agency's */
     bool everybody, grouped;
+    bool group_lost; /* it is marked for a group that no standing publication gives it to, so it is no history for new members */
     uint8_t group_id[HASH_BYTES];
     struct buf withheld;
 };

@@ -4,6 +4,7 @@
 #include "node/control/requests_publications.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/ownlog/exclusion.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/asking.h"
@@ -63,7 +64,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
     struct page_head page;
     struct item item;
     struct bytes encoded;
-    struct buf agencies = {0}, head = {0};
+    struct buf agencies = {0}, head = {0}, only = {0};
     enum err err = store_item(step->engine->store, stay->cursor, &page, &item, &encoded);
     if (err != OK) return err;
     buf_put_raw(&agencies, step->engine->agency_id, AGENCY_ID_BYTES);
@@ -74,7 +75,12 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
                                    .agencies = bytes_of_buf(&agencies),
                                    .withheld = bytes_of_buf(&stay->withheld)};
     memcpy(record.group_id, stay->group_id, HASH_BYTES);
-    err = agencies.failed ? ERR_MEMORY : outbox_record_write(&head, &record);
+    if (stay->group_lost) {
+        buf_put_u8(&only, EXCLUSION_BUT_TO);
+        buf_put(&only, bytes_of_buf(&stay->agencies));
+        record.withheld = bytes_of_buf(&only);
+    }
+    err = agencies.failed || only.failed ? ERR_MEMORY : outbox_record_write(&head, &record);
     struct buf *out = step->records, *end = out + step->record_count;
     while (out < end && (out->size < head.size || !bytes_equal(bytes_of(out->data, head.size), bytes_of_buf(&head)))) out++;
     if (err == OK && out == end && (out = array_room(step->records, step->record_count, &step->record_capacity, sizeof *out))) {
@@ -85,6 +91,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
     }
     if (err == OK && out) outbox_record_item(out, OUTBOX_ITEM_KEPT, encoded);
     buf_free(&agencies);
+    buf_free(&only);
     buf_free(&head);
     return err != OK ? err : out ? buf_result(out) : ERR_MEMORY;
 }

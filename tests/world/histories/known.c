@@ -228,6 +228,9 @@ const struct known known_histories[] = {
      "stop a2; publish a1 o24 amber+strict bcd plain; days 76; publish a1 o4 red bd value", CURED},
     {"a second restore from one backup, after a replacement",
      "backup b1; publish c1 o23 green b plain; lose b1; restore b1; publish c1 o3 amber b expiring; lose b1", CURED},
+    {"a part that stays with one reader is no history of its group",
+     "group b1 history; admit b1 c; publish b1 o0 amber group plain; publish b1 o0 amber+strict group value; "
+     "resend b1 o0 c first; withdraw b1 o0; admit b1 d", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
