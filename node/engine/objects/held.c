@@ -102,16 +102,21 @@ static bool is_shown(struct engine *engine, const struct held_version *held, str
     return !revocation_hides(engine, held->node_id, held->seq) && !owed_is_copy(engine, held->cursor);
 }
 
-/* A group's form of a version that crossed its author's removal must not hide the form that came outside the group. */
-static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot, const struct held_version *held) {
+static bool has_crossed(struct engine *engine, const struct held_version *held) {
     struct page_head head;
     const struct bytes group = bytes_of(held->group_id, HASH_BYTES);
-    if (!held->grouped || !groups_shut_out(engine, group, held->author, UINT64_MAX)) return false;
-    if (store_page_head(engine->store, held->cursor, &head) != OK || !groups_shut_out(engine, group, held->author, head.arrived_ms))
-        return false;
+    return held->grouped && groups_shut_out(engine, group, held->author, UINT64_MAX) &&
+           store_page_head(engine->store, held->cursor, &head) == OK &&
+           groups_shut_out(engine, group, held->author, head.arrived_ms);
+}
+
+/* An item that crossed its author's removal from the group must not hide the same version if that came in time, or outside the
+   group. */
+static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot, const struct held_version *held) {
+    if (!has_crossed(engine, held)) return false;
     for (const struct held_version *other = slot->list; other < slot->list + slot->count; other++)
-        if (!other->grouped && other->version.modified_ms == held->version.modified_ms &&
-            memcmp(other->author, held->author, AGENCY_ID_BYTES) == 0)
+        if (other->version.modified_ms == held->version.modified_ms && memcmp(other->author, held->author, AGENCY_ID_BYTES) == 0 &&
+            !has_crossed(engine, other))
             return true;
     return false;
 }

@@ -231,6 +231,9 @@ const struct known known_histories[] = {
     {"a part that stays with one reader is no history of its group",
      "group b1 history; admit b1 c; publish b1 o0 amber group plain; publish b1 o0 amber+strict group value; "
      "resend b1 o0 c first; withdraw b1 o0; admit b1 d", CURED},
+    {"a removed member's late copy hides the original",
+     "group a1 history; admit a1 b; settle; publish b1 o3 green group plain; settle; backup b1; backup a1; leave b1; lose b1; "
+     "restore b1; lose a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
