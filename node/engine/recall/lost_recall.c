@@ -48,7 +48,7 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
-/* Sends the recall of a lost node's block to one partner, or to all if `only` is null, because this node may not know who the
+/* Sends the recall of a lost node's block to one agency, or to all if `only` is null, because this node may not know who the
    block's readers are. Those that do not understand the message are left out. */
 static enum err tell(struct engine *engine, struct store_batch *batch, struct bytes text, const struct agency *only) {
     struct buf agencies = {0};
@@ -64,7 +64,8 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
                                         .tlp = TLP_AMBER,
                                         .carriage = CARRIAGE_RELAY};
     enum err err = buf_result(&agencies);
-    if (err == OK && (!only || agencies.size > 0)) err = statement_publish(engine, batch, &statement);
+    if (err == OK && (!only || only == gossip_agency(engine->gossip, 0) || agencies.size > 0))
+        err = statement_publish(engine, batch, &statement);
     buf_free(&agencies);
     return err;
 }

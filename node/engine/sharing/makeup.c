@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/store/keys.h"
@@ -103,7 +104,10 @@ static enum err reader_compare(struct engine *engine, struct store_batch *batch,
     struct makeup_reader before, now = reader_now(engine, index, lapsed);
     const size_t at = reader_find(readers, agency->id, &before);
     if (at != SIZE_MAX && before.terms == now.terms && before.lapsed.size == now.lapsed.size) return OK;
-    const enum err err = index > 0 && now.terms != 0 ? reader_make_up(engine, batch, agency, &before) : OK;
+    enum err err = index > 0 && now.terms != 0 ? reader_make_up(engine, batch, agency, &before) : OK;
+    /* A new node would ask for the payloads that were recalled in a lost node's name, until they expire. */
+    if (err == OK && now.terms != 0 && before.unpinned_ms == 0)
+        err = lost_recall_repeat(engine, batch, agency, engine_wall_ms(engine) - PUBLISHER_EXPIRE_MS);
     if (err != OK) return err;
     lapsed_compare(engine, batch, agency, before.lapsed, lapsed, now.lapsed.size);
     if (now.terms == 0) now.unpinned_ms = before.unpinned_ms;

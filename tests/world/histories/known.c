@@ -234,6 +234,10 @@ const struct known known_histories[] = {
     {"a removed member's late copy hides the original",
      "group a1 history; admit a1 b; settle; publish b1 o3 green group plain; settle; backup b1; backup a1; leave b1; lose b1; "
      "restore b1; lose a1", CURED},
+    {"a node is added after a recall in a lost node's name",
+     "backup a1; publish a1 o2 amber all list; lose a1; withdraw a2 o2; restore a1; settle; add b2 empty", CURED},
+    {"an own node is added after a recall in a lost node's name",
+     "backup a1; publish a1 o2 amber all list; lose a1; withdraw a2 o2; restore a1; settle; add a3 empty", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
