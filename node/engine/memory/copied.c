@@ -40,32 +40,53 @@ static void short_put(uint8_t *out, size_t node_bytes, const uint8_t *node_id, u
     memcpy(out + node_bytes, number + 2, 6);
 }
 
-static bool follows(const struct item_place *place, const struct item_place *before) {
+/* One item, where a node has it and where it also stands. */
+struct twin {
+    struct item_place known, other;
+};
+
+static struct twin twin_at(const struct engine *engine, const struct draft *draft, size_t index) {
+    struct item_place original, copy = {.seq = draft->seq, .index = (uint32_t)index};
+    memcpy(copy.node_id, engine->node_id, NODE_ID_BYTES);
+    memcpy(&original, draft->originals.data + index * sizeof original, sizeof original);
+    return draft->for_siblings ? (struct twin){copy, original} : (struct twin){original, copy};
+}
+
+static bool is_later(const struct item_place *place, const struct item_place *before) {
     return place->seq == before->seq && place->index > before->index && memcmp(place->node_id, before->node_id, NODE_ID_BYTES) == 0;
 }
 
-static enum err run_put(struct engine *engine, struct store_batch *batch, uint64_t seq, const struct item_place *originals,
-                        size_t first, size_t end) {
+static bool follows(struct twin twin, struct twin before) {
+    return is_later(&twin.known, &before.known) && is_later(&twin.other, &before.other) &&
+           twin.other.index == before.other.index + 1;
+}
+
+static enum err run_put(struct engine *engine, struct store_batch *batch, const struct draft *draft, size_t first, size_t end) {
+    const struct twin twin = twin_at(engine, draft, first);
     uint8_t key[KEY_BYTES], map[MAP_BYTES] = {0};
-    struct copied copied = {.seq = seq, .first = (uint32_t)first, .map = bytes_of(map, originals[end - 1].index / 8 + 1)};
-    memcpy(copied.node_id, engine->node_id, NODE_ID_BYTES);
-    for (size_t i = first; i < end; i++) map[originals[i].index / 8] |= (uint8_t)(1u << originals[i].index % 8);
-    short_put(key, 6, originals[first].node_id, originals[first].seq);
-    short_put(key + PREFIX_BYTES, 4, engine->node_id, seq);
-    put_be16(key + KEY_BYTES - 2, (uint16_t)first);
+    struct copied copied = {.seq = twin.other.seq,
+                            .first = twin.other.index,
+                            .map = bytes_of(map, twin_at(engine, draft, end - 1).known.index / 8 + 1)};
+    memcpy(copied.node_id, twin.other.node_id, NODE_ID_BYTES);
+    for (size_t i = first; i < end; i++) {
+        const uint32_t index = twin_at(engine, draft, i).known.index;
+        map[index / 8] |= (uint8_t)(1u << index % 8);
+    }
+    short_put(key, 6, twin.known.node_id, twin.known.seq);
+    short_put(key + PREFIX_BYTES, 4, twin.other.node_id, twin.other.seq);
+    put_be16(key + KEY_BYTES - 2, (uint16_t)twin.other.index);
     return memory_put_record(engine, batch, FACT_COPIED, bytes_of(key, sizeof key), copied_schema(), &copied);
 }
 
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
-    const struct item_place *originals = (const struct item_place *)(const void *)draft->originals.data;
-    const size_t count = draft->originals.size / sizeof *originals;
+    const size_t count = draft->originals.size / sizeof(struct item_place);
     uint8_t key[KEY_BYTES];
-    if (count == 0) return;
-    enum err err =
-        memory_put(engine, batch, &(struct memory_fact){.kind = FACT_COPY, .key = copy_key(key, engine->node_id, draft->seq)});
+    const struct memory_fact fact = {.kind = FACT_COPY, .key = copy_key(key, engine->node_id, draft->seq)};
+    if (count == 0 || (draft->for_siblings && gossip_agency(engine->gossip, 0)->node_count < 2)) return;
+    enum err err = draft->for_siblings ? OK : memory_put(engine, batch, &fact);
     for (size_t first = 0, end = 1; err == OK && first < count; first = end++) {
-        while (end < count && follows(&originals[end], &originals[end - 1])) end++;
-        err = run_put(engine, batch, draft->seq, originals, first, end);
+        while (end < count && follows(twin_at(engine, draft, end), twin_at(engine, draft, end - 1))) end++;
+        err = run_put(engine, batch, draft, first, end);
     }
     if (err != OK)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "the agency's other nodes will not know of the copies in block %llu: %s",

@@ -1,5 +1,6 @@
 /* copied: where this agency's nodes have sealed its objects again for a partner (ownlog/owed.h). Only the node that makes a copy
-   stores it. The others learn from these facts who has the object, and what to recall if that node is lost. gossip/AGENCY.md 6.3 */
+   stores it. The others learn from these facts who has the object, and what to recall if that node is lost. A sibling that gets a
+   copy may never have the original, so for such a copy the fact leads the other way. gossip/AGENCY.md 6.3 */
 #ifndef NODE_COPIED_H
 #define NODE_COPIED_H
 
@@ -22,7 +23,7 @@ struct item_place item_place_of(const struct page_head *head, uint64_t cursor);
 
 /* Records the originals of an own block's items, in the batch that stores it. */
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
-/* Appends a struct item_place for each copy of the item that another node has made. */
+/* Appends a struct item_place for each block of another node that has the item too, as far as one fact tells. */
 enum err copied_to(const struct engine *engine, const struct item_place *original, struct buf *places) MUST_USE;
 /* Does the block hold copies? False also if that cannot be read. */
 bool copied_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);

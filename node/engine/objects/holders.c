@@ -72,7 +72,12 @@ enum err holders_copies(const struct engine *engine, struct held_versions held, 
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     struct buf all = {0};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
-    const enum err err = copied_to(engine, &place, &all);
+    enum err err = copied_to(engine, &place, &all);
+    /* A copy leads to its original, and that to the copies for partners. */
+    for (size_t at = 0, direct = all.size; err == OK && at < direct; at += sizeof place) {
+        memcpy(&place, all.data + at, sizeof place);
+        if (!is_stored(held, &place)) err = copied_to(engine, &place, &all);
+    }
     for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
         if (!is_stored(held, &place) && !revocation_hides(engine, place.node_id, place.seq))

@@ -53,7 +53,7 @@ struct draft {
     struct buf away;
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
        agencies. copy: it resends earlier objects to agencies that lack them. */
-    bool named, everybody, copy;
+    bool named, everybody, copy, for_siblings;
     bool exception;      /* as in struct publication */
     struct list_id list; /* likewise */
     bool given;          /* the entry has been passed to the gossip core */
@@ -74,7 +74,7 @@ struct builder {
     /* for each newly published object, a byte that says what it does to older versions (memory/address.h); empty for other blocks
        */
     struct buf effects;
-    struct buf originals; /* for each copy to a partner, a struct item_place (memory/copied.h); empty for other blocks */
+    struct buf originals; /* for each copy, a struct item_place (memory/copied.h); empty for other blocks */
     /* for items that are published again in this block: the store positions that they had before, 8 bytes each; empty: there are no
        such items */
     struct buf moved;
@@ -150,8 +150,9 @@ struct publication {
     enum tlp ceiling; /* the strictest label that all of the named groups allow */
     /* group members from which the publication is permanently withheld (ownlog/exclusion.h); empty: nobody */
     struct buf withheld;
-    bool everybody; /* the publication goes to all currently pinned agencies, without exception */
-    bool copy;      /* the publication resends objects that were published before, to agencies that lack them */
+    bool everybody;    /* the publication goes to all currently pinned agencies, without exception */
+    bool copy;         /* the publication resends objects that were published before, to agencies that lack them */
+    bool for_siblings; /* those copies are sealed to other nodes of this agency, perhaps besides a partner */
     /* the publication's objects come from the outbox, so the client was already told that they are accepted */
     bool acknowledged;
     struct list_id list;   /* to which its objects belong */

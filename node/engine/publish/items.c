@@ -322,7 +322,7 @@ enum err items_copy(struct engine *engine, struct publication *publication, stru
                     struct item_verdict *verdict) {
     struct builder *builder;
     const enum err err = copy_put(engine, publication, encoded, false, verdict, &builder);
-    if (err != OK || verdict->err != OK || !original) return err;
+    if (err != OK || verdict->err != OK) return err;
     buf_put_raw(&builder->originals, original, sizeof *original);
     return buf_result(&builder->originals);
 }

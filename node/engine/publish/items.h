@@ -25,7 +25,7 @@ bool items_key_missing(const struct item_verdict *verdict);
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                        struct item_verdict *verdict) MUST_USE;
 /* Publishes a stored item to recipients that lack it. The policy is checked again; a recalled item is not sent. Results are as for
-   items_publish. `original` is where it stands; null for all items of a block: the agency's other nodes need not know. */
+   items_publish. `original` is where it stands. */
 enum err items_copy(struct engine *engine, struct publication *publication, struct bytes encoded, const struct item_place *original,
                     struct item_verdict *verdict) MUST_USE;
 /* Publishes anew a version that was ended only to take it from some of its readers (publications/staying.h). It is not compared

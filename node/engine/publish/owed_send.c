@@ -117,6 +117,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     publication->exception = flags & OWED_EXCEPTION;
     publication->copy = true;
     publication->recipients = memcmp(sending->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    publication->for_siblings = !publication->recipients || (flags & OWED_HISTORY); /* see self_add */
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
     buf_put(&publication->withheld, word);
     if (publication->agencies.failed || publication->withheld.failed)
@@ -271,11 +272,10 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
     if (object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
     const struct item_place original = item_place_of(&page.head, cursor);
-    const bool alone = sending->publication.recipients && !(sending->flags & OWED_HISTORY); /* see self_add */
     err = list_choose(engine, &page.head);
     if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
-    if (err == OK) err = items_copy(engine, &sending->publication, encoded, alone ? &original : NULL, &verdict);
+    if (err == OK) err = items_copy(engine, &sending->publication, encoded, &original, &verdict);
     if (err != OK) return err;
     sending->taken += verdict.err == OK;
     sending->sent += verdict.err == OK;

@@ -238,6 +238,9 @@ const struct known known_histories[] = {
      "backup a1; publish a1 o2 amber all list; lose a1; withdraw a2 o2; restore a1; settle; add b2 empty", CURED},
     {"an own node is added after a recall in a lost node's name",
      "backup a1; publish a1 o2 amber all list; lose a1; withdraw a2 o2; restore a1; settle; add a3 empty", CURED},
+    {"a sibling has only a copy of what the lost node published",
+     "stop a1; settle; publish a2 o2 green bd plain; settle; days 76; start a1; settle; wait 30000; revoke a2; "
+     "recall a1 o2 value; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
