@@ -127,9 +127,13 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
     if (versions_superseded(engine, &view) && !row.corrected) return;
     row.kind = CORRECTION_UNREAD;
     if (unread) row_renew(engine, batch, sender, row);
-    if (!passes) reshare_outdated(engine, row.author, row.id, modified_ms, &readers);
+    if (!passes) reshare_outdated(engine, row.author, row.id, modified_ms, false, &readers);
+    const size_t own = readers.size;
+    /* The node that passed it on may be off or lost. */
+    if (!passes && row.corrected) reshare_outdated(engine, row.author, row.id, modified_ms, true, &readers);
     row.kind = CORRECTION_ONWARD;
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
+        if (at == own) row.since_ms += CORRECTION_WAIT_MS;
         memcpy(row.reader, readers.data + at, AGENCY_ID_BYTES);
         row_renew(engine, batch, engine->agency_id, row);
     }
@@ -147,12 +151,13 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     if (object_view_newest(engine, &view, row->id, row->author) != OK) return true;
     const uint64_t modified_ms = view.item.modified_ms;
     const bool follows = row->corrected && is_correction(&view.item); /* a later version may be meant for fewer readers */
-    const enum err err = reshare_to(engine, follows ? batch : NULL, &view, row->reader);
-    if (err == ERR_EXISTS || (err == OK && follows)) return true;
+    const bool early = now_ms < row->since_ms;
+    const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
+    if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
     row->permitted = err != ERR_NOT_FOUND && err != ERR_EXPIRED;
     if (!row->corrected || row->taken_back) return false;
     if (now_ms < until_ms) {
-        corrections->due_ms = MIN(corrections->due_ms, engine_monotonic_ms(engine) + until_ms - now_ms);
+        corrections->due_ms = MIN(corrections->due_ms, engine_monotonic_ms(engine) + (early ? row->since_ms : until_ms) - now_ms);
         return false;
     }
     reshare_take_back(engine, batch, row->author, row->id, modified_ms, row->reader);

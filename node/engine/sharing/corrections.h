@@ -24,7 +24,8 @@ struct correction_row {
         CORRECTION_ONWARD = 3,  /* this node passed an earlier version on to `reader`, who may now need the new one */
         CORRECTION_LEFT = 4     /* this agency's alert or task at `cursor` still has data that it corrected in a record */
     } kind;
-    uint64_t cursor, since_ms;
+    uint64_t cursor;
+    uint64_t since_ms; /* in the future while the sibling that passed the object on has its turn */
     uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];
     struct bytes id;
     struct secrecy secrecy;

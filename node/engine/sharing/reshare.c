@@ -286,11 +286,11 @@ static bool row_outdated(struct engine *engine, size_t index, const uint8_t *aut
 }
 
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
-                      struct buf *readers) {
+                      bool any, struct buf *readers) {
     struct share_row row;
     struct buf nodes = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        if (!row_outdated(engine, i, author, id, modified_ms, false, &row, &nodes)) continue;
+        if (!row_outdated(engine, i, author, id, modified_ms, any, &row, &nodes)) continue;
         for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
             const struct agency *agency = gossip_agency(engine->gossip, k);
             if (exchange_is_reader(agency, bytes_of_buf(&nodes)) && memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&

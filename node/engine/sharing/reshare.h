@@ -36,9 +36,10 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
                     const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
 /* May this agency have passed on an object with this id? Reads no page. */
 bool reshare_any(struct engine *engine, struct bytes id);
-/* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms`, each once. */
+/* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms`, each once.
+   `any`: also those to which another own node did. */
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
-                      struct buf *readers);
+                      bool any, struct buf *readers);
 /* Recalls from the agency `reader` those versions of the object, older than `modified_ms`, that this node passed on to it. */
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
                        struct bytes id, uint64_t modified_ms, const uint8_t reader[static AGENCY_ID_BYTES]);

@@ -241,6 +241,8 @@ const struct known known_histories[] = {
     {"a sibling has only a copy of what the lost node published",
      "stop a1; settle; publish a2 o2 green bd plain; settle; days 76; start a1; settle; wait 30000; revoke a2; "
      "recall a1 o2 value; settle", CURED},
+    {"a correction follows what a lost node passed on",
+     "publish b1 o2 green cd plain; settle; share d1 o2 a; backup d1; lose d1; correct b1 o2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
