@@ -178,7 +178,8 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
                                          .alone = (request->flags & REQUEST_MAY_DESTROY) && !confirmed &&
                                                   two_persons_in_force(engine, bytes_of_text("erase")),
                                          .exception = acting_client_of(client)->exception};
-    client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS};
+    client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS,
+                                         .changes = (request->flags & REQUEST_CHANGES) != 0};
     server_turn_begin(client, engine->store);
     const enum err err = request->answer(engine, client, frame);
     server_turn_end(client);

@@ -179,6 +179,8 @@ enum err store_completed(struct store *store, uint64_t *ticket) MUST_USE;
 size_t store_pending(const struct store *store); /* commits under way */
 /* Waits until all commits have completed (they are still returned by store_completed). */
 void store_wait(struct store *store);
+/* Like store_wait, and returns the error with which the disk has refused any commit. */
+enum err store_durable(struct store *store) MUST_USE;
 
 /* RocksDB's message for that error; empty until an error occurs. */
 const char *store_why(struct store *store);

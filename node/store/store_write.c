@@ -227,6 +227,11 @@ void store_gather(struct store *store, bool gather) { committer_gather(store->co
 
 void store_wait(struct store *store) { committer_wait(store->committer); }
 
+enum err store_durable(struct store *store) {
+    committer_wait(store->committer);
+    return committer_error(store->committer, NULL);
+}
+
 uint64_t store_cursor_uncompleted(const struct store *store) {
     uint64_t lowest = store->totals.cursor_next;
     for (const struct store_batch *batch = store->batches; batch != NULL; batch = batch->next)

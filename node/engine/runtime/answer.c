@@ -3,6 +3,7 @@
 #include "gossip/codec/pack.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/connection.h"
+#include "node/store/store.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -23,7 +24,7 @@ static enum err error_queue(struct client *client, uint64_t tag, enum err error,
     return err;
 }
 
-void server_turn_begin(struct client *client, const struct store *store) {
+void server_turn_begin(struct client *client, struct store *store) {
     client->reads.store = store;
     client->reads.mark = store_read_mark(store);
 }
@@ -48,6 +49,8 @@ static enum err incomplete_queue(struct client *client, uint64_t tag, enum err m
 void server_answer(struct client *client, enum frame_type type, uint64_t tag, struct bytes body) {
     const bool last = type == FRAME_ANSWER_DONE || type == FRAME_ANSWER_ERROR;
     const enum err missed = last ? server_missed(client) : OK;
+    const bool acknowledges = type == FRAME_ANSWER_DONE && client->reads.changes && client->reads.store;
+    const enum err unstored = acknowledges ? store_durable(client->reads.store) : OK;
     if (last) client->reads = (struct reply_reads){0};
     if (last && tag == client->tag) {
         client->later = false;
@@ -56,6 +59,9 @@ void server_answer(struct client *client, enum frame_type type, uint64_t tag, st
     enum err err;
     if (missed != OK) {
         err = incomplete_queue(client, tag, missed);
+    } else if (unstored != OK) {
+        err = error_queue(client, tag, unstored,
+                          "the disk refused a write, so the change may be lost: repeat it when the node runs again");
     } else if (body.size > FRAME_BODY_BYTES_MAX) {
         /* Such as a frame that repeats a client's longest text. The request runs to its end, and the client passes over the
            rest. */

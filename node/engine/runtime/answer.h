@@ -12,13 +12,14 @@ struct engine;
 /* A reply that shows stored data is whole, or says that it is not: if a read of the store failed while it was made, it ends with
    that error in place of its DONE, or of a refusal such as "not found". What was sent before stands. No handler needs to check. */
 struct reply_reads {
-    bool whole;                /* the request is of that kind */
-    const struct store *store; /* null: no code runs for the reply now */
-    struct read_mark mark;     /* since when it does */
-    enum err missed;           /* in earlier turns */
+    bool whole;            /* the request is of that kind */
+    bool changes;          /* it changes something: its DONE waits for the disk, and a failed write takes its place */
+    struct store *store;   /* null: no code runs for the reply now */
+    struct read_mark mark; /* since when it does */
+    enum err missed;       /* in earlier turns */
 };
 /* Around each turn of work for a client's request. */
-void server_turn_begin(struct client *client, const struct store *store);
+void server_turn_begin(struct client *client, struct store *store);
 void server_turn_end(struct client *client);
 /* OK, or why the client's reply so far may lack something. */
 enum err server_missed(const struct client *client) MUST_USE;

@@ -50,7 +50,6 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
         access_say(engine, ACCESS_STANDING, bytes_of(id, sizeof id), bytes_of(&(uint8_t){(uint8_t)('0' + after)}, 1), false);
         origins_asked_end(engine, ACCESS_STANDING);
         suspensions_partners_list(engine);
-        store_wait(engine->store);
     }
     if (partner_standing(engine, id) != after)
         return server_refuse(client, ERR_IO, "the standing could not be stored: see `comity status`");

@@ -243,6 +243,8 @@ const struct known known_histories[] = {
      "recall a1 o2 value; settle", CURED},
     {"a correction follows what a lost node passed on",
      "publish b1 o2 green cd plain; settle; share d1 o2 a; backup d1; lose d1; correct b1 o2", CURED},
+    {"a change is acknowledged although its write failed",
+     "suspend b1 a; crash b1 1; resume b1 a; start b1; publish b1 o5 green a list", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
