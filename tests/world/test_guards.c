@@ -137,6 +137,23 @@ static void test_terminate_says_what_opens(void **state) {
 /* --- a partner's standing --- */
 
 /* A suspension at one node holds at all. The partner still gets recalls, and the rest of a group its objects. */
+/* Whichever write the disk refuses, a suspension that was acknowledged holds. */
+static void test_suspension_on_a_failing_disk(void **state) {
+    struct world *world = *state = world_open(2, 475);
+    bool crashed = true;
+    for (unsigned commits = 0; crashed; commits++) {
+        world_crash_at(world, A, commits);
+        const bool told = world_ask(world, A, "trust suspend b") == 0;
+        crashed = world_crashed(world, A);
+        if (crashed) world_crash(world, A);
+        world_start(world, A);
+        assert_true(told || crashed);
+        assert_true(!told || police_says(world, A, "trust list --json", "\"standing\":\"suspended\""));
+        if (crashed) world_must(world, A, "trust resume b");
+        world_run(world, SECOND);
+    }
+}
+
 static void test_suspended_partner(void **state) {
     struct world *world = *state = world_open(3, 474);
     const size_t second = police_sibling(world, A);
@@ -545,6 +562,7 @@ int main(int count, char **words) {
                                        world_test(test_undeclared_effect),
                                        world_test(test_exception_after_the_end),
                                        world_test(test_terminate_says_what_opens),
+                                       world_test(test_suspension_on_a_failing_disk),
                                        world_test(test_suspended_partner),
                                        world_test(test_preserving_for_a_suspended_partner),
                                        world_test(test_third_country),

@@ -180,6 +180,7 @@ bool step_add(struct run *run, const struct step *step) {
 /* A node ends only after all others have had what it wrote. */
 static void node_lose(struct run *run, unsigned slot) {
     run_calm(run);
+    if (run->world->now_ms > 30 * DAY) world_run(run->world, 35 * SECOND); /* a direct message to a dropped prekey is repeated */
     mesh_settle(run);
     id_read(run, slot);
     mesh_save_card(run, slot);

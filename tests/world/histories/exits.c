@@ -84,7 +84,9 @@ void exits_poll(struct run *run, unsigned slot) {
 /* The version that a fresh reader with this label gets. */
 static int current_of(const struct run *run, unsigned slot, unsigned level, unsigned object) {
     int current = newest_in(&run->places[slot].shown, object);
-    return current != NOTHING && run->model.objects[object].versions[current].label > ceilings[level] ? NOTHING : current;
+    return current != NOTHING && model_label(&run->model.objects[object].versions[current], agency_of(slot)) > ceilings[level]
+               ? NOTHING
+               : current;
 }
 
 static void follower_check(struct run *run, unsigned slot, unsigned level, const char *exit, const struct view *view) {

@@ -41,7 +41,7 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
     view->versions[object] |= BIT(index);
     const struct claim *claim = &version->claims[agency_of(slot)];
     if (!claim->ways && !claim->earlier) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
-    if (!is_label(label, version->label))
+    if (!is_label(label, model_label(version, agency_of(slot))))
         run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
 }
 
@@ -193,11 +193,20 @@ static void check_evidence(struct run *run, unsigned slot, unsigned number) {
         run_fault(run, FAULT_EVIDENCE, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
 }
 
+/* What a retired node has passed on cannot be copied for a restored one. */
+static bool passed_on(const struct run *run, unsigned slot) {
+    for (const struct object *object = run->model.objects; object < run->model.objects + OBJECTS; object++)
+        for (unsigned index = 0; index < object->count; index++)
+            if (object->versions[index].claims[agency_of(slot)].ways & WAY_SHARE) return true;
+    return false;
+}
+
 /* After the restore of an only node, two things cannot be had: its kept lists since the backup, and the certainty that it had sent
    nothing to a node that is restored later. `verify` has to say so. */
 static bool is_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reason, const char *end) {
     const bool kept = HAS(run->forgetful, 0) && run->lists.each[LISTS - 1].slots;
     if (behind(reason, end, "may lack objects that a retired node")) return HAS(run->forgetful, whom) && run->places[slot].restored;
+    if (behind(reason, end, "lacks objects that a retired node")) return run->places[slot].restored && passed_on(run, slot);
     if (behind(reason, end, "were removed there") || behind(reason, end, "were removed here")) return true; /* no difference */
     return kept && strncmp(reason, "a: ", 3) == 0 && (behind(reason, end, "in transit") || behind(reason, end, "still requested"));
 }

@@ -219,9 +219,9 @@ const struct known known_histories[] = {
      OPEN},
     {"a revocation for a group without other members",
      "group b1 history; publish b1 o1 green all plain; publish b1 o1 green group revoked", CURED},
-    {"the model lacks the form of a correction for the readers of an earlier version with the same date",
+    {"a correction in the form for the readers of an earlier version with the same date",
      "group a1 history; admit a1 d; settle; publish a1 o1 amber+strict group plain; settle; publish a2 o1 green bc tied; "
-     "correct a2 o1", OPEN},
+     "correct a2 o1", CURED},
     {"a reader is restored while the author of a finished recall is off",
      "publish c1 o0 green ad plain; recall c1 o0 id; settle; backup d1; stop c1; lose d1", CURED},
     {"a lapsed node is left out of a replacement",
@@ -243,8 +243,6 @@ const struct known known_histories[] = {
      "recall a1 o2 value; settle", CURED},
     {"a correction follows what a lost node passed on",
      "publish b1 o2 green cd plain; settle; share d1 o2 a; backup d1; lose d1; correct b1 o2", CURED},
-    {"a change is acknowledged although its write failed",
-     "suspend b1 a; crash b1 1; resume b1 a; start b1; publish b1 o5 green a list", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -178,6 +178,8 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         const unsigned ways = (old->ended == END_RECALLED ? 0 : old->ways ? old->ways : shared) | member->ways;
         if (ways) send(model, version->fact, &version->claims[agency], ways, exemption);
         if (old->ways) version->claims[agency].slots &= old->slots;
+        if (!ways && wrong->how == HOW_TIED && wrong[-1].claims[agency].ways)
+            send(model, version->fact, &version->claims[agency], wrong[-1].claims[agency].ways, EXEMPT_SAME_DATE);
         end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     }
     close_over(model, object);
@@ -377,6 +379,11 @@ void model_restore(struct model *model, unsigned slot) {
 }
 
 /* --- the answer --- */
+
+unsigned model_label(const struct version *version, unsigned agency) {
+    const bool first_form = version->corrects && version[-1].how == HOW_TIED && !version[-1].claims[agency].ways;
+    return first_form ? version[-2].label : version->label;
+}
 
 /* The newest version that the node must get hides all older ones for good, whatever becomes of it. */
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned number, uint64_t now_ms) {

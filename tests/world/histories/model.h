@@ -147,6 +147,8 @@ void model_close(struct model *model, unsigned slot);
 void model_add(struct model *model, unsigned slot, unsigned from, bool copy);
 void model_restore(struct model *model, unsigned slot);
 
+/* The label under which an agency has the version: each form of the one before is corrected under its own. */
+unsigned model_label(const struct version *version, unsigned agency);
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned object, uint64_t now_ms);
 
 #endif

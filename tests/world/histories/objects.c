@@ -136,6 +136,13 @@ static struct object *object_for(struct run *run, const struct step *step, bool 
     return !own || object->author == agency_of(step->slot) ? object : NULL;
 }
 
+/* A restored only node cannot read what was published and recalled since its backup, and takes that file for news. */
+static bool recall_forgotten(const struct run *run, unsigned slot, const struct object *object, unsigned index) {
+    const struct version *version = &object->versions[index];
+    return HAS(run->forgetful, object->author) && index + 1 == object->count && version->recalled &&
+           !HAS(run->model.facts[version->fact].backed_up, slot) && mesh_said(run, "\"recalled\":0");
+}
+
 bool step_resend(struct run *run, const struct step *step) {
     const struct object *object = object_for(run, step, true);
     char file[1024] = "", again[64] = "";
@@ -151,8 +158,11 @@ bool step_resend(struct run *run, const struct step *step) {
     file_add(run, file, sizeof file, number, index, version);
     enum result result = send(run, step, file, version, again);
     if (result == REFUSED) return true;
-    if (again[0]) model_again(&run->model, step->slot, number, step->to, result == DONE);
-    if (!again[0]) model_resend(&run->model, step->slot, number, index, step->to, result == DONE);
+    const bool forgotten = !again[0] && recall_forgotten(run, step->slot, object, index);
+    if (again[0] || forgotten) model_again(&run->model, step->slot, number, step->to, result == DONE);
+    for (unsigned agency = 0; forgotten && agency < AGENCIES; agency++)
+        run->model.objects[number].versions[index].claims[agency].may_end = EXEMPT_ONLY_NODE;
+    if (!again[0] && !forgotten) model_resend(&run->model, step->slot, number, index, step->to, result == DONE);
     publication_note(run, step, BIT(number), index, result == DONE);
     return true;
 }
@@ -196,6 +206,7 @@ bool step_recall(struct run *run, const struct step *step) {
                    ? mesh_ask(run, slot, "recall --filter 'value = %s' --reason mistake", value)
                    : mesh_ask(run, slot, "recall %s --reason mistake", by_id ? run->ids[number] : value);
     bool refused = code > 0 && code <= 3 && !run->repeated;
+    has &= !strstr(world_blamed(run->world), "restored from a backup"); /* it says why, and for how long */
     if (refused && has && (by_id || last->how != HOW_REVOKED))
         run_fault(run, FAULT_RECALL_REFUSED, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
     if (!refused) model_recall(&run->model, slot, number, code == 0);
