@@ -1,6 +1,7 @@
 #include "node/engine/ownlog/owed.h"
 
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
@@ -117,7 +118,8 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     publication->exception = flags & OWED_EXCEPTION;
     publication->copy = true;
     publication->recipients = memcmp(sending->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    publication->for_siblings = !publication->recipients || (flags & OWED_HISTORY); /* see self_add */
+    publication->for_siblings =
+        !publication->recipients || ((flags & OWED_HISTORY) && memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET, NULL) > 0);
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
     buf_put(&publication->withheld, word);
     if (publication->agencies.failed || publication->withheld.failed)
@@ -185,9 +187,10 @@ static bool row_open(struct engine *engine) {
 /* --- the recipient nodes --- */
 
 /* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. A
-   group's history goes to the agency's other nodes too, which recall it if this node is lost. */
+   group's history goes to the agency's other nodes too if one of them may keep no memory: only so can it recall that if this node is lost. */
 static void self_add(struct engine *engine, struct audience *audience) {
-    const bool all = owed_of(engine)->sending.flags & OWED_HISTORY;
+    const struct publication *publication = &owed_of(engine)->sending.publication;
+    const bool all = publication->recipients && publication->for_siblings;
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
     for (size_t i = 0; i < own.count && audience->count < audience->capacity; i++)

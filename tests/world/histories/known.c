@@ -216,7 +216,7 @@ const struct known known_histories[] = {
      "publish a1 o4 green bd plain; stop b1; days 76; resend a1 o4 bcd newest; settle; withdraw a2 o4", CURED},
     {"a sibling's copy for a new member outranks a version with the same date",
      "group b1 history; admit b1 a; settle; publish a2 o1 amber group plain; settle; publish a1 o1 green bc tied; admit b1 d",
-     OPEN},
+     CURED},
     {"a revocation for a group without other members",
      "group b1 history; publish b1 o1 green all plain; publish b1 o1 green group revoked", CURED},
     {"a correction in the form for the readers of an earlier version with the same date",
