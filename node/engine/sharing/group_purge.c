@@ -1,4 +1,6 @@
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/objects/holders.h"
+#include "node/formats/table/generate.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/groups.h"
@@ -90,18 +92,35 @@ static void block_purge(struct engine *engine, struct store_batch *batch, struct
     known->purge_cursor = place.cursor + place.items; /* this batch already changes the block's other pages */
 }
 
+/* The last version of an own object may be published again outside the group. Those that it replaced may not. */
+static void replaced_bar(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    uint8_t id[ITEM_ID_BYTES_MAX];
+    uint64_t last_ms = 0, replaced_ms = 0;
+    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || generate_made(engine->agency_id, &item)) return;
+    const struct object_name name = {engine->agency_id, bytes_of(memcpy(id, item.id.data, item.id.size), item.id.size)};
+    const struct held_versions held = held_rivals(engine, name.id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        if (!holders_own(engine, each) || each->version.modified_ms == last_ms) continue;
+        replaced_ms = last_ms;
+        last_ms = each->version.modified_ms;
+    }
+    if (replaced_ms != 0) ends_add(engine, batch, name, &(struct end){END_RECALLED, replaced_ms, END_ALL, END_UNDATED, 0});
+}
+
 static void page_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page *page,
                        const struct recall *marked) {
-    if (memcmp(page->head.node_id, engine->node_id, NODE_ID_BYTES) != 0) {
-        struct page_head head = page->head; /* the page may leave the cache meanwhile */
-        block_purge(engine, batch, known, &head);
-        return;
-    }
-    uint64_t first = page->head.cursor;
-    uint32_t index = page->head.item_first, count = page->head.item_count;
-    for (uint32_t i = 0; i < count; i++)
-        if (recall_marked(marked, index + i) && recall_task_add(engine, &group_errands_of(engine)->purge, first + i) == ERR_MEMORY)
+    const struct page_head head = page->head; /* the page may leave the cache meanwhile */
+    const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    for (uint32_t i = 0; i < head.item_count && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; i++) {
+        if (!recall_marked(marked, head.item_first + i)) continue;
+        replaced_bar(engine, batch, head.cursor + i);
+        if (here && recall_task_add(engine, &group_errands_of(engine)->purge, head.cursor + i) == ERR_MEMORY)
             engine_fail(engine, "out of memory while a group's objects are recalled");
+    }
+    if (!here) block_purge(engine, batch, known, &head);
 }
 
 /* True when all pages have been visited. */

@@ -243,6 +243,9 @@ const struct known known_histories[] = {
      "recall a1 o2 value; settle", CURED},
     {"a correction follows what a lost node passed on",
      "publish b1 o2 green cd plain; settle; share d1 o2 a; backup d1; lose d1; correct b1 o2", CURED},
+    {"the file of a corrected version, after the end of its group",
+     "group b1 history; admit b1 c; settle; publish c1 o6 amber group plain; correct c1 o6; close b1; settle; "
+     "resend c1 o6 ad first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
