@@ -213,7 +213,10 @@ bool orders_missing(const struct engine *engine, struct bytes object_id, order_m
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct order order;
     if (find(engine, object_id, &order) == SIZE_MAX) return false;
-    for (size_t i = 0; i < own->node_count; i++)
-        if (!own->nodes[i].revoked && !has(order.done, own->nodes[i].id)) visit(context, own->nodes[i].id);
+    /* No node takes so old an order. One that has this node's memory has the end. */
+    const bool stale = order.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine);
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (!node->revoked && !has(order.done, node->id) && !(stale && memory_confirmed(engine, node->id, memory_mark(engine))))
+            visit(context, node->id);
     return true;
 }

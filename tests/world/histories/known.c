@@ -246,6 +246,8 @@ const struct known known_histories[] = {
     {"the file of a corrected version, after the end of its group",
      "group b1 history; admit b1 c; settle; publish c1 o6 amber group plain; correct c1 o6; close b1; settle; "
      "resend c1 o6 ad first", CURED},
+    {"a sibling is off for longer than an order is kept",
+     "publish a2 o1 green all plain; stop a1; recall a2 o1 value; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
