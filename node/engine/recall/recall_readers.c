@@ -117,6 +117,17 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
+/* A recall in a lost node's name went to the agencies that were pinned then, which need not be all readers of the block. */
+static enum err unpinned_readers_add(struct listing *listing, struct own_block block) {
+    struct sent_readers sent = {0};
+    enum err err = sent_readers(listing->engine, block.node_id, block.seq, &sent);
+    for (const struct sent_reader *reader = sent.list; err == OK && reader < sent.list + sent.count; reader++)
+        if (!agency_of(listing->engine, reader->node_id) && !sent_to_node(&listing->readers, reader->node_id))
+            err = sent_reader_add(&listing->readers, reader->node_id, reader->agency_id, reader->heir);
+    sent_readers_free(&sent);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
 static void unknown_tell(const struct listing *listing) {
     struct recall_reader reader = {.receipt.index = RECEIPT_DIRECT,
                                    .state = "readers not known here",
@@ -137,7 +148,8 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
         found = listing.recalled.told.count > 0 ? sent_audience_readers(engine, &listing.recalled.told, &listing.readers)
                                                 : sent_readers(engine, block.node_id, block.seq, &listing.readers);
     if (found != ERR_NOT_FOUND && err == OK) err = found;
-    if (err == OK && found == OK && listing.recalled.told.count == 0) err = first_readers_add(&listing, block);
+    if (err == OK && found == OK)
+        err = listing.recalled.told.count > 0 ? unpinned_readers_add(&listing, block) : first_readers_add(&listing, block);
     if (err == OK && found == OK) {
         reader_tell(&listing, receipt_of(&listing, listing.recalled.by));
         readers_tell(&listing);

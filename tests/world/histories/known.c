@@ -248,6 +248,8 @@ const struct known known_histories[] = {
      "resend c1 o6 ad first", CURED},
     {"a sibling is off for longer than an order is kept",
      "publish a2 o1 green all plain; stop a1; recall a2 o1 value; days 76", CURED},
+    {"a lost node's object is recalled while its reader is unpinned",
+     "publish a1 o0 amber+strict bc plain; revoke a1; wait 250; unpin a2 b; recall a2 o0 id; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
