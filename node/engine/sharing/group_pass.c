@@ -27,6 +27,7 @@ struct passing {
     struct group_known *known;
     struct store_batch *batch;
     struct sharing sharing; /* the current object */
+    uint64_t first_ms;      /* if it is a copy of a version that was here before: when that arrived; else 0 */
 };
 
 /* Must this node pass on the members' objects? */
@@ -48,6 +49,21 @@ static bool lacks_old(const struct group_known *known, const struct roster_membe
     return false;
 }
 
+/* An author sends a version once more for a node that may have missed it. That makes it no newer. */
+static uint64_t first_arrival(const struct passing *passing, uint64_t cursor) {
+    const struct sharing *sharing = &passing->sharing;
+    const struct held_versions held = held_rivals(passing->engine, sharing->item.id);
+    struct page_head head;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->cursor < cursor && each->version.modified_ms == sharing->item.modified_ms &&
+            each->version.tlp == sharing->item.tlp && each->grouped &&
+            memcmp(each->group_id, passing->known->id, HASH_BYTES) == 0 &&
+            memcmp(each->author, sharing->author, AGENCY_ID_BYTES) == 0 &&
+            store_page_head(passing->engine->store, each->cursor, &head) == OK)
+            return head.arrived_ms;
+    return 0;
+}
+
 /* The members that the policy allows as readers, except the author and this agency. The author's group mark counts as a permission.
    `old`: the object was passed on before. */
 static size_t readers_find(struct passing *passing, const struct object_view *view, bool old, uint8_t (*readers)[AGENCY_ID_BYTES],
@@ -61,6 +77,7 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
         const uint8_t *id = member->agency_id;
         struct policy_permission permission = {.object_id = sharing->item.id, .verified = true};
         if (old && !lacks_old(passing->known, member, view->head.arrived_ms)) continue;
+        if (passing->first_ms != 0 && member->since_ms > passing->first_ms && group->roster.history != ROSTER_HISTORY_ALL) continue;
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0) continue;
         if (group_place(group, id) != ROSTER_MEMBER || roster_admin(&group->roster, id) >= 0) continue;
         memcpy(permission.to, id, AGENCY_ID_BYTES);
@@ -105,6 +122,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
         return unread;
     }
     const bool old = cursor < passing->known->pass_old_until;
+    passing->first_ms = err == OK ? first_arrival(passing, cursor) : 0;
     size_t count = err == OK ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);

@@ -250,6 +250,8 @@ const struct known known_histories[] = {
      "publish a2 o1 green all plain; stop a1; recall a2 o1 value; days 76", CURED},
     {"a lost node's object is recalled while its reader is unpinned",
      "publish a1 o0 amber+strict bc plain; revoke a1; wait 250; unpin a2 b; recall a2 o0 id; settle", CURED},
+    {"a late copy in a hidden group without history",
+     "group a1 hidden; admit a1 b; settle; publish b1 o3 red group plain; settle; unreadable b1 some; days 76; admit a2 c", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

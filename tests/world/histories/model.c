@@ -124,7 +124,9 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
     struct version *version = &object->versions[index], before = *version;
     bool knows = informed(model, BIT(slot), object), current = version == newest(object);
     enum exemption doubt = !sure ? EXEMPT_UNANSWERED : !current ? EXEMPT_RACE : version->claims[object->author].may_end;
-    address(model, slot, model_fact(model, slot, number, true), version, to, doubt);
+    const size_t fact = model_fact(model, slot, number, true);
+    address(model, slot, fact, version, to, doubt);
+    if (to == TO_GROUP && !(before.claims[object->author].ways & WAY_GROUP)) version->claims[object->author].sent = fact;
     EACH_AGENCY (agency) {
         struct claim *claim = &version->claims[agency];
         bool has_newer = false;
