@@ -252,6 +252,32 @@ const struct known known_histories[] = {
      "publish a1 o0 amber+strict bc plain; revoke a1; wait 250; unpin a2 b; recall a2 o0 id; settle", CURED},
     {"a late copy in a hidden group without history",
      "group a1 hidden; admit a1 b; settle; publish b1 o3 red group plain; settle; unreadable b1 some; days 76; admit a2 c", CURED},
+    {"an ended revocation is refused while its object waits in the outbox",
+     "stop b1; start b1; publish b1 o3 green ac plain; publish b1 o3 red c ended", OPEN},
+    {"a restored node shows what a version replaced that has expired since",
+     "publish c1 o01 green b plain; backup c1; publish c1 o0 green all retained; lose c1", OPEN},
+    {"an older version arrives after the newer one has expired",
+     "group a1 hidden-history; admit a1 b; publish a1 o1 green group plain; stop a1; publish a2 o1 green cd retained; settle; "
+     "settle; settle; settle", OPEN},
+    {"a recalled publication turns the order of two versions with one date",
+     "group b1 hidden-history; admit b1 a; settle; publish a2 o1 green group plain; settle; publish a1 o1 amber all plain; "
+     "publish a1 o1 green b tied; withdraw a1 o1", OPEN},
+    {"a lost node's recalls are repeated for an hour after two restores",
+     "publish b1 o01 amber acd plain; backup b1; days 76; lose b1; restore b1; backup d1; lose d1; "
+     "publish b1 o1 amber d value", OPEN},
+    {"a restored only node does not know its recall in a hidden group",
+     "group a1 hidden-history; admit a1 b; settle; backup b1; publish b1 o5 amber group plain; wait 1500; recall b1 o5 id; "
+     "lose b1", OPEN},
+    {"a restored only node does not know the readers of a block that it recalled twice",
+     "publish b1 o01 amber ad plain; backup b1; publish b1 o0 green ac revoked; recall b1 o1 id; lose b1", OPEN},
+    {"a restored only node blocks a value that left its list since the backup",
+     "revoke a2; backup a1; edition a1 o06 bd first; edition a1 o6 cd first; lose a1", OPEN},
+    {"siblings differ about an object that crossed a removal and a crash",
+     "group b1 history; admit b1 a; settle; stop b1; slow a1 1500; crash a1 4; start b1; remove b1 a; "
+     "publish a1 o2 amber+strict group plain", OPEN},
+    {"a node that is added just after a restore owes a receipt",
+     "group b1 history; admit b1 a; settle; publish a1 o5 green group plain; backup a1; lose a1; withdraw a2 o5; restore a1; "
+     "add a3 empty", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
