@@ -279,10 +279,8 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
     if (!done) {
-        /* Can this node read the recalled block, now or later? If the block's lost author node belongs to this agency, this node
-           may still receive the epoch's secret later (ingest/lost_epochs.h). */
-        bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
-                      memcmp(log.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then. */
+        const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO;
         done = engine->scratch_entry.size > 0 && (!sealed || over(engine));
         if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, recall.block);
     }

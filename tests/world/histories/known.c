@@ -277,7 +277,7 @@ const struct known known_histories[] = {
      "publish a1 o2 amber+strict group plain", OPEN},
     {"a node that is added just after a restore owes a receipt",
      "group b1 history; admit b1 a; settle; publish a1 o5 green group plain; backup a1; lose a1; withdraw a2 o5; restore a1; "
-     "add a3 empty", OPEN},
+     "add a3 empty", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
