@@ -278,6 +278,13 @@ const struct known known_histories[] = {
     {"a node that is added just after a restore owes a receipt",
      "group b1 history; admit b1 a; settle; publish a1 o5 green group plain; backup a1; lose a1; withdraw a2 o5; restore a1; "
      "add a3 empty", CURED},
+    {"a reader is unpinned while its object waits in the outbox, and pinned again",
+     "crash a2 0; start a2; publish a2 o5 amber+strict cd plain; unpin a2 c", OPEN},
+    {"an erasure at a reader crosses the same value on its way through a group",
+     "group a1 hidden; admit a1 b; admit a1 c; publish b1 o3 amber+strict ac list; settle; resend b1 o3 group newest; "
+     "erase c1 o3 newest", OPEN},
+    {"an erased value stays in the relayed payload of a sibling's copy",
+     "publish c1 o6 amber a plain; days 76; erase a2 o6 newest", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
