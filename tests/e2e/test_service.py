@@ -326,4 +326,5 @@ def firewall_units(place):
         check_equal(file.read().split(), ["first", "second"], "each state is loaded once")
 
 
+signal.signal(signal.SIGHUP, signal.SIG_DFL)  # under nohup the nodes would inherit that it is ignored
 main()

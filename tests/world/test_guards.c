@@ -136,7 +136,6 @@ static void test_terminate_says_what_opens(void **state) {
 
 /* --- a partner's standing --- */
 
-/* A suspension at one node holds at all. The partner still gets recalls, and the rest of a group its objects. */
 /* Whichever write the disk refuses, a suspension that was acknowledged holds. */
 static void test_suspension_on_a_failing_disk(void **state) {
     struct world *world = *state = world_open(2, 475);
@@ -152,8 +151,10 @@ static void test_suspension_on_a_failing_disk(void **state) {
         if (crashed) world_must(world, A, "trust resume b");
         world_run(world, SECOND);
     }
+    world_close(world);
 }
 
+/* A suspension at one node holds at all. The partner still gets recalls, and the rest of a group its objects. */
 static void test_suspended_partner(void **state) {
     struct world *world = *state = world_open(3, 474);
     const size_t second = police_sibling(world, A);

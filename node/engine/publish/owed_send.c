@@ -187,7 +187,8 @@ static bool row_open(struct engine *engine) {
 /* --- the recipient nodes --- */
 
 /* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. A
-   group's history goes to the agency's other nodes too if one of them may keep no memory: only so can it recall that if this node is lost. */
+   group's history goes to the agency's other nodes too if one of them may keep no memory: only so can it recall that if this node
+   is lost. */
 static void self_add(struct engine *engine, struct audience *audience) {
     const struct publication *publication = &owed_of(engine)->sending.publication;
     const bool all = publication->recipients && publication->for_siblings;

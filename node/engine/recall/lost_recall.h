@@ -34,7 +34,8 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 /* Recalls the lost nodes' items that lost_recall_note collected in `noted`, and frees `noted`. */
 void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_cause cause, struct bytes reason,
                       struct secrecy source);
-/* Tells an agency again the recalls that were carried out here since that time: it has a new node, was unpinned, or was away until they expired. */
+/* Tells an agency again the recalls that were carried out here since that time: it has a new node, was unpinned, or was away
+   until they expired. */
 enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner,
                             uint64_t since_ms) MUST_USE;
 /* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains: the other readers have
