@@ -19,6 +19,8 @@ VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 
 VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS), group_ask_reply)
 VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, CHANGES | NAMES | NEEDS(GROUPS) | CLOSES,
      group_ask_close)
+VERB(ASK_GROUP, "confirm", "group confirm", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES, group_ask_confirm)
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)

@@ -151,6 +151,7 @@ static const struct command_verb verbs[] = {{"create", "NAME", create_run},
                                             {"done", "NAME TASK-ID", group_done},
                                             {"plan", "NAME", group_plan},
                                             {"show", "NAME", plain_run},
+                                            {"confirm", "NAME", plain_run},
                                             {"close", "NAME", close_run},
                                             {"list", "", plain_run},
                                             {0}};
@@ -189,7 +190,7 @@ const struct command cmd_group = {
     .synopsis = "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--until T] [--purpose P] [--history none|all] |\n"
                 "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
                 "       task NAME --text TEXT [--for AGENCY] [--deadline TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
-                "       show NAME | close NAME [--dry-run] | list",
+                "       show NAME | confirm NAME | close NAME [--dry-run] | list",
     .summary = "manage groups of agencies and joint operations: publish --to group:NAME",
     .details =
         "Only its admins can change a group. Once a member learns of a removal, it sends nothing more to the removed agency,\n"
@@ -202,6 +203,7 @@ const struct command cmd_group = {
         "deleted when the group ends.\n"
         "Members of a hidden group get no member list. An object can still reveal them to each other: its readers see its\n"
         "author. Of sightings and receipts, a member is shown counts and no names. The admins see all members.\n"
+        "A restored node that lacks the last changes of its hidden group sends nothing to it. Repeat them, then `confirm`.\n"
         "After a conflict between admins, the next change names the agencies whose removal is contested, and asks for\n"
         "confirmation on a terminal.\n"
         "A conflict between two admins is resolved by their order in --admins, with the group's creator first. So with a\n"

@@ -163,6 +163,9 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     if (place != ROSTER_MEMBER)
         return fail(resolving, ERR_DENIED, "group", name, "does not count this agency as a member any more [group.removed]");
     enum roster_phase phase = group_phase(known, engine_wall_ms(resolving->engine));
+    if (phase != ROSTER_OVER && known->lost_version != 0)
+        return fail(resolving, ERR_DENIED, "group", name,
+                    "has a newer member list than this node: see `comity matter list` [group.not-yet]");
     if (phase != ROSTER_RUNNING)
         return fail(resolving, ERR_DENIED, "group", name,
                     phase == ROSTER_OVER ? "has ended [group.ended]" : "has not started yet [group.not-yet]");

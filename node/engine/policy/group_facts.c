@@ -28,6 +28,7 @@ static void fact_of(struct policy_group *out, const struct engine *engine, const
     uint64_t now_ms = engine_wall_ms(engine);
     if (out->removed_ms > now_ms) out->removed_ms = now_ms;
     if (reads_here) out->removed_ms = 0;
+    if (!reads_here && known->lost_version != 0) out->starts_ms = UINT64_MAX;
 }
 
 size_t groups_facts(struct engine *engine, enum policy_exit exit, const uint8_t agency_id[static AGENCY_ID_BYTES],

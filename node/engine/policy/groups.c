@@ -39,7 +39,8 @@ enum tlp group_ceiling(const struct group_known *known) {
 
 enum roster_phase group_phase(const struct group_known *known, uint64_t now_ms) {
     if (!known->group) return standing_phase(&known->membership.standing, now_ms);
-    return known->membership.standing.closed ? ROSTER_OVER : roster_phase(&known->group->roster, now_ms);
+    const enum roster_phase phase = known->membership.standing.closed ? ROSTER_OVER : roster_phase(&known->group->roster, now_ms);
+    return phase == ROSTER_RUNNING && known->lost_version != 0 ? ROSTER_BEFORE : phase;
 }
 
 bool group_admin(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -124,14 +125,19 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
 /* --- storage --- */
 
 SCHEMA_SHORT(group_more, 4, NULL, IS(1), BIN(ending), UINT(left_ms), BIN(agreed), BIN(agreement, 0, HASH_BYTES),
-             STR(case_ref, 0, MARKS_NAME_BYTES_MAX), UINT(linked_ms), BIN(pass_missed));
+             STR(case_ref, 0, MARKS_NAME_BYTES_MAX), UINT(linked_ms), BIN(pass_missed), UINT(lost_version));
 
 static enum err more_keep(struct store_batch *batch, const struct group_known *known) {
     const struct membership *told = &known->membership;
     bool ending = known->group && (told->standing.closed || told->word_count > 0);
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf saved = {0}, value = {0};
-    if (!ending && known->left_ms == 0 && known->agreed.size == 0 && known->linked_ms == 0 && known->pass_old_until == 0) return OK;
+    meta_name_of(key, META_GROUP_MORE, known->id);
+    if (!ending && known->left_ms == 0 && known->agreed.size == 0 && known->linked_ms == 0 && known->pass_old_until == 0 &&
+        known->lost_version == 0) {
+        store_batch_meta_delete(batch, key);
+        return OK;
+    }
     enum err err = ending ? membership_save(&saved, told) : OK;
     const struct group_more more = {.ending = bytes_of_buf(&saved),
                                     .left_ms = known->left_ms,
@@ -139,9 +145,9 @@ static enum err more_keep(struct store_batch *batch, const struct group_known *k
                                     .agreement = bytes_of(known->agreement_id, known->linked_ms ? HASH_BYTES : 0),
                                     .case_ref = bytes_of_text(known->case_ref),
                                     .linked_ms = known->linked_ms,
-                                    .pass_missed = bytes_of_buf(&known->pass_missed)};
+                                    .pass_missed = bytes_of_buf(&known->pass_missed),
+                                    .lost_version = known->lost_version};
     if (err == OK) err = group_more_write(&value, &more);
-    meta_name_of(key, META_GROUP_MORE, known->id);
     if (err == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
     buf_free(&saved);
     buf_free(&value);
@@ -234,6 +240,7 @@ static enum err more_load(void *context, const char *key, struct bytes value) {
         if (memcmp(known->id, id, sizeof id) != 0) continue;
         known->left_ms = more.left_ms;
         known->linked_ms = more.linked_ms;
+        known->lost_version = more.lost_version;
         if (more.agreement.size == HASH_BYTES) memcpy(known->agreement_id, more.agreement.data, HASH_BYTES);
         if (more.case_ref.size > 0) memcpy(known->case_ref, more.case_ref.data, more.case_ref.size);
         buf_put(&known->agreed, more.agreed);

@@ -60,6 +60,9 @@ struct group_known {
     uint64_t pass_old_until;
     /* members that were unpinned here, and are among those as well: id (32 bytes) and since when (8) each */
     struct buf pass_missed;
+    /* This agency alone leads the hidden group, and has told its members of this version of the roster, which this node lacks: it
+       was lost with its node. Nothing goes to the group until the version arrives or a person confirms the members. 0: not so. */
+    uint64_t lost_version;
     uint64_t removed_ms; /* this agency has just learned that it was removed at this time; 0: not so */
 };
 
@@ -71,6 +74,7 @@ struct group_more {
     struct bytes agreement, case_ref;
     uint64_t linked_ms;
     struct bytes pass_missed;
+    uint64_t lost_version;
 };
 SCHEMA_FOR(group_more);
 

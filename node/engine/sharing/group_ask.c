@@ -18,9 +18,10 @@
 
 static const char *const places[] = {"invited", "member", "removed"};
 
-static const char *phase_name(enum roster_phase phase) {
+static const char *state_name(const struct engine *engine, const struct group_known *known) {
     static const char *const names[] = {"not-yet", "running", "over"};
-    return names[phase];
+    const enum roster_phase phase = group_phase(known, engine_wall_ms(engine));
+    return phase != ROSTER_OVER && known->lost_version != 0 ? "unconfirmed" : names[phase];
 }
 
 static struct document_rows names_of(const struct engine *engine, const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count) {
@@ -87,8 +88,8 @@ static enum err document_send(struct engine *engine, struct client *client, cons
           KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
           KEY_IF(!roster, KEY("membership", places[group_standing(engine, known, engine->agency_id)])), KEY("name", facts.name),
           KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))), KEY("purpose", facts.purpose),
-          KEY_TIME("starts", facts.starts_ms), KEY("state", phase_name(group_phase(known, engine_wall_ms(engine)))),
-          KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)), KEY("version", facts.version));
+          KEY_TIME("starts", facts.starts_ms), KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold),
+          KEY("tlp_max", tlp_name(facts.ceiling)), KEY("version", facts.version));
     buf_free(&admins.values);
     buf_free(&members.values);
     buf_free(&changes.values);
@@ -226,6 +227,7 @@ static enum err change_make(struct engine *engine, struct client *client, const 
     if (err == OK && removal_stands(known->group, change))
         err = group_change_sign(engine, batch, known, &removals, now_ms, &at, &in_force);
     if (err == OK && in_force) err = group_change_sign(engine, batch, known, change, now_ms, &at, &in_force);
+    if (err == OK && change->kind == GROUP_SAME) known->lost_version = 0;
     if (err == OK) return group_commit(engine, client, frame, batch, known, err);
     store_batch_free(batch);
     return change_refused(engine, client, known, change, at, err);
@@ -236,7 +238,7 @@ static enum err change_ask(struct engine *engine, struct client *client, const s
     struct group_change change = {.kind = kind};
     struct group_known *known;
     enum err err = group_to_change(engine, client, group, &known);
-    if (err == OK && kind == GROUP_ADD) err = ceiling_within(client, group_ceiling(known));
+    if (err == OK && (kind == GROUP_ADD || kind == GROUP_SAME)) err = ceiling_within(client, group_ceiling(known));
     if (err != OK) return err;
     const char *name = group_name(known);
     if (!group_led(engine, known))
@@ -247,6 +249,8 @@ static enum err change_ask(struct engine *engine, struct client *client, const s
     if (group_place(known->group, engine->agency_id) == ROSTER_REMOVED)
         return server_refuse(client, ERR_DENIED, "another admin has removed this agency from %s: only an admin may add it again",
                              name);
+    if (kind == GROUP_SAME && known->lost_version == 0)
+        return server_refuse(client, ERR_DENIED, "the members of %s need no confirmation: this node has the newest list", name);
     err = exchange_agencies(engine, client, agencies, ERR_NOT_FOUND, change.ids, LIMIT_GROUP_MEMBERS, &change.count);
     return err == OK ? change_make(engine, client, frame, known, &change) : err;
 }
@@ -262,6 +266,11 @@ enum err group_ask_close(struct engine *engine, struct client *client, const str
     return change_ask(engine, client, frame, GROUP_CLOSE, ask->name, &(struct schema_list){0});
 }
 
+enum err group_ask_confirm(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    return change_ask(engine, client, frame, GROUP_SAME, ask->name, &(struct schema_list){0});
+}
+
 enum err group_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     struct document_rows groups = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
@@ -269,8 +278,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
         if (group_belongs(engine, each) && group_seen(client, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES),
                          KEY("membership", places[group_standing(engine, each, engine->agency_id)]), KEY("name", group_name(each)),
-                         KEY("state", phase_name(group_phase(each, engine_wall_ms(engine)))),
-                         KEY("tlp_max", tlp_name(group_ceiling(each))));
+                         KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
     }
     reply(client, frame, KEY("groups", &groups));
     buf_free(&groups.values);

@@ -120,11 +120,13 @@ static bool proposed(const struct group *group, const struct group_change *chang
     return false;
 }
 
-static enum err version_make(const struct group *group, const struct group_change *change, uint64_t now_ms, struct buf *out,
+static enum err version_make(const struct group_known *known, const struct group_change *change, uint64_t now_ms, struct buf *out,
                              size_t *at) {
+    const struct group *group = known->group;
     struct roster next;
     if (proposed(group, change, out)) return OK;
     group_next(group, &next, now_ms);
+    if (next.version <= known->lost_version) next.version = known->lost_version + 1; /* members ignore a lower number */
     enum err err = group_change_apply(group, &next, change, at);
     return err == OK ? roster_encode(out, &next) : err;
 }
@@ -137,7 +139,7 @@ enum err group_change_sign(struct engine *engine, struct store_batch *batch, str
     uint8_t hash[HASH_BYTES];
     memcpy(hash, group->hash, HASH_BYTES);
     *at = 0;
-    enum err err = version_make(group, change, now_ms, &version, at);
+    enum err err = version_make(known, change, now_ms, &version, at);
     if (err == OK) {
         *at = change->count;
         err = group_take(group, engine->agency_id, bytes_of_buf(&version));

@@ -411,6 +411,7 @@ static enum err version_hear(struct engine *engine, struct store_batch *batch, c
     enum err err = group_take(group, seen->agency_id, version);
     if (err == OK) {
         if (told) memcpy(known->told, group->hash, HASH_BYTES);
+        if (another(group, &mark) && group->roster.version >= known->lost_version) known->lost_version = 0;
         err = closing_repeat(engine, batch, known);
         if (another(group, &mark)) group_changed(engine, batch, known, before);
         if (err == OK) err = group_keep(batch, known);
@@ -444,6 +445,21 @@ static enum err end_hear(struct engine *engine, struct store_batch *batch, const
     return err == OK ? group_keep(batch, known) : err;
 }
 
+/* The roster of a hidden group goes to its admins alone, so nobody can give it back to the only admin. The standings that a lost
+   node sent do come back, and show that there was a later one. */
+static enum err own_standing_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
+                                  struct bytes first, const struct standing *standing) {
+    struct group_known *known = groups_find(engine, standing->group_id);
+    if (standing->admin_count > 1) return OK;
+    const enum err err = known ? OK : group_begin(engine, batch, seen, bytes_of(NULL, 0), first, &known);
+    if (err != OK || !known->group || !known->group->roster.hidden) return err;
+    if (standing->version <= known->group->roster.version) return OK;
+    if (standing->version > known->lost_version) known->lost_version = standing->version;
+    group_again(engine, known);
+    const enum err kept = group_keep(batch, known);
+    return kept == OK ? end_hear(engine, batch, seen, known, standing) : kept;
+}
+
 static enum err standing_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                               struct bytes first, struct bytes told) {
     struct standing standing;
@@ -454,7 +470,8 @@ static enum err standing_hear(struct engine *engine, struct store_batch *batch, 
     if (memcmp(id, standing.group_id, HASH_BYTES) != 0) return ERR_CHAIN;
     struct group_known *known = groups_find(engine, id);
     const bool fresh = !known;
-    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return OK;
+    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        return own_standing_hear(engine, batch, seen, first, &standing);
     if (known && known->group) return end_hear(engine, batch, seen, known, &standing);
     if (fresh && !(known = known_new(seen))) return ERR_MEMORY;
     struct membership *membership = &known->membership;

@@ -74,6 +74,21 @@ static void version_tell(const struct engine *engine, const struct matter_visito
     visitor->visit(visitor->context, &matter);
 }
 
+static void lost_version_tell(const struct matter_visitor *visitor, const struct group_known *known) {
+    struct matter matter = {.source = secrecy_of_agency()};
+    char hash[9];
+    if (known->lost_version == 0 || group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
+    secrecy_join(&matter.source, secrecy_of_group(known->id));
+    hex_encode(hash, bytes_of(known->id, 4));
+    matter_id(&matter, MATTER_DELIVERY, "group-%s", hash);
+    matter_cause(&matter, "group.unconfirmed",
+                 "nothing goes to the group %s, because the last changes of its members were lost with a node: repeat them with "
+                 "`comity group remove` and `add`, then `comity group confirm`",
+                 group_name(known));
+    matter_command(&matter, "comity group show %s", group_name(known));
+    visitor->visit(visitor->context, &matter);
+}
+
 /* Reports open matters for groups: changes that wait for this agency's signature, and changes that this agency signed but that can
    no longer take effect. */
 void group_matters(struct engine *engine, const struct matter_visitor *visitor) {
@@ -83,6 +98,7 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
         const struct group *group = known->group;
         group_reply_matter(engine, visitor, known);
         group_link_matter(engine, visitor, known);
+        lost_version_tell(visitor, known);
         if (!group || group->version_count == 0 || roster_admin(&group->roster, engine->agency_id) < 0) continue;
         if (roster_phase(&group->roster, visitor->now_ms) == ROSTER_OVER) continue;
         for (size_t k = 0; k < group->version_count; k++) {

@@ -225,6 +225,16 @@ bool step_lose(struct run *run, const struct step *step) {
     return true;
 }
 
+/* The only admin of a hidden group repeats the changes of its members since the backup. */
+static void members_confirm(struct run *run, unsigned slot) {
+    if (mesh_look(run, slot, "group show ring --json") != 0 || !mesh_said(run, "\"unconfirmed\"")) return;
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        if (whom != agency_of(slot))
+            (void)mesh_ask(run, slot, "group %s ring %c", model_is(&run->model, TOPIC_MEMBER(whom)) ? "add" : "remove", 'a' + whom);
+    mesh_must(run, slot, "group confirm ring");
+    mesh_settle(run);
+}
+
 /* KEYS.md, "Restoring". An only node has its pins as they were at the backup, so its operator pins the others again. */
 bool step_restore(struct run *run, const struct step *step) {
     unsigned slot = step->slot, agency = agency_of(slot);
@@ -258,5 +268,6 @@ bool step_restore(struct run *run, const struct step *step) {
     for (unsigned stolen = 0; stolen < SLOTS && only; stolen++)
         if (HAS(run->stolen & slots_of(agency), stolen)) theft_report(run, slot, stolen);
     node_revoke(run, slot, slot);
+    members_confirm(run, slot);
     return true;
 }

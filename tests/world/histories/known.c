@@ -285,6 +285,12 @@ const struct known known_histories[] = {
      "erase c1 o3 newest", OPEN},
     {"an erased value stays in the relayed payload of a sibling's copy",
      "publish c1 o6 amber a plain; days 76; erase a2 o6 newest", OPEN},
+    {"a restored admin has lost the removal of a hidden group's member",
+     "group b1 hidden-history; admit b1 d; admit b1 c; settle; backup b1; days 2; remove b1 d; settle; lose b1; restore b1; "
+     "publish b1 o1 amber group plain", CURED},
+    {"a restored admin has lost its hidden group",
+     "backup b1; days 2; group b1 hidden; admit b1 d; admit b1 c; settle; lose b1; restore b1; "
+     "publish c1 o1 amber group plain", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -98,6 +98,9 @@ export const sentences = {
   "group.joined": "{1} hat diese Behörde in die Gruppe {2} aufgenommen: Stimmen Sie zu, oder treten Sie aus",
   "group.lapsed": "Die Änderung „{1:en}“ dieser Behörde ist verfallen, weil eine andere zuvorkam: Wiederholen Sie sie bei Bedarf",
   "group.to-sign": "Ein Vorschlag von {1} wartet auf die Unterschrift dieser Behörde: {2:en}",
+  "group.unconfirmed":
+    "An die Gruppe {1} geht nichts, weil die letzten Änderungen ihrer Mitglieder mit einem Knoten verloren gingen: " +
+    "Wiederholen Sie sie mit `comity group remove` und `add`, dann `comity group confirm`",
   "held.errors": "Viele Meldungen von {3} sind als falsch bekannt. Objekte in Quarantäne, die nicht gesperrt werden: {4}",
   "held.errors.least":
     "Viele Meldungen von {3} sind als falsch bekannt. Objekte in Quarantäne, die nicht gesperrt werden: mindestens {4}",

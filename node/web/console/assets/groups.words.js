@@ -20,6 +20,7 @@ words({
   "groups.history.choice": ["Later members also get earlier objects", "Spätere Mitglieder erhalten auch frühere Objekte"],
   "groups.state.running": ["running", "läuft"],
   "groups.state.not-yet": ["not begun", "noch nicht begonnen"],
+  "groups.state.unconfirmed": ["members not confirmed", "Mitglieder nicht bestätigt"],
   "groups.state.over": ["ended", "beendet"],
   "groups.state.invited": ["invited", "eingeladen"],
   "groups.state.removed": ["no longer a member", "kein Mitglied mehr"],

@@ -199,6 +199,7 @@ words({
   "ledger.asked.evidence export": ["export evidence", "Beweismittel zu exportieren"],
   "ledger.asked.evidence hold": ["preserve evidence", "Beweismittel aufzubewahren"],
   "ledger.asked.evidence release": ["stop preserving evidence", "Beweismittel nicht länger aufzubewahren"],
+  "ledger.asked.group confirm": ["confirm the members of a group", "die Mitglieder einer Gruppe zu bestätigen"],
   "ledger.asked.group join": ["join a group", "einer Gruppe beizutreten"],
   "ledger.asked.group leave": ["leave a group", "eine Gruppe zu verlassen"],
   "ledger.asked.held refuse": ["refuse an entry of the quarantine", "einen Eintrag der Quarantäne abzulehnen"],
