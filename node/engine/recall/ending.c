@@ -12,6 +12,9 @@
 #include "node/engine/memory/memory.h"
 #include "node/store/keys.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/recall/inherited.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/engine/policy/kept.h"
 
 #include <string.h>
 
@@ -140,12 +143,33 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
 /* A restored node hears of the lost one's recalls from its log. The ends were lost with it, unless a sibling has them. */
 static void lost_end_renew(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *head = object->head;
-    if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0) return;
-    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !engine->replaying) return;
+    if (!engine->replaying || !inherited_from(engine, head->node_id)) return;
     if (list_set(list_of_block(engine, head->node_id, head->seq))) return; /* it may only have left its list */
     const struct object_name name = {engine->agency_id, object->item->id};
     const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
     if (ends_of(engine, name).count == 0) ends_add(engine, batch, name, &end);
+}
+
+static bool is_first_version(const struct item *item) {
+    uint8_t created[40], modified[40];
+    return bytes_equal(jsonpick_string(item->text, "created", created, sizeof created),
+                       jsonpick_string(item->text, "modified", modified, sizeof modified));
+}
+
+/* Does this version count, and may an older one still arrive from a node of its agency that is out of reach? */
+static bool older_may_come(struct engine *engine, const struct arrived *object) {
+    const struct page_head *head = object->head;
+    const struct item *item = object->item;
+    const struct agency *author = engine_agency(engine, head->agency_id);
+    struct gossip_log_view log;
+    bool unreached = false;
+    for (size_t i = 0; author && i < author->node_count && !unreached; i++) {
+        const struct agency_node *node = &author->nodes[i];
+        if (memcmp(node->id, head->node_id, NODE_ID_BYTES) == 0 || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
+        unreached = !node->revoked && !(gossip_log_find(engine->gossip, node->id, &log) && log.linked);
+    }
+    if (!unreached || list_set(kept_list(item)) || is_first_version(item) || generate_made(head->agency_id, item)) return false;
+    return !revocation_hides(engine, head->node_id, head->seq) && !object_ended(engine, head, object->cursor, item);
 }
 
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {
@@ -163,7 +187,9 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     const struct held_version *found = held_at(held, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, held, found);
-    if (held.err == OK && ending->uncovered.size == before) return;
+    const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
+    const bool awaits = expires && held.count == 0 && !passed_on && older_may_come(engine, object);
+    if (held.err == OK && ending->uncovered.size == before && !awaits) return;
     ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
     struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};
     memcpy(last.author, passed_on ? facts.object.entry.agency_id : object->head->agency_id, AGENCY_ID_BYTES);
@@ -172,7 +198,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     /* Whoever passed an object on takes back its own copy only. And each list is meant for its own recipients, so its version of a
        value does not replace those of other lists. */
     const bool alone = (passed_on && cause == TOMBSTONE_RECALL) || item->modified_ms == 0 || generate_made(last.author, item);
-    if (cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION)
+    if (expires)
         expiry_follows(engine, batch, name, &last.version);
     else if (!alone)
         removal_follows(engine, batch, name, &last, cause);

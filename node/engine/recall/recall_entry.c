@@ -4,6 +4,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/recall/inherited.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -342,6 +343,7 @@ bool recall_alias(struct engine *engine, struct store_batch *batch, const struct
     meant_note(engine, batch, head, &notice);
     notices_take(engine, batch, head, &notice);
     ending_notice(engine, batch, head, &notice);
+    inherited_notice(engine, batch, head, &notice);
     if (!recall_place_find(engine, head->node_id, notice.block, &place)) {
         if (store_pending(engine->store) == 0) return false;
         store_wait(engine->store); /* both blocks may arrive together: the replaced one may still be being written */

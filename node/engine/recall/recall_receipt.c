@@ -121,7 +121,8 @@ static void said_keep(struct engine *engine, struct store_batch *batch, const ui
     receipt.index = (uint16_t)index;
     *(said->state == RECALL_ERASED ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
     const bool serves = memcmp(recalled.by, engine->node_id, NODE_ID_BYTES) == 0 || lost_recall_of(engine, recalled.by);
-    if (err == OK && direct && recalled.told.count > 0 && serves && said->count == 0 && said->state == RECALL_ERASED)
+    const bool unreplaced = recalled.told.count > 0 && memcmp(recalled.by, block.node_id, NODE_ID_BYTES) != 0;
+    if (err == OK && direct && unreplaced && serves && said->count == 0 && said->state == RECALL_ERASED)
         lost_recall_lacked(engine, batch, block, reader);
     if (err == OK) err = receipt_keep(engine, batch, block, &receipt);
     if (err != OK && err != ERR_NOT_FOUND)
@@ -204,16 +205,31 @@ static void repeat(struct engine *engine, struct store_batch *batch, const uint8
     const enum recall_state state = recall_receipt_state(engine, node_id, row);
     const struct recall_receipt receipt =
         receipt_of(node_id, row, state, state == RECALL_ERASED ? row->erased_ms : row->withdrawn_ms);
-    send(engine, batch, &receipt, row->agency_id, to, true);
+    if (memcmp(to, engine->node_id, NODE_ID_BYTES) == 0)
+        said_keep(engine, batch, to, &receipt);
+    else
+        send(engine, batch, &receipt, row->agency_id, to, true);
+}
+
+static void ask_answer(struct engine *engine, struct store_batch *batch, const struct recall_receipt_ask *ask,
+                       const uint8_t *agency_id, const uint8_t *asker) {
+    struct recall_row row;
+    if (recall_row_get(engine, ask->node_id, ask->block, &row) != OK) return;
+    if (memcmp(row.agency_id, agency_id, AGENCY_ID_BYTES) != 0 || recall_only_here(engine, ask->node_id, &row)) return;
+    if (row.state != RECALL_NOTED) repeat(engine, batch, ask->node_id, &row, asker);
 }
 
 bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]) {
     struct recall_receipt_ask ask = {.block = block.seq};
     struct gossip_log_view log;
     uint32_t features;
+    memcpy(ask.node_id, block.node_id, NODE_ID_BYTES);
+    if (memcmp(reader, engine->node_id, NODE_ID_BYTES) == 0) {
+        ask_answer(engine, NULL, &ask, engine->agency_id, reader);
+        return true;
+    }
     if (!announced_find(announced_of(engine), reader, &features) || !(features & FEATURE_RECEIPT_ASK)) return false;
     if (!gossip_log_find(engine->gossip, reader, &log) || !log.linked) return false;
-    memcpy(ask.node_id, block.node_id, NODE_ID_BYTES);
     const struct statement statement = {.type = RECALL_RECEIPT_ASK_TYPE,
                                         .schema = recall_receipt_ask_schema(),
                                         .record = &ask,
@@ -229,10 +245,7 @@ bool recall_receipt_ask(struct engine *engine, struct own_block block, const uin
 
 void recall_receipt_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct recall_receipt_ask ask;
-    struct recall_row row;
-    if (!recall_receipt_ask_read(&ask, seen->item->text) || recall_row_get(engine, ask.node_id, ask.block, &row) != OK) return;
-    if (memcmp(row.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0 || recall_only_here(engine, ask.node_id, &row)) return;
-    if (row.state != RECALL_NOTED) repeat(engine, batch, ask.node_id, &row, seen->node_id);
+    if (recall_receipt_ask_read(&ask, seen->item->text)) ask_answer(engine, batch, &ask, seen->agency_id, seen->node_id);
 }
 
 struct repeating {

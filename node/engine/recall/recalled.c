@@ -160,6 +160,11 @@ enum err recalled_get(struct engine *engine, struct own_block block, struct own_
     return OK;
 }
 
+enum err recalled_known(const struct engine *engine, struct own_block block) {
+    uint8_t key[KEY_BYTES];
+    return memory_get(engine, FACT_RECALL, recall_key(key, block), NULL);
+}
+
 bool recalled_of_fact(const struct memory_fact *fact, struct own_block *block, struct own_recall *out) {
     if (fact->key.size != KEY_BYTES) return false;
     memcpy(block->node_id, fact->key.data, NODE_ID_BYTES);

@@ -50,6 +50,8 @@ void recalled_item_removed(struct engine *engine, struct store_batch *batch, con
 /* Gets a block's recall. If its maker has not told of it, it has what the log says, and the strictest secrecy. `text`, which the
    caller frees, holds the reason. ERR_NOT_FOUND: no recall of the block is known. */
 enum err recalled_get(struct engine *engine, struct own_block block, struct own_recall *out, struct buf *text) MUST_USE;
+/* ERR_NOT_FOUND: the memory has no fact of the block's recall. */
+enum err recalled_known(const struct engine *engine, struct own_block block) MUST_USE;
 /* Visits all recalls, by node and block, until `visit` returns false. */
 typedef bool recalled_visit(void *context, struct own_block block, const struct own_recall *recalled);
 enum err recalled_each(const struct engine *engine, recalled_visit *visit, void *context) MUST_USE;

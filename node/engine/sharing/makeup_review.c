@@ -15,6 +15,7 @@
 #include "node/store/read_failures.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/recall/left.h"
+#include "node/engine/recall/inherited.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -108,9 +109,11 @@ void makeup_retired(struct engine *engine) {
     struct adopting adopting = {engine, store_batch_new(engine->store)};
     if (!adopting.batch) return;
     enum err err = OK;
-    for (size_t i = 0; err == OK && i < own->node_count; i++)
-        if ((retired & ~makeup->retired) >> i & 1)
-            err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+    for (size_t i = 0; err == OK && i < own->node_count; i++) {
+        if (!((retired & ~makeup->retired) >> i & 1)) continue;
+        err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+        if (err == OK) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
+    }
     if (err == OK) err = left_again(engine, adopting.batch);
     if (err == OK) makeup->retired = retired;
     makeup_learned(engine, NULL, NULL); /* no more facts come from such a node */

@@ -1,0 +1,76 @@
+#include "node/engine/recall/inherited.h"
+
+#include "gossip/records/features.h"
+#include "node/engine/memory/address.h"
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/recall/receipts.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <string.h>
+
+bool inherited_from(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    if (sibling_index(engine, node_id) == SIZE_MAX) return address_retired(engine, node_id);
+    /* A lost node is revoked only after the restore. */
+    const bool former = engine->replaying || memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) == 0;
+    return former && !sibling_linked(engine, node_id);
+}
+
+void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                      const struct recall_notice *notice) {
+    const struct recalled_object object = {notice->time_ms, notice->cause, notice->reason};
+    struct pack_reader ids = pack_reader_of(notice->ids.values);
+    struct own_block block = {.seq = notice->block};
+    enum err err = OK;
+    if (!inherited_from(engine, head->node_id) || revocation_hides(engine, head->node_id, head->seq)) return;
+    memcpy(block.node_id, head->node_id, NODE_ID_BYTES);
+    for (uint32_t i = 0; err == OK && i < notice->ids.count; i++)
+        err = recalled_object_put(engine, batch, block, recalled_mark(engine, batch, pack_read_str(&ids)), &object);
+    if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "a lost node's recall cannot be recorded: %s", err_text(err));
+}
+
+struct adopting {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *node_id;
+};
+
+static enum err row_adopt(void *context, const char *key, struct bytes value) {
+    const struct adopting *adopting = context;
+    struct engine *engine = adopting->engine;
+    struct recall_row row;
+    struct own_recall recalled;
+    struct buf text = {0};
+    (void)key;
+    if (recall_row_read(&row, value) != OK || row.noted_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine)) return OK;
+    if (recall_only_here(engine, adopting->node_id, &row)) return OK;
+    struct own_block block = {.seq = row.recall.block};
+    memcpy(block.node_id, adopting->node_id, NODE_ID_BYTES);
+    enum err err = recalled_known(engine, block);
+    if (err != ERR_NOT_FOUND) return err;
+    err = recalled_get(engine, block, &recalled, &text);
+    if (err == OK && !address_of(engine, block.node_id, block.seq)->has_readers)
+        err = sent_audience_of_all(engine, adopting->batch, &recalled.told);
+    if (err == OK) err = recalled_put(engine, adopting->batch, block, &recalled);
+    if (err == OK) recall_due_add(engine, block, &recalled, true);
+    buf_free(&text);
+    return err;
+}
+
+/* An earlier release repeats no receipt, so the wait would never end. The readers then stay unknown, and the status says so. */
+static bool all_answer(const struct engine *engine) {
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
+        if (!announced_agency(engine, gossip_agency(engine->gossip, i), FEATURE_RECEIPT_ASK)) return false;
+    return memory_lagging(engine, MEMORY_OLDER, NULL) == 0;
+}
+
+enum err inherited_recalls(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
+    char prefix[RECALL_META_BYTES];
+    if (!all_answer(engine)) return OK;
+    recall_meta_name(prefix, META_RECALL, node_id, 0);
+    strrchr(prefix, '/')[1] = '\0';
+    return meta_load(engine->store, prefix, row_adopt, &(struct adopting){engine, batch, node_id});
+}

@@ -1,0 +1,17 @@
+/* inherited: the recalls of a lost node, as far as its log tells of them. What a node knew of its recalls is lost with it, unless a
+   sibling or a backup has it. Its successor reads the log as a partner does, and makes the agency's facts again (recalled.h). */
+#ifndef NODE_INHERITED_H
+#define NODE_INHERITED_H
+
+#include "node/engine/recall/recalled.h"
+
+/* Is this another node of the agency, whose facts may never come? */
+bool inherited_from(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Call for each notice of a recall: it names the objects. */
+void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                      const struct recall_notice *notice);
+/* Call when an own node is revoked. Takes over the wait for the receipts of its recalls. If a block's readers were lost too, every
+   node counts as one. */
+enum err inherited_recalls(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+
+#endif
