@@ -43,7 +43,7 @@ static void times_read(uint64_t out[static 2], struct bytes value) {
 }
 
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
-                bool restored) {
+                uint64_t copies_ms) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf held = {0};
     uint64_t times[2] = {since_ms, 0};
@@ -51,7 +51,7 @@ void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t 
     if (store_meta(engine->store, name, &held) == OK) times_read(times, bytes_of_buf(&held));
     buf_free(&held);
     if (since_ms < times[0]) times[0] = since_ms;
-    if (restored) times[1] = since_ms;
+    if (copies_ms != 0 && (times[1] == 0 || copies_ms < times[1])) times[1] = copies_ms;
     meta_numbers_put(batch, name, times, times[1] != 0 ? 2 : 1);
     grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
@@ -67,13 +67,13 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
-    if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms, false);
+    if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms, 0);
 }
 
 void grants_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct grant_ask ask;
     if (grant_ask_read(&ask, seen->item->text) && memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        grants_owe(engine, batch, seen->node_id, ask.since_ms, false);
+        grants_owe(engine, batch, seen->node_id, ask.since_ms, 0);
 }
 
 static enum err grant_text(struct buf *out, const struct giving *giving) {

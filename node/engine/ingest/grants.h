@@ -71,9 +71,9 @@ void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t
 enum err grants_load(struct engine *engine) MUST_USE;
 void grants_work(struct engine *engine);
 /* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader.
-   `restored`: it then also gets copies (gaps_copy). */
+   A restored node then also gets copies of what it lacks since `copies_ms` (gaps_copy); 0: it is none. */
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
-                bool restored);
+                uint64_t copies_ms);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules

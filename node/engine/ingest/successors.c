@@ -144,8 +144,10 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
         return false;
     }
     recall_receipts_again(engine, inheriting.batch, inheriting.lost, inheriting.node_id, since_ms);
+    /* A claim is repeated while a gap is open, and the copies are made once. */
+    const bool repeated = sent_heir_before(engine, inheriting.node_id, engine->node_id, UINT64_MAX);
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost, since_ms);
-    grants_owe(engine, inheriting.batch, inheriting.node_id, since_ms, true);
+    grants_owe(engine, inheriting.batch, inheriting.node_id, since_ms, repeated ? engine_wall_ms(engine) : since_ms);
     gaps_serve(engine, inheriting.batch, inheriting.node_id, since_ms);
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
