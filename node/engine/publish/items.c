@@ -85,9 +85,12 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
     if ((flags & CONTROL_ITEM_GENERATED) || !(item->revoked || lifetime_over(item, engine_wall_ms(engine)))) return false;
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
-    const struct held_versions held = held_versions(engine, item->id);
+    const struct held_versions held = versions_none(engine, item->id) ? (struct held_versions){0} : held_versions(engine, item->id);
     const struct held_version *current = held_current(held, author);
-    if (held.err != OK || !current || current->version.modified_ms >= item->modified_ms + item->revoked) return false;
+    if (held.err != OK) return false;
+    /* An outbox that flows is waited for (route.h). Only a login is sure to see what is in it. */
+    if (!current) return !sender_limited(&publication->user) && !outbox_flows(engine) && outbox_has(engine, item->id);
+    if (current->version.modified_ms >= item->modified_ms + item->revoked) return false;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         struct page_head head;
         struct item stored;
@@ -164,7 +167,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                                          : "this token may not publish under this id: give the object an id of its own");
         return;
     }
-    if (!decision->allow && !is_new && takes_back(engine, publication, item, flags)) {
+    if (!decision->allow && takes_back(engine, publication, item, flags)) {
         take_back(engine, publication, item);
         *verdict = ENDS;
         return;

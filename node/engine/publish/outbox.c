@@ -32,6 +32,7 @@ enum err outbox_load(struct engine *engine) {
 void outbox_free(struct engine *engine) {
     outbox_round_close(engine);
     outbox_recent_free(&outbox_of(engine)->recent);
+    inflight_free(&outbox_of(engine)->ids);
     owed_free(engine);
 }
 
@@ -177,6 +178,29 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
     if (*dropped > 0) store_batch_erase_between(batch, META_OUTBOX, META_OUTBOX "~");
     buf_free(&value), buf_free(&kept);
     return err;
+}
+
+static bool ids_note(void *context, const char *key, struct bytes value) {
+    struct engine *engine = context;
+    struct outbox_record record;
+    struct items_row row;
+    struct item item;
+    outbox_of(engine)->ids_end = strtoull(key + strlen(META_OUTBOX), NULL, 16) + 1;
+    if (!outbox_record_read(&record, value)) return true;
+    for (struct cursor cursor = cursor_of(record.items); cursor.left > 0 && items_body_next(&row, &cursor);)
+        if (item_decode(&item, row.encoded) == OK)
+            (void)inflight_add(&outbox_of(engine)->ids, store_id_mark(engine->store, item.id) | 1);
+    return true;
+}
+
+bool outbox_has(struct engine *engine, struct bytes id) {
+    struct outbox *outbox = outbox_of(engine);
+    char from[OUTBOX_NAME_BYTES];
+    if (outbox->first >= outbox->ids_end) inflight_clear(&outbox->ids);
+    if (outbox->first == outbox->next) return false;
+    outbox_record_name(from, outbox->first > outbox->ids_end ? outbox->first : outbox->ids_end);
+    if (outbox->ids_end < outbox->next && store_meta_from(engine->store, META_OUTBOX, from, ids_note, engine) != OK) return false;
+    return inflight_has(&outbox->ids, store_id_mark(engine->store, id) | 1);
 }
 
 uint64_t outbox_drop(struct engine *engine) {

@@ -42,6 +42,8 @@ struct outbox {
     bool stuck;       /* the first records wait for a key */
     struct pace pace;
     struct outbox_recent recent; /* of the records that were added while the outbox flowed */
+    struct inflight ids;         /* of the records below `ids_end`, made only for outbox_has */
+    uint64_t ids_end;
     struct outbox_round round;
 };
 MODULE_STATE(outbox);
@@ -72,6 +74,8 @@ void outbox_round_close(struct engine *engine); /* gives up the round; its recor
 typedef bool outbox_takes_back(void *context, const struct item *item, const struct outbox_record *record);
 enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
                           uint64_t *dropped) MUST_USE;
+/* Does a version of this object wait? May also be true of one that has just left. */
+bool outbox_has(struct engine *engine, struct bytes id);
 /* Discards all waiting objects without publishing them; returns their number. */
 uint64_t outbox_drop(struct engine *engine);
 void outbox_again(struct engine *engine); /* trust changed: resolves the recipients of the waiting records again */
