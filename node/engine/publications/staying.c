@@ -210,6 +210,12 @@ static bool also_sent(const struct weighing *weighing, const struct shown *shown
            was_sent(weighing, shown, id);
 }
 
+/* Of two versions with one date the later counts, so they are sealed again in their order. */
+static int stay_compare(const void *a, const void *b) {
+    const struct stay *x = a, *y = b;
+    return x->cursor < y->cursor ? -1 : x->cursor > y->cursor;
+}
+
 static enum err stays_find(struct weighing *weighing) {
     struct engine *engine = weighing->engine;
     for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
@@ -222,6 +228,7 @@ static enum err stays_find(struct weighing *weighing) {
             if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
         }
     }
+    if (weighing->out->count > 1) qsort(weighing->out->list, weighing->out->count, sizeof(struct stay), stay_compare);
     return OK;
 }
 

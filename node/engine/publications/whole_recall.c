@@ -60,7 +60,8 @@ struct step {
     size_t record_count, record_capacity;
 };
 
-static enum err stay_queue(struct step *step, const struct stay *stay) {
+/* Takes no record before number *first, and moves that behind its own, so that an object's versions keep their order. */
+static enum err stay_queue(struct step *step, const struct stay *stay, size_t *first) {
     struct page_head page;
     struct item item;
     struct bytes encoded;
@@ -81,7 +82,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
         record.withheld = bytes_of_buf(&only);
     }
     err = agencies.failed || only.failed ? ERR_MEMORY : outbox_record_write(&head, &record);
-    struct buf *out = step->records, *end = out + step->record_count;
+    struct buf *out = step->records + *first, *end = step->records + step->record_count;
     while (out < end && (out->size < head.size || !bytes_equal(bytes_of(out->data, head.size), bytes_of_buf(&head)))) out++;
     if (err == OK && out == end && (out = array_room(step->records, step->record_count, &step->record_capacity, sizeof *out))) {
         step->records = out;
@@ -90,6 +91,7 @@ static enum err stay_queue(struct step *step, const struct stay *stay) {
         head = (struct buf){0};
     }
     if (err == OK && out) outbox_record_item(out, OUTBOX_ITEM_KEPT, encoded);
+    if (err == OK && out) *first = (size_t)(out - step->records) + 1;
     buf_free(&agencies);
     buf_free(&only);
     buf_free(&head);
@@ -113,7 +115,7 @@ static enum err part_end(struct step *step, struct bytes id) {
     enum err err = staying_find(&step->staying, engine,
                                 (struct recalled_publication){step->job->id, &step->head, step->job->erasure}, id, NULL);
     if (err != OK || staying->fate == FATE_GONE || staying->fate == FATE_UNCHANGED) return err;
-    for (size_t i = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i]);
+    for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
     if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
     if (err != OK) return err;
     if (staying->fate == FATE_NARROWS || staying->claimed)
