@@ -253,44 +253,46 @@ const struct known known_histories[] = {
     {"a late copy in a hidden group without history",
      "group a1 hidden; admit a1 b; settle; publish b1 o3 red group plain; settle; unreadable b1 some; days 76; admit a2 c", CURED},
     {"an ended revocation is refused while its object waits in the outbox",
-     "stop b1; start b1; publish b1 o3 green ac plain; publish b1 o3 red c ended", OPEN},
+     "stop b1; start b1; publish b1 o3 green ac plain; publish b1 o3 red c ended", CURED},
     {"a restored node shows what a version replaced that has expired since",
-     "publish c1 o01 green b plain; backup c1; publish c1 o0 green all retained; lose c1", OPEN},
+     "publish c1 o01 green b plain; backup c1; publish c1 o0 green all retained; lose c1", CURED},
     {"an older version arrives after the newer one has expired",
      "group a1 hidden-history; admit a1 b; publish a1 o1 green group plain; stop a1; publish a2 o1 green cd retained; settle; "
-     "settle; settle; settle", OPEN},
+     "settle; settle; settle", CURED},
     {"a recalled publication turns the order of two versions with one date",
      "group b1 hidden-history; admit b1 a; settle; publish a2 o1 green group plain; settle; publish a1 o1 amber all plain; "
-     "publish a1 o1 green b tied; withdraw a1 o1", OPEN},
+     "publish a1 o1 green b tied; withdraw a1 o1", CURED},
     {"a lost node's recalls are repeated for an hour after two restores",
      "publish b1 o01 amber acd plain; backup b1; days 76; lose b1; restore b1; backup d1; lose d1; "
-     "publish b1 o1 amber d value", OPEN},
+     "publish b1 o1 amber d value", CURED},
     {"a restored only node does not know its recall in a hidden group",
      "group a1 hidden-history; admit a1 b; settle; backup b1; publish b1 o5 amber group plain; wait 1500; recall b1 o5 id; "
-     "lose b1", OPEN},
+     "lose b1", CURED},
     {"a restored only node does not know the readers of a block that it recalled twice",
-     "publish b1 o01 amber ad plain; backup b1; publish b1 o0 green ac revoked; recall b1 o1 id; lose b1", OPEN},
+     "publish b1 o01 amber ad plain; backup b1; publish b1 o0 green ac revoked; recall b1 o1 id; lose b1", CURED},
     {"a restored only node blocks a value that left its list since the backup",
-     "revoke a2; backup a1; edition a1 o06 bd first; edition a1 o6 cd first; lose a1", OPEN},
+     "revoke a2; backup a1; edition a1 o06 bd first; edition a1 o6 cd first; lose a1", CURED},
     {"siblings differ about an object that crossed a removal and a crash",
      "group b1 history; admit b1 a; settle; stop b1; slow a1 1500; crash a1 4; start b1; remove b1 a; "
-     "publish a1 o2 amber+strict group plain", OPEN},
+     "publish a1 o2 amber+strict group plain", CURED},
     {"a node that is added just after a restore owes a receipt",
      "group b1 history; admit b1 a; settle; publish a1 o5 green group plain; backup a1; lose a1; withdraw a2 o5; restore a1; "
      "add a3 empty", CURED},
     {"a reader is unpinned while its object waits in the outbox, and pinned again",
-     "crash a2 0; start a2; publish a2 o5 amber+strict cd plain; unpin a2 c", OPEN},
+     "crash a2 0; start a2; publish a2 o5 amber+strict cd plain; unpin a2 c", CURED},
     {"an erasure at a reader crosses the same value on its way through a group",
      "group a1 hidden; admit a1 b; admit a1 c; publish b1 o3 amber+strict ac list; settle; resend b1 o3 group newest; "
-     "erase c1 o3 newest", OPEN},
+     "erase c1 o3 newest", CURED},
     {"an erased value stays in the relayed payload of a sibling's copy",
-     "publish c1 o6 amber a plain; days 76; erase a2 o6 newest", OPEN},
+     "publish c1 o6 amber a plain; days 76; erase a2 o6 newest", CURED},
     {"a restored admin has lost the removal of a hidden group's member",
      "group b1 hidden-history; admit b1 d; admit b1 c; settle; backup b1; days 2; remove b1 d; settle; lose b1; restore b1; "
      "publish b1 o1 amber group plain", CURED},
     {"a restored admin has lost its hidden group",
      "backup b1; days 2; group b1 hidden; admit b1 d; admit b1 c; settle; lose b1; restore b1; "
      "publish c1 o1 amber group plain", CURED},
+    {"a correction is passed on under the label that the agency in between has",
+     "publish b1 o0 amber ac plain; settle; share a1 o0 d; publish b1 o0 green a tied; correct b1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -172,7 +172,11 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         enum exemption exemption = !sure ? EXEMPT_UNANSWERED : old->unsure ? old->unsure : old->may_end;
         if (model_belief(model, slot, TOPIC_PIN(object->author, agency)) != SURELY_ON) exemption = EXEMPT_UNPINNED;
         unsigned shared = 0;
-        for (const struct version *each = object->versions; each < wrong; each++) shared |= each->claims[agency].ways & WAY_SHARE;
+        for (const struct version *each = object->versions; each <= wrong; each++) {
+            if (!(each->claims[agency].ways & WAY_SHARE)) continue;
+            shared = WAY_SHARE;
+            version->claims[agency].via = each->claims[agency].via;
+        }
         if ((old->ways & WAY_SHARE) || (shared && !old->ways)) exemption = EXEMPT_PASSED_ON;
         if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
         if (grouped && object->shared) exemption = EXEMPT_SHARED_PART;
@@ -228,6 +232,7 @@ void model_share(struct model *model, unsigned slot, unsigned number, unsigned i
         struct claim *claim = &version->claims[whom];
         if (version != &object->versions[index] && !version->corrects) break;
         bool plain = sure && version == newest(object) && version == &object->versions[index] && !source->ended && !source->may_end;
+        claim->via = agency_of(slot);
         const bool tied = version->how == HOW_TIED && version[-1].claims[whom].ways;
         send(model, fact, claim, WAY_SHARE, tied ? EXEMPT_SAME_DATE : plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
         if (claim->ended == END_NARROWED || claim->ended == END_CLOSED || claim->ended == END_REPLACED ||
@@ -267,7 +272,9 @@ void model_erase(struct model *model, unsigned slot, unsigned number, unsigned v
             bool through = (claim->ways & WAY_SHARE) ||
                            (eraser == model->group.admin && (version->claims[eraser].ways & WAY_GROUP) && model->group.hidden);
             if (agency == eraser && !claim->erased) claim->erased = fact;
-            if (agency == eraser || eraser == object->author)
+            if (agency == eraser && version->how == HOW_LIST && !informed(model, BIT(slot), object))
+                end(claim, END_ERASED, EXEMPT_RACE); /* the value of another list is a later version */
+            else if (agency == eraser || eraser == object->author)
                 end(claim, END_ERASED, sure && index <= shown ? EXEMPT_NONE : EXEMPT_NOT_SHOWN);
             else if (through)
                 end(claim, END_ERASED, EXEMPT_PASSED_ON);
@@ -345,6 +352,7 @@ void model_add(struct model *model, unsigned slot, unsigned from, bool copy) {
 
 /* Does a node besides the lost one surely have this version? */
 static bool survives(const struct model *model, const struct version *version) {
+    if (version->until_ms) return (model->living & slots_of(agency_of(version->slot))) != 0; /* it ends within a restore */
     EACH_AGENCY (agency) {
         const struct claim *claim = &version->claims[agency];
         if (claim->owed && !claim->ended && !claim->may_end && (claim->slots & model->living & slots_of(agency))) return true;
@@ -383,6 +391,7 @@ void model_restore(struct model *model, unsigned slot) {
 /* --- the answer --- */
 
 unsigned model_label(const struct version *version, unsigned agency) {
+    if (version->claims[agency].ways == WAY_SHARE) agency = version->claims[agency].via;
     const bool first_form = version->corrects && version[-1].how == HOW_TIED && !version[-1].claims[agency].ways;
     return first_form ? version[-2].label : version->label;
 }

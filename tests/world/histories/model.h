@@ -60,6 +60,7 @@ struct fact {
 struct claim {
     unsigned ways;  /* by which the version may reach the agency; none: it must not */
     unsigned slots; /* the agency's nodes that the sender knew */
+    unsigned via;   /* the agency that passed it on */
     bool earlier;   /* it had the version before that was recalled and published `--again` */
     bool owed;      /* these must get it; if not, `unsure` says why */
     enum exemption unsure, may_end;

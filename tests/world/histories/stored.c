@@ -1,6 +1,7 @@
 /* Looks into the stores. Opens what a node has sealed, and searches it for values that were recalled or erased. The ledger's rows
    and evidence holds keep theirs, as LAW.md says. A payload is not opened: it is known by its block, whose pages had the value. */
 #define _GNU_SOURCE /* memmem */
+#include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "tests/world/histories/run.h"
@@ -62,10 +63,13 @@ static bool row_search(void *context, const char *key, struct bytes value) {
     return false;
 }
 
+/* A node is a mere relay for what was sealed to its siblings alone. */
+static bool opens(struct run *run, unsigned slot, const struct block *block) {
+    return HAS(block->openers, slot) || recall_reads(mesh_node(run, slot)->engine, block->node_id, block->seq) == OURS_YES;
+}
+
 void residue_check(struct run *run, unsigned slot, unsigned object) {
     struct store *store = mesh_node(run, slot)->engine->store;
-    /* A node that was added empty is a mere relay for what went to its siblings before. */
-    unsigned readers = run->places[slot].empty ? BIT(slot) : slots_of(agency_of(slot));
     for (unsigned value = 0; value < run->model.objects[object].count; value++) {
         if (!gone(run, agency_of(slot), object, value)) continue;
         struct search search = {.text = value_text(object, value)};
@@ -75,7 +79,7 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
         if (world_holds(run->world, run->places[slot].node, search.text))
             run_fault(run, FAULT_RESIDUE, "%s has %s in a page", slot_names[slot], search.text);
         for (const struct block *block = run->blocks; block < run->blocks + run->block_count; block++)
-            if (block->object == object && block->value == value && (block->openers & readers) &&
+            if (block->object == object && block->value == value && opens(run, slot, block) &&
                 store_payload_exists(store, block->node_id, block->seq))
                 run_fault(run, FAULT_RESIDUE, "%s has %s in the payload of block %llu", slot_names[slot], search.text,
                           (unsigned long long)block->seq);
