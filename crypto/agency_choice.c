@@ -214,15 +214,23 @@ static bool continues(const struct parts *longer, const struct parts *shorter) {
     return true;
 }
 
+static size_t revoked_by_root(const struct agency *agency) {
+    size_t count = 0;
+    for (size_t i = 0; i < agency->node_count; i++) count += agency->nodes[i].revoked && !agency->nodes[i].suspended;
+    return count;
+}
+
 /* Chooses between two chains of one agency: 1 if the first wins, -1 if the second wins. The later generation of root keys wins,
-   then the chain to which the newest charter belongs. If that charter belongs to both, the chain with more root-signed records
-   wins, then the longer one: all nodes must choose alike here, because the holder of an ops key can make any number of
-   continuations. If it belongs to neither, returns 0, and nodes may choose differently. */
+   then the chain to which the newest charter belongs. If that charter belongs to both, the chain in which root keys have revoked
+   more nodes wins, so that a record on an outdated chain brings no stolen node back. Then the one with more root-signed records,
+   then the longer one: all nodes must choose alike here, because the holder of an ops key can make any number of continuations. If
+   it belongs to neither, returns 0, and nodes may choose differently. */
 static int weigh(const struct candidate *one, const struct candidate *two) {
     const struct agency *a = &one->agency, *b = &two->agency;
     if (a->generation != b->generation) return a->generation > b->generation ? 1 : -1;
     if (one->chartered != two->chartered) return one->chartered ? 1 : -1;
     if (!one->chartered) return 0;
+    if (revoked_by_root(a) != revoked_by_root(b)) return revoked_by_root(a) > revoked_by_root(b) ? 1 : -1;
     if (a->vouched != b->vouched) return a->vouched > b->vouched ? 1 : -1;
     if (a->record_count != b->record_count) return a->record_count > b->record_count ? 1 : -1;
     return memcmp(a->head, b->head, HASH_BYTES) < 0 ? 1 : -1;

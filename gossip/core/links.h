@@ -78,9 +78,10 @@ struct link {
 
     /* Trust, by generation: ours as we last told it, ours whose TAGS we sent, the peer's as it told its logs. 0: none yet. */
     uint64_t generation_told, generation_tags, generation_heard;
-    uint64_t trust_told_ms; /* when we last told it */
-    bool chains_told;       /* a CHAIN went out: if messages are lost it may be among them */
-    uint64_t trust_heard;   /* generation of the peer's last TRUST, and its sum */
+    uint64_t trust_told_ms;                     /* when we last told it */
+    bool chains_told;                           /* a CHAIN went out: if messages are lost it may be among them */
+    uint64_t chain_answered, chain_answered_ms; /* the mark of the last CHAIN that was answered with ours, and when */
+    uint64_t trust_heard;                       /* generation of the peer's last TRUST, and its sum */
     uint8_t trust_sum[WIRE_DIGEST_BYTES];
     uint64_t outdated_ms;            /* since when digests and heads speak of another trust than ours; 0: they don't */
     struct wire_pair *peer_agencies; /* the peer's TAGS, sorted: tag, records of the chain */

@@ -59,7 +59,13 @@ static bool chain_says_more(const struct member *member, struct bytes theirs) {
     return more;
 }
 
-static void chain_answer(struct gossip *gossip, struct link *link, const struct member *member) {
+#define ANSWER_PAUSE_MS 10000
+
+/* Release 0.3.0 may choose the other of two chains, and then answers each answer. */
+static void chain_answer(struct gossip *gossip, struct link *link, const struct member *member, const struct chain_judged *judged) {
+    if (link->chain_answered == get_be64(judged->key) && gossip->monotonic_ms < link->chain_answered_ms + ANSWER_PAUSE_MS) return;
+    link->chain_answered = get_be64(judged->key);
+    link->chain_answered_ms = gossip->monotonic_ms;
     if (tell_charters(gossip, link) && tell_chain(gossip, link, member->agency->id, member->chain)) link->chains_told = true;
 }
 
@@ -102,7 +108,7 @@ enum err recv_chain(struct gossip *gossip, struct link *link, struct message *me
     struct chain_judged judged = {0};
     hash_of(judged.key, "comity-chain-judged", bytes_of(member->held->key, HASH_BYTES), chain);
     const struct chain_judged *known = judged_find(member, judged.key);
-    if (known && known->answered) chain_answer(gossip, link, member);
+    if (known && known->answered) chain_answer(gossip, link, member, &judged);
     if (known) return OK;
     if (!account_takes_chain(gossip, sender)) return ERR_BUSY;
     const uint32_t records = member->agency->record_count;
@@ -110,7 +116,7 @@ enum err recv_chain(struct gossip *gossip, struct link *link, struct message *me
     work.longer = member->agency->record_count > records;
     account_chain(gossip, sender, member, &work);
     if (work.changed) return err;
-    if (judged.answered) chain_answer(gossip, link, member);
+    if (judged.answered) chain_answer(gossip, link, member, &judged);
     if (err == OK) member->judged[member->judged_count++ % MEMBER_JUDGED_MAX] = judged;
     return err;
 }

@@ -341,7 +341,7 @@ const struct command cmd_node = {
         "certificate  replaces web.crt and web.key with ones that are only for the names of this agency's nodes. Restart the "
         "node, and give the new web.crt to browsers and tools.\n"
         "A change reaches a running node at once, and its partners through the mesh. Make changes on one node of the agency at a\n"
-        "time: if the chain gets two different continuations, other nodes keep the one that they saw first. NODE is a node id or\n"
+        "time: of two different continuations of the chain, one is dropped with all its records. NODE is a node id or\n"
         "its first characters.",
     .prints_json = true,
     .options = options,

@@ -268,6 +268,20 @@ static void test_convergence(void **state) {
     drop(&b);
 }
 
+/* Root keys add and renew nodes on a copy of the chain from before a revocation. The revoked node does not come back. */
+static void test_revocation_stays(void **state) {
+    (void)state;
+    struct chain revoking = agency_new(true), outdated = copy_of(&revoking);
+    node_revoke(&revoking, 0, ROOT_0);
+    node_add(&outdated, SECOND, ROOT_0);
+    node_renew(&outdated, SECOND, ROOT_0, 1);
+    assert_int_equal(hear(&revoking, &outdated), AGENCY_SAME);
+    assert_int_equal(hear(&outdated, &revoking), AGENCY_OVERRULED);
+    assert_true(outdated.agency.nodes[0].revoked);
+    drop(&revoking);
+    drop(&outdated);
+}
+
 /* If a chain without a charter (the root-signed list of nodes) forks, the branch that arrived first stays, as in released
    versions. */
 static void test_parted(void **state) {
@@ -440,10 +454,18 @@ static void test_charter_rows(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_ops_key),  cmocka_unit_test(test_charter),       cmocka_unit_test(test_rotation_overrules),
-        cmocka_unit_test(test_root_key), cmocka_unit_test(test_charter_again), cmocka_unit_test(test_convergence),
-        cmocka_unit_test(test_parted),   cmocka_unit_test(test_split),         cmocka_unit_test(test_released),
-        cmocka_unit_test(test_room),     cmocka_unit_test(test_audited),       cmocka_unit_test(test_charter_rows)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_ops_key),
+                                       cmocka_unit_test(test_charter),
+                                       cmocka_unit_test(test_rotation_overrules),
+                                       cmocka_unit_test(test_root_key),
+                                       cmocka_unit_test(test_charter_again),
+                                       cmocka_unit_test(test_convergence),
+                                       cmocka_unit_test(test_parted),
+                                       cmocka_unit_test(test_split),
+                                       cmocka_unit_test(test_released),
+                                       cmocka_unit_test(test_room),
+                                       cmocka_unit_test(test_audited),
+                                       cmocka_unit_test(test_charter_rows),
+                                       cmocka_unit_test(test_revocation_stays)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
