@@ -36,6 +36,8 @@ REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN | BY_AN
         recall_ask)
 /* Asks which readers have sent receipts for the recall of an object. Reply: one key-value map. */
 REQUEST(95, ASK_RECALL_STATUS, "recall status", TABLE(ask_name), BY_LOGIN, 0, recall_status_ask)
+/* The objects in the outbox that match this filter. Reply: several documents {objects: [{id}...]}. */
+REQUEST(241, ASK_WAITING, "waiting", TABLE(ask_name), BY_LOGIN, 0, waiting_ask)
 /* Lists the objects that this node published after its log forked; with the flag set, publishes them again. Reply: one key-value
    map. */
 REQUEST(91, ASK_FORKED, "forked", TABLE(ask_flag), BY_LOGIN, DISCLOSES | OWN_ROW, forked_ask)

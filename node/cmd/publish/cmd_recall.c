@@ -18,6 +18,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/text/uuid.h"
+#include "node/engine/ownlog/inflight.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -29,7 +30,8 @@ struct recalling {
     struct filter *filter;
     bool asked; /* the node has asked it of what it answers */
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct buf ids; /* packed, each once as far as they come one after the other */
+    struct buf ids; /* packed, each once */
+    struct inflight seen;
     uint32_t id_count;
     struct buf last;
 };
@@ -37,7 +39,7 @@ struct recalling {
 /* --- which objects --- */
 
 static void id_add(struct recalling *recalling, struct bytes id) {
-    if (bytes_equal(id, bytes_of_buf(&recalling->last))) return;
+    if (!inflight_add(&recalling->seen, inflight_mark_of(&recalling->seen, id))) return;
     buf_clear(&recalling->last);
     buf_put(&recalling->last, id);
     pack_write_str(&recalling->ids, id);
@@ -85,6 +87,24 @@ static enum outcome feed_take_all(struct recalling *recalling, const char *text)
                                             .subscription = bytes_of_text("")));
 }
 
+static void waiting_add(void *context, struct bytes object) { id_add(context, document_string(object, "id")); }
+
+static enum err waiting_part(void *context, const struct frame *frame) {
+    document_each(frame->body, "objects", waiting_add, context);
+    return OK;
+}
+
+/* Before the stored objects are searched, for one may leave the outbox in between. */
+static enum outcome waiting_take(struct recalling *recalling, const char *text) {
+    struct buf status = {0};
+    enum outcome outcome = client_document(&recalling->client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status);
+    if (outcome == OUTCOME_SUCCESS && document_number(bytes_of_buf(&status), "outbox") > 0)
+        outcome =
+            client_exchange(&recalling->client, QUESTION(WAITING, ask_name, bytes_of_text(text)), waiting_part, recalling, NULL);
+    buf_free(&status);
+    return outcome;
+}
+
 static enum outcome query(struct recalling *recalling, const char *text) {
     const struct invocation *invocation = recalling->client.invocation;
     struct observable values[FILTER_REQUIRED_MAX];
@@ -97,6 +117,7 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     enum outcome outcome = setup_own_card(invocation, &own);
     if (outcome == OUTCOME_SUCCESS) memcpy(recalling->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
     card_file_free(&own);
+    if (outcome == OUTCOME_SUCCESS) outcome = waiting_take(recalling, text);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     bool local = !filter_asks_group(recalling->filter) && !filter_asks_score(recalling->filter);
     size_t count = local ? filter_requires_value(recalling->filter, values) : 0;
@@ -272,6 +293,7 @@ static enum outcome run(const struct invocation *invocation) {
     client_close(&recalling->client);
     filter_free(recalling->filter);
     buf_free(&recalling->ids);
+    inflight_free(&recalling->seen);
     buf_free(&recalling->last);
     free(recalling);
     return outcome;
