@@ -86,13 +86,28 @@ static bool last_of_its_log(struct ends ends, const struct version *versions, si
     return true;
 }
 
-size_t standing_current(struct ends ends, const struct version *versions, size_t count) {
-    size_t top = SIZE_MAX, best = SIZE_MAX;
-    for (size_t i = count; i-- > 0;)
-        if ((top == SIZE_MAX || ranks_above(&versions[i], &versions[top])) && !standing_ended(ends, &versions[i])) top = i;
-    for (size_t i = 0; top != SIZE_MAX && i < count; i++) {
-        if (!same_rank(&versions[i], &versions[top]) || standing_ended(ends, &versions[i])) continue;
+/* The last version of the rank of `like`; SIZE_MAX: there is none. */
+static size_t last_of_rank(struct ends ends, const struct version *versions, size_t count, const struct version *like) {
+    size_t best = SIZE_MAX;
+    for (size_t i = 0; i < count; i++) {
+        if (!same_rank(&versions[i], like) || standing_ended(ends, &versions[i])) continue;
         if (last_of_its_log(ends, versions, count, i) && (best == SIZE_MAX || beats(&versions[i], &versions[best]))) best = i;
     }
     return best;
+}
+
+static bool tightens(const struct version *a, const struct version *b) {
+    const bool one_log = memcmp(a->node_id, b->node_id, NODE_ID_BYTES) == 0;
+    return a->tlp > b->tlp && (one_log ? follows_in_log(a, b) : beats(a, b));
+}
+
+size_t standing_current(struct ends ends, const struct version *versions, size_t count) {
+    size_t top = SIZE_MAX;
+    for (size_t i = count; i-- > 0;)
+        if ((top == SIZE_MAX || ranks_above(&versions[i], &versions[top])) && !standing_ended(ends, &versions[i])) top = i;
+    if (top == SIZE_MAX) return top;
+    const struct version second_hand = {.modified_ms = versions[top].modified_ms, .passed_on = true};
+    const size_t best = last_of_rank(ends, versions, count, &versions[top]),
+                 passed = last_of_rank(ends, versions, count, &second_hand);
+    return passed != SIZE_MAX && tightens(&versions[passed], &versions[best]) ? passed : best;
 }

@@ -65,7 +65,8 @@ bool standing_ended(struct ends ends, const struct version *version);
 const struct end *standing_removal(struct ends ends, const struct version *version, bool by_author);
 
 /* The index of the version that counts; SIZE_MAX: none. It has the latest `modified` of those that have not ended. Among equals the
-   author's own beats one that was passed on, then the one that was published later, then the stricter. */
+   one that was published later counts, then the stricter. One that was passed on must be both later and stricter to beat the
+   author's own. */
 size_t standing_current(struct ends ends, const struct version *versions, size_t count);
 
 /* Does `end` say all that `other` says, so that `other` need not be kept? */

@@ -293,6 +293,14 @@ const struct known known_histories[] = {
      "publish c1 o1 amber group plain", CURED},
     {"a correction is passed on under the label that the agency in between has",
      "publish b1 o0 amber ac plain; settle; share a1 o0 d; publish b1 o0 green a tied; correct b1 o0", CURED},
+    {"a recall by filter misses what waits in the outbox",
+     "crash c1 0; start c1; publish c1 o4 green abd list; recall c1 o4 filter", CURED},
+    {"a node crashes before it has told the id of a publication",
+     "group a1 plain; admit a1 b; admit a1 c; publish a2 o01 green all plain; revoke a2; crash a1 8; settle; "
+     "publish a1 o1 amber group plain; start a1; withdraw a1 o0", CURED},
+    {"a stricter label for one date is lost on its way through a hidden group",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber all plain; "
+     "publish b1 o0 amber+strict group tied", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

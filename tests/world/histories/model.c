@@ -67,6 +67,8 @@ static void address(struct model *model, unsigned slot, size_t fact, struct vers
         if (!exemption && model_may_bar(model, version, agency, way)) exemption = EXEMPT_BARRED;
         if (!exemption && to == TO_GROUP) exemption = group_doubt(model, slot);
         if (!exemption && to == TO_GROUP && pinned != SURELY_ON) exemption = EXEMPT_UNPINNED;
+        if (!exemption && !direct && agency != author && version->how == HOW_TIED && version->label < version[-1].label)
+            exemption = EXEMPT_SAME_DATE;
         if (!exemption && named == EITHER) exemption = EXEMPT_RACE;
         send(model, fact, &version->claims[agency], way, exemption);
     }

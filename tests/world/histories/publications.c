@@ -12,7 +12,7 @@ void publication_note(struct run *run, const struct step *step, unsigned objects
     struct whole *whole = model->wholes, *end = whole + model->whole_count;
     char id[sizeof whole->id] = "";
     if (sure && !run->repeated && said) memcpy(id, strchr(said, ':') + 2, sizeof id - 1);
-    if (sure && !run->repeated && !said) return; /* all of it stays recalled */
+    if (sure && !run->repeated && !said && !mesh_node(run, step->slot)->crashed) return; /* all of it stays recalled */
     while (whole < end && (!id[0] || strcmp(whole->id, id) != 0)) whole++;
     if (whole == end) *whole = (struct whole){.agency = agency_of(step->slot), .to = step->to};
     model->whole_count += whole == end;
