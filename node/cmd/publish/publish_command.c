@@ -167,7 +167,7 @@ const struct command cmd_lint = {
     .summary = "check whether each object of a file could be published, and by which rule; publishes nothing",
     .details =
         "The command takes the options of `comity publish` and runs the same checks in the running node, which uses the policy\n"
-        "that it read at its start. With --policy FILE, that file decides instead, before any node uses it; a node's groups,\n"
+        "that it has read last. With --policy FILE, that file decides instead, before any node uses it; a node's groups,\n"
         "agreements and objects are then ignored. Without --to and --to-all no node is asked either: the command shows how each\n"
         "column of a table is read, and the errors in each line. Exit 3 when anything would be refused.",
     .arguments_min = 0,

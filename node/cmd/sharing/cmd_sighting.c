@@ -91,7 +91,8 @@ static const struct command_option options[] = {
 
 const struct command cmd_sighting = {
     .name = "sighting",
-    .synopsis = "OBJECT-ID --seen|--false-positive|--expired [--count N] | --opinion WORD [--take-back] [--from NAME] | --accept",
+    .synopsis = "OBJECT-ID --seen|--false-positive|--expired [--count N] |\n"
+                "       OBJECT-ID --opinion WORD [--take-back] [--from NAME] | OBJECT-ID --accept",
     .summary = "report to an object's author how often it was seen, false or expired, or give your opinion of it",
     .details =
         "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"

@@ -368,9 +368,10 @@ enum err second_person_reason(struct client *client, const struct policy_setting
     const bool plain = request_right(request) == 0 && (request->flags & REQUEST_SHOWS) != 0;
     if (!login && ((principal->role & BY_USERS) == 0 || plain)) return OK;
     if (!login) return server_refuse(client, ERR_DENIED, "the policy file (reason_for_looking: yes) requires a reason");
-    return server_refuse(client, ERR_DENIED,
-                         "the policy file (reason_for_looking: yes) requires a reason: give --reason TEXT, or set COMITY_REASON to "
-                         "it. The ledger keeps it");
+    return server_refuse(
+        client, ERR_DENIED,
+        "the policy file (reason_for_looking: yes) requires a reason: set COMITY_REASON to it, or give --reason TEXT "
+        "if the command has that option. The ledger keeps it");
 }
 
 /* --- matters --- */
