@@ -264,10 +264,10 @@ bool reshare_any(struct engine *engine, struct bytes id) {
     return false;
 }
 
-/* If the row at `index` is about a version of the object from before `modified_ms` that this node passed on, gets the row and the
+/* If the row at `index` is about a version of the object that this node passed on, gets the row, that version's `modified` and the
    nodes that received it. `any`: also if another own node did. */
-static bool row_outdated(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, uint64_t modified_ms,
-                         bool any, struct share_row *row, struct buf *nodes) {
+static bool row_passed(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, bool any, struct share_row *row,
+                       uint64_t *modified_ms, struct buf *nodes) {
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
@@ -278,7 +278,8 @@ static bool row_outdated(struct engine *engine, size_t index, const uint8_t *aut
     if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0) return false;
     enum err err = carrier_find(engine, row, &cursor, &head, &item, &elsewhere);
     if (err == ERR_NOT_FOUND && any && elsewhere != 0) err = store_item(engine->store, elsewhere, &head, &item, &encoded);
-    if (err != OK || share_read(&facts, &original, item.text) != OK || original.modified_ms >= modified_ms) return false;
+    if (err != OK || share_read(&facts, &original, item.text) != OK) return false;
+    *modified_ms = original.modified_ms;
     const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
     buf_clear(nodes);
     for (size_t i = 0; i < readers->count; i++) buf_put_raw(nodes, readers->list[i].node_id, NODE_ID_BYTES);
@@ -288,17 +289,21 @@ static bool row_outdated(struct engine *engine, size_t index, const uint8_t *aut
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers) {
     struct share_row row;
-    struct buf nodes = {0};
-    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        if (!row_outdated(engine, i, author, id, modified_ms, any, &row, &nodes)) continue;
-        for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
-            const struct agency *agency = gossip_agency(engine->gossip, k);
-            if (exchange_is_reader(agency, bytes_of_buf(&nodes)) && memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&
-                !exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])readers->data, readers->size / AGENCY_ID_BYTES, agency->id))
-                buf_put_raw(readers, agency->id, AGENCY_ID_BYTES);
-        }
+    struct buf nodes = {0}, older = {0}, current = {0};
+    uint64_t passed_ms;
+    for (size_t i = 0; i < share_rows_of(engine)->count; i++)
+        if (row_passed(engine, i, author, id, any, &row, &passed_ms, &nodes))
+            buf_put(passed_ms < modified_ms ? &older : &current, bytes_of_buf(&nodes));
+    for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
+        const struct agency *agency = gossip_agency(engine->gossip, k);
+        if (!exchange_is_reader(agency, bytes_of_buf(&older)) || exchange_is_reader(agency, bytes_of_buf(&current))) continue;
+        if (memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&
+            !exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])readers->data, readers->size / AGENCY_ID_BYTES, agency->id))
+            buf_put_raw(readers, agency->id, AGENCY_ID_BYTES);
     }
     buf_free(&nodes);
+    buf_free(&older);
+    buf_free(&current);
 }
 
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
@@ -307,7 +312,8 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     struct share_row row;
     struct buf nodes = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        if (!row_outdated(engine, i, author, id, modified_ms, true, &row, &nodes)) continue;
+        uint64_t passed_ms;
+        if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &nodes) || passed_ms >= modified_ms) continue;
         if (agency && !exchange_is_reader(agency, bytes_of_buf(&nodes))) continue;
         row.gone = exchanges_of(engine)->withdrawing = true;
         exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));

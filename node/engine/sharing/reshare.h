@@ -36,8 +36,8 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
                     const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
 /* May this agency have passed on an object with this id? Reads no page. */
 bool reshare_any(struct engine *engine, struct bytes id);
-/* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms`, each once.
-   `any`: also those to which another own node did. */
+/* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms` and no later
+   one, each once. `any`: also those to which another own node did. */
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers);
 /* Recalls from the agency `reader` those versions of the object, older than `modified_ms`, that this node passed on to it. */
