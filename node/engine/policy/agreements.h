@@ -55,6 +55,8 @@ enum err agreements_take(struct engine *engine, struct store_batch *batch, const
 /* Sends the statement to the other parties, or to `only`. */
 enum err agreements_say(struct engine *engine, struct store_batch *batch, const struct agreement_known *known,
                         enum agreement_word word, uint64_t time_ms, const uint8_t *only) MUST_USE;
+/* Tells a party again what this agency has signed and ended. */
+enum err agreements_repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) MUST_USE;
 /* Merges an agreement as another node of this agency has stored it. ERR_FORMAT, and the errors of agreements_take. */
 enum err agreements_merge(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
 /* Handler of AGREEMENTS_TYPE. */

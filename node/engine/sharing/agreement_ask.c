@@ -244,6 +244,21 @@ enum err agreements_say(struct engine *engine, struct store_batch *batch, const 
                            only ? only : known->agreement.parties[0], only ? 1 : known->agreement.party_count);
 }
 
+enum err agreements_repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
+    const struct agreements *agreements = agreements_of(engine);
+    enum err err = OK;
+    for (size_t i = 0; i < agreements->count && err == OK; i++) {
+        const struct agreement_known *known = agreements->list[i];
+        int own = agreement_party(&known->agreement, engine->agency_id);
+        if (own < 0 || agreement_party(&known->agreement, agency_id) < 0) continue;
+        if (known->state.signed_ms[own])
+            err = agreements_say(engine, batch, known, AGREEMENT_SIGN, known->state.signed_ms[own], agency_id);
+        if (err == OK && known->state.ended_ms && known->state.ended_by == own)
+            err = agreements_say(engine, batch, known, AGREEMENT_END, known->state.ended_ms, agency_id);
+    }
+    return err;
+}
+
 static void notice(struct engine *engine, const struct statement_seen *seen, const struct agreement_known *known,
                    enum agreement_word word) {
     char hex[9];

@@ -236,23 +236,6 @@ static void news_tell(struct engine *engine, bool alone) {
 
 /* --- receiving --- */
 
-/* Called when a partner has a new node. Sends that partner again the statements by which this agency signed or ended the agreements
-   between the two. */
-static enum err repeat(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
-    const struct agreements *agreements = agreements_of(engine);
-    enum err err = OK;
-    for (size_t i = 0; i < agreements->count && err == OK; i++) {
-        const struct agreement_known *known = agreements->list[i];
-        int own = agreement_party(&known->agreement, engine->agency_id);
-        if (own < 0 || agreement_party(&known->agreement, agency_id) < 0) continue;
-        if (known->state.signed_ms[own])
-            err = agreements_say(engine, batch, known, AGREEMENT_SIGN, known->state.signed_ms[own], agency_id);
-        if (err == OK && known->state.ended_ms && known->state.ended_by == own)
-            err = agreements_say(engine, batch, known, AGREEMENT_END, known->state.ended_ms, agency_id);
-    }
-    return err;
-}
-
 /* Schedules the next request to the sibling nodes for the records that the agency's nodes share, because a sibling may have some
    that are missing here. The interval doubles each time, up to a limit, because nodes of different releases may never accept some
    of each other's records. */
@@ -294,7 +277,7 @@ void common_hear_ask(struct engine *engine, struct store_batch *batch, const str
         err = common_ask_read(&asked, seen->item->text) ? answer(engine, batch, &asked, seen->node_id) : ERR_FORMAT;
     } else {
         records->partner_answered_ms = now_ms;
-        err = repeat(engine, batch, seen->agency_id);
+        err = agreements_repeat(engine, batch, seen->agency_id);
     }
     if (err != OK) engine_notice(engine, "this agency's common records cannot be sent to another node: %s", err_text(err));
 }

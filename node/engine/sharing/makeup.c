@@ -9,6 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/agreements.h"
 
 #include <string.h>
 
@@ -75,6 +76,7 @@ static enum err reader_make_up(struct engine *engine, struct store_batch *batch,
                                const struct makeup_reader *before) {
     /* Leaves room in the queue for the statements that users cause. */
     enum err err = statements_of(engine)->bytes < STATEMENT_BYTES_MAX / 2 ? OK : ERR_FULL;
+    if (err == OK) err = agreements_repeat(engine, batch, agency->id);
     for (size_t i = 0; err == OK && i < groups_of(engine)->count; i++)
         err = group_tell_again(engine, batch, groups_of(engine)->list[i], agency->id);
     for (size_t i = 0; err == OK && before->unpinned_ms != 0 && i < groups_of(engine)->count; i++)

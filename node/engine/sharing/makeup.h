@@ -1,7 +1,7 @@
 /* makeup: compares what each reader should have with what it was sent, and works off the difference. node/README.md explains it.
 
    Each round does the first of these that has work, so that what takes something away goes before what gives:
-     1. rosters: a reader whose pin, keys or nodes have changed is told again what it may know of each group (makeup.c);
+     1. rosters: a reader whose pin, keys or nodes have changed is told its groups and agreements again (makeup.c);
      2. review: the agency's new objects end the older versions that they narrow, and are filed as history (makeup_review.c);
      3. objects: what a reader may lack is queued for it (makeup_objects.c), compared node by node and sent (ownlog/owed.h).
 
