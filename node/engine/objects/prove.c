@@ -10,8 +10,10 @@
 #include <string.h>
 
 /* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
-   its first item 32 (a replacement's notice, which no page holds). */
+   its first item 32 (a replacement's notice, which no page holds). After prove_rest the key is zeros, and a row follows for each
+   item: 0 and its salt, or 1 and the leaf of an item that is gone. */
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
+#define ROW_BYTES         (1 + HASH_BYTES)
 
 static void leaf_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t seq) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -51,7 +53,7 @@ void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf record = {0};
     leaf_name(name, node_id, holder);
-    bool replaced = recalled != 0 && store_meta(engine->store, name, &record) == OK && record.size == LEAF_RECORD_BYTES &&
+    bool replaced = recalled != 0 && store_meta(engine->store, name, &record) == OK && record.size >= LEAF_RECORD_BYTES &&
                     get_be64(record.data) > recalled;
     if (!replaced) store_batch_erase_meta(batch, name);
     buf_free(&record);
@@ -66,8 +68,35 @@ struct making {
     uint32_t index, count; /* the item's index in the proving block, and that block's item count */
     bool found;
     uint8_t leaf_key[HASH_BYTES];
-    struct buf leaves, item, entries;
+    struct buf rows, leaves, item, entries;
 };
+
+static void making_free(struct making *making) {
+    sodium_memzero(making->leaf_key, sizeof making->leaf_key);
+    if (making->rows.size > 0) sodium_memzero(making->rows.data, making->rows.size);
+    buf_free(&making->rows);
+    buf_free(&making->leaves);
+    buf_free(&making->item);
+    buf_free(&making->entries);
+}
+
+static bool is_gone(const struct making *making, size_t index) {
+    return making->rows.size > 0 && making->rows.data[index * ROW_BYTES];
+}
+
+static void salt_get(uint8_t out[static HASH_BYTES], const struct making *making, size_t index) {
+    if (making->rows.size > 0)
+        memcpy(out, making->rows.data + index * ROW_BYTES + 1, HASH_BYTES);
+    else
+        block_leaf_salt(out, making->leaf_key, (uint32_t)index);
+}
+
+/* Takes the kept leaves of the items from `index` on that are gone, and returns the index of the next other item. */
+static uint32_t gone_skip(struct making *making, uint32_t index) {
+    for (; index < making->count && is_gone(making, index); index++)
+        memcpy(making->leaves.data + (size_t)index * HASH_BYTES, making->rows.data + (size_t)index * ROW_BYTES + 1, HASH_BYTES);
+    return index;
+}
 
 /* The record of the block whose pages hold the item. */
 static enum err record_read(struct making *making, uint64_t holder) {
@@ -75,13 +104,16 @@ static enum err record_read(struct making *making, uint64_t holder) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     leaf_name(name, making->node_id, holder);
     enum err err = store_meta(making->engine->store, name, &record);
-    if (err == OK && record.size != LEAF_RECORD_BYTES) err = ERR_CORRUPT;
+    if (err == OK && record.size < LEAF_RECORD_BYTES) err = ERR_CORRUPT;
     if (err == OK) {
         const uint8_t *key = record.data + 8;
         making->seq = get_be64(record.data);
         memcpy(making->leaf_key, key, HASH_BYTES);
         making->count = get_be16(key + HASH_BYTES);
         if (making->count == 0 || making->count > BLOCK_ITEMS_MAX) err = ERR_CORRUPT;
+        buf_put_raw(&making->rows, record.data + LEAF_RECORD_BYTES, record.size - LEAF_RECORD_BYTES);
+        if (making->rows.size != 0 && making->rows.size != (size_t)making->count * ROW_BYTES) err = ERR_CORRUPT;
+        if (err == OK) err = buf_result(&making->rows);
         uint8_t *leaves = err == OK ? buf_grow(&making->leaves, making->count * HASH_BYTES) : NULL;
         if (err == OK && !leaves) err = ERR_MEMORY;
         if (err == OK) memcpy(leaves, key + HASH_BYTES + 2, HASH_BYTES);
@@ -93,13 +125,13 @@ static enum err record_read(struct making *making, uint64_t holder) {
 
 static void leaf_put(struct making *making, uint32_t index, struct bytes encoded) {
     uint8_t salt[HASH_BYTES];
-    block_leaf_salt(salt, making->leaf_key, index);
+    salt_get(salt, making, index);
     block_leaf_salted(making->leaves.data + index * HASH_BYTES, salt, encoded);
 }
 
 /* Reads the holder's pages; `place` says which of their items belong to the block, and in what order. */
 static enum err leaves_read(struct making *making, const struct recall_place *place) {
-    uint32_t next = place->own ? 0 : 1; /* index in the block; the notice's leaf is already known */
+    uint32_t next = gone_skip(making, place->own ? 0 : 1); /* index in the block; the notice's leaf is already known */
     uint64_t cursor = place->cursor, end = place->cursor + place->items;
     while (cursor < end && next < making->count) {
         struct page page;
@@ -119,11 +151,54 @@ static enum err leaves_read(struct making *making, const struct recall_place *pl
                 making->found = true;
                 buf_put(&making->item, encoded);
             }
-            next++;
+            next = gone_skip(making, next + 1);
         }
         cursor = page.head.cursor + page.head.item_count;
     }
-    return next == making->count && making->found ? buf_result(&making->item) : ERR_NOT_FOUND;
+    return next == making->count ? buf_result(&making->item) : ERR_NOT_FOUND;
+}
+
+static enum err holder_read(struct making *making, uint64_t holder, struct recall_place *place) {
+    const enum err err = record_read(making, holder);
+    if (err != OK) return err;
+    if (!recall_place_find(making->engine, making->node_id, making->seq, place)) return ERR_NOT_FOUND;
+    const uint32_t count = place->own ? place->items : place->map_count + 1;
+    return count == making->count ? leaves_read(making, place) : ERR_NOT_FOUND;
+}
+
+/* Returns the number of items that stay. */
+static size_t rest_write(struct buf *out, const struct making *making, const struct recall_place *place,
+                         const struct recall *marked) {
+    uint8_t salt[HASH_BYTES] = {0};
+    size_t staying = 0;
+    buf_put_u64(out, making->seq);
+    buf_put_raw(out, salt, sizeof salt);
+    buf_put_u16(out, (uint16_t)making->count);
+    buf_put_raw(out, making->leaves.data, HASH_BYTES);
+    for (uint32_t i = 0, held; i < making->count; i++) {
+        const bool gone = is_gone(making, i) || !recall_place_of(place, i, &held) || recall_marked(marked, held);
+        if (!gone) salt_get(salt, making, i);
+        buf_put_u8(out, gone);
+        buf_put_raw(out, gone ? making->leaves.data + (size_t)i * HASH_BYTES : salt, HASH_BYTES);
+        staying += !gone;
+    }
+    return staying;
+}
+
+void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,
+                const struct recall *marked) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct making making = {.engine = engine, .held = UINT32_MAX};
+    struct recall_place place;
+    struct buf record = {0};
+    memcpy(making.node_id, node_id, NODE_ID_BYTES);
+    const bool stays = holder_read(&making, holder, &place) == OK && rest_write(&record, &making, &place, marked) > 0;
+    leaf_name(name, node_id, holder);
+    store_batch_erase_meta(batch, name);
+    if (stays && !record.failed) store_batch_meta(batch, name, bytes_of_buf(&record));
+    if (record.size > 0) sodium_memzero(record.data, record.size);
+    buf_free(&record);
+    making_free(&making);
 }
 
 /* Finds the item's location, and the leaves of the block that proves it. */
@@ -135,11 +210,8 @@ static enum err block_read(struct making *making, uint64_t cursor) {
     memcpy(making->agency_id, page.head.agency_id, AGENCY_ID_BYTES);
     memcpy(making->node_id, page.head.node_id, NODE_ID_BYTES);
     making->held = page.head.item_first + (uint32_t)(cursor - page.head.cursor);
-    err = record_read(making, page.head.seq);
-    if (err != OK) return err;
-    if (!recall_place_find(making->engine, making->node_id, making->seq, &place)) return ERR_NOT_FOUND;
-    uint32_t count = place.own ? place.items : place.map_count + 1;
-    return count == making->count ? leaves_read(making, &place) : ERR_NOT_FOUND;
+    err = holder_read(making, page.head.seq, &place);
+    return err == OK && !making->found ? ERR_NOT_FOUND : err;
 }
 
 static bool entry_take(void *context, uint64_t seq, bool verified, struct bytes entry) {
@@ -162,7 +234,7 @@ static enum err proof_put(struct making *making, struct buf *out, struct proof_f
     proof.entries = fork_run_shorten(bytes_of_buf(&making->entries), node->sign_public);
     if (proof.entries.size == 0) return ERR_SIGNATURE;
     proof_make(&proof, path, making->leaves.data, making->count, making->index);
-    block_leaf_salt(proof.salt, making->leaf_key, making->index);
+    salt_get(proof.salt, making, making->index);
     buf_clear(out);
     err = proof_encode(out, &proof);
     /* The proof is verified before it is returned. */
@@ -174,7 +246,6 @@ enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, str
     struct making making = {.engine = engine};
     enum err err = block_read(&making, cursor);
     if (err == OK) err = proof_put(&making, out, facts);
-    sodium_memzero(making.leaf_key, sizeof making.leaf_key);
-    buf_free(&making.leaves), buf_free(&making.item), buf_free(&making.entries);
+    making_free(&making);
     return err;
 }

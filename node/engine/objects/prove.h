@@ -8,6 +8,7 @@
 #include "node/store/store.h"
 
 struct engine;
+struct recall;
 
 /* Stores the data that proofs of this block need, in the batch of its pages. `block` must have been closed or opened. */
 void prove_keep(struct store_batch *batch, const struct page_head *head, const struct block *block);
@@ -17,6 +18,10 @@ void prove_replace(struct store_batch *batch, const struct page_head *head, uint
    kept; 0: the items have expired. */
 void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,
                     uint64_t recalled);
+/* Call instead, before the marked items leave the holder's pages, if no replacement will prove the others. The key gives way to
+   their salts, which takes 33 bytes for each item. */
+void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,
+                const struct recall *marked);
 
 /* Appends the proof of the item at `cursor` to `out` (cleared first), verified against its author's chain; `facts` has views into
    `out`. ERR_NOT_FOUND: part of the item's block is no longer stored, or the block arrived before salt keys were kept.
