@@ -15,6 +15,7 @@
 #include "node/store/keys.h"
 #include "node/net/proxy.h"
 #include "node/engine/memory/copied.h"
+#include "node/engine/recall/lost_recall.h"
 
 #include <stdlib.h>
 #include <stdio.h>
@@ -108,6 +109,7 @@ static void chain(struct engine *engine, const struct action *action) {
     store_batch_meta(batch, name, action->chain.chain);
     store_commit(engine->store, batch, 0);
     if (action->kind != ACTION_CHAIN) return;
+    lost_recall_again(engine);
     if (memcmp(action->chain.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         engine->own_records = 0; /* the card has another chain */
     /* The chain may name nodes whose logs are already stored, if the agency was pinned with a longer chain before. Load those logs

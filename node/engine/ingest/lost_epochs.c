@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/keys.h"
 #include "node/engine/memory/sent.h"
+#include "node/engine/memory/copied.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -42,10 +43,15 @@ struct losing {
     uint64_t first, last;
 };
 
+/* Copies for a partner add nothing to their originals, and that partner alone may have their payload. */
+static bool is_wanted(struct engine *engine, const uint8_t *node_id, uint64_t epoch) {
+    return epochs_needed(engine, node_id, epoch, engine_wall_ms(engine), copied_block);
+}
+
 static bool epoch_look(void *context, const char *key, struct bytes row) {
     struct losing *losing = context;
     uint64_t seq = strtoull(key + strlen(key) - 16, NULL, 16);
-    if (epochs_row_ours(row) || !epochs_needed(losing->engine, losing->node_id, seq, engine_wall_ms(losing->engine))) return true;
+    if (epochs_row_ours(row) || !is_wanted(losing->engine, losing->node_id, seq)) return true;
     if (losing->first == 0) losing->first = seq;
     losing->last = seq;
     return true;
@@ -155,7 +161,7 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
         /* Several nodes may send the secret of the same epoch. Check each secret against the EPOCH entry, so that a wrong one
            cannot replace the right one. */
         if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) != OK) continue;
-        grants_keep(engine, batch, given.node_id, epoch, secret);
+        if (is_wanted(engine, given.node_id, epoch)) grants_keep(engine, batch, given.node_id, epoch, secret);
         sent_witness_note(engine, batch, given.node_id, epoch, &reader);
     }
 }

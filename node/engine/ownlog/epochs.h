@@ -99,7 +99,9 @@ enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_I
 /* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for secrets that are not stored
    yet, while the prekeys that open those epochs still exist. */
 void epochs_sweep(struct engine *engine, uint64_t now_ms);
-/* Is any block of the epoch stored here, or can one still arrive? */
-bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms);
+/* Is any block of the epoch stored here, or can one still arrive? Blocks for which `spare` is true do not count. */
+typedef bool epochs_block_test(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms,
+                   epochs_block_test *spare);
 
 #endif

@@ -19,6 +19,7 @@
 struct looking {
     struct engine *engine;
     uint64_t epoch_seq, epoch_ms, now_ms;
+    epochs_block_test *spare;
     unsigned seen;
     bool used;
 };
@@ -34,6 +35,7 @@ static bool entry_visit(void *context, uint64_t seq, bool verified, struct bytes
     if (bytes.data[1] != ENTRY_BLOCK) return true;
     if (entry_parse(&entry, bytes) != OK || entry.time_ms > looking->epoch_ms + BLOCKS_MS) return false;
     if (block_body_read(&body, entry.body) != OK || body.epoch_seq != looking->epoch_seq) return true;
+    if (looking->spare && looking->spare(engine, entry.node_id, seq)) return true;
     looking->used = store_payload_exists(engine->store, entry.node_id, seq) ||
                     (body.expires_ms > looking->now_ms && !gossip_recalled(engine->gossip, entry.node_id, seq));
     return !looking->used;
@@ -59,18 +61,20 @@ static bool row_visit(void *context, const char *key, struct bytes value) {
 }
 
 /* Is this epoch's secret still needed? It is if a block of the epoch is stored here, or can still arrive. */
-static bool needed(struct engine *engine, const struct entry *epoch, uint64_t now_ms) {
-    struct looking looking = {.engine = engine, .epoch_seq = epoch->seq, .epoch_ms = epoch->time_ms, .now_ms = now_ms};
+static bool needed(struct engine *engine, const struct entry *epoch, uint64_t now_ms, epochs_block_test *spare) {
+    struct looking looking = {
+        .engine = engine, .epoch_seq = epoch->seq, .epoch_ms = epoch->time_ms, .now_ms = now_ms, .spare = spare};
     return store_entries(engine->store, epoch->node_id, epoch->seq + 1, entry_visit, &looking) != OK || looking.used;
 }
 
-bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms) {
+bool epochs_needed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t now_ms,
+                   epochs_block_test *spare) {
     struct buf bytes = {0};
     struct entry entry;
     bool verified;
     bool use = store_entry(engine->store, node_id, seq, &bytes, &verified) == OK &&
                entry_parse(&entry, bytes_of_buf(&bytes)) == OK && entry.time_ms + PUBLISHER_EXPIRE_MS + BLOCKS_MS > now_ms &&
-               needed(engine, &entry, now_ms);
+               needed(engine, &entry, now_ms, spare);
     buf_free(&bytes);
     return use;
 }
@@ -84,7 +88,7 @@ static void row_look(struct engine *engine, const struct row *row, uint64_t now_
     bool here = strlen(hex) == 2 * NODE_ID_BYTES + 17 && hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)) &&
                 store_entry(engine->store, node_id, strtoull(hex + 2 * NODE_ID_BYTES + 1, NULL, 16), &bytes, &verified) == OK &&
                 entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
-    bool use = here && needed(engine, &entry, now_ms);
+    bool use = here && needed(engine, &entry, now_ms, NULL);
     struct store_batch *batch =
         here && !use && row->secret && now_ms > entry.time_ms + FRESH_MS ? store_batch_new(engine->store) : NULL;
     if (batch) {

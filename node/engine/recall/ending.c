@@ -178,11 +178,12 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     struct share_facts facts;
     struct item inside;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
+    if ((ending->recall_for_lost || ending->recall_written_ms != 0) && !statement_is(item->type))
+        lost_end_renew(engine, batch, object);
     if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
-    if (cause == TOMBSTONE_RECALL && !passed_on) lost_end_renew(engine, batch, object);
     const struct held_versions held = held_rivals(engine, item->id);
     const struct held_version *found = held_at(held, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;

@@ -39,6 +39,7 @@ struct ending {
     struct buf finished; /* their numbers */
     /* While a RECALL entry is carried out: the date of its replacement block. Otherwise 0. */
     uint64_t recall_written_ms;
+    bool recall_for_lost; /* a recall in a lost node's name is being carried out */
     uint64_t search_at;   /* the cursor that the search has reached */
     unsigned searches;    /* 1: one is under way; 2: another has to follow */
     struct buf uncovered; /* cursors of older versions that may become current when a removal is on disk */

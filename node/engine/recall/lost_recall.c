@@ -237,16 +237,24 @@ static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *
     return size > 0 && text_read(lost, recall, bytes_of(value.data + NODE_ID_BYTES, size));
 }
 
+/* Does the recall's maker send a reader what remains of the block? If it is lost too, its agency's other nodes do. */
+static bool sends_remains(const struct engine *engine, const struct agency *agency, const uint8_t *by) {
+    uint32_t features = FEATURES_HERE;
+    if (ended(agency, by)) return announced_agency(engine, agency, FEATURE_RETIRED);
+    if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
+    return (features & FEATURE_RETIRED) != 0;
+}
+
 /* Is there no reason to wait for the block's pages? They are here; or it has another own node's copies for a partner; or its
    payload is not to be had, and the node `by` sends what remains of it (lost_recall_lacked). */
 static bool is_settled(struct engine *engine, const struct gossip_log_view *log, uint64_t block, const uint8_t *by) {
     struct recall_place place;
-    uint32_t features = FEATURES_HERE;
     uint64_t restored_ms;
     if (recall_place_find(engine, log->node_id, block, &place)) return true;
     if (block <= log->head_durable && copied_block(engine, log->node_id, block)) return true;
-    if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
-    if (!(features & FEATURE_RETIRED) || gossip_payload_coming(engine->gossip, log->node_id, block)) return false;
+    if (!sends_remains(engine, engine_agency(engine, log->agency_id), by) ||
+        gossip_payload_coming(engine->gossip, log->node_id, block))
+        return false;
     if (!store_payload_exists(engine->store, log->node_id, block)) return true;
     /* A relay keeps it for readers of earlier releases. A restored node's backup may open it, so that one does not. */
     return meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1) == OK &&
@@ -313,6 +321,8 @@ void lost_recall_work(struct engine *engine) {
     recalls->lost_due = false;
     recalls->lost_again_ms = now_ms + (looking.unreadable ? RECALL_DAMAGE_MS : AGAIN_MS);
 }
+
+void lost_recall_again(struct engine *engine) { recalls_of(engine)->lost_again_ms = 0; }
 
 bool lost_recall_waits(const struct engine *engine) { return recalls_of(engine)->lost_due; }
 

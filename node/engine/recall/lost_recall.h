@@ -51,6 +51,7 @@ enum err lost_recall_load(struct engine *engine) MUST_USE;
 void lost_recall_work(struct engine *engine);
 /* call when a received block is read: if a recall made on behalf of a lost node waits for that block, the recall is scheduled */
 void lost_recall_came(struct engine *engine, const struct page_head *head);
+void lost_recall_again(struct engine *engine); /* call when a chain has come: it may have the revocation that a recall awaits */
 statement_handler lost_recall_take;
 
 #endif

@@ -121,9 +121,12 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
 static enum err unpinned_readers_add(struct listing *listing, struct own_block block) {
     struct sent_readers sent = {0};
     enum err err = sent_readers(listing->engine, block.node_id, block.seq, &sent);
-    for (const struct sent_reader *reader = sent.list; err == OK && reader < sent.list + sent.count; reader++)
-        if (!agency_of(listing->engine, reader->node_id) && !sent_to_node(&listing->readers, reader->node_id))
+    for (const struct sent_reader *reader = sent.list; err == OK && reader < sent.list + sent.count; reader++) {
+        const struct agency *agency = agency_of(listing->engine, reader->node_id);
+        const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
+        if (!(node && node->revoked) && !sent_to_node(&listing->readers, reader->node_id))
             err = sent_reader_add(&listing->readers, reader->node_id, reader->agency_id, reader->heir);
+    }
     sent_readers_free(&sent);
     return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -151,7 +151,7 @@ static enum err unknown_refuse(const struct engine *engine, struct client *clien
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const char *doubt = "";
     for (size_t i = 0; i < own->node_count; i++)
-        if (own->nodes[i].revoked) doubt = ". A node that was lost may have recalled it before any reader had it";
+        if (own->nodes[i].revoked) doubt = ". A node that was lost may have recalled it";
     return server_refuse(client, ERR_NOT_FOUND, "no recall of this object by this agency is known%s%s",
                          count > 0 ? " here; these of its nodes may know of one:" : doubt, list);
 }

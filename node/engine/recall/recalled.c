@@ -138,7 +138,7 @@ void recalled_item_removed(struct engine *engine, struct store_batch *batch, con
     if (statement_is(item->type) && !bytes_equal_text(item->type, INQUIRY_TYPE)) return;
     /* An item also leaves its page if the replacement of its block has a copy. That is no end. */
     const struct version version = {.modified_ms = item->modified_ms};
-    if (!reshare_was_recalled(engine, head->node_id, head->seq, index)) {
+    if (!ending_of(engine)->recall_for_lost && !reshare_was_recalled(engine, head->node_id, head->seq, index)) {
         if (ending_of(engine)->recall_written_ms != 0) return;
         const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, item->id});
         if (ends.err == OK && !standing_removal(ends, &version, true)) return;

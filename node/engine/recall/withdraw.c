@@ -216,8 +216,10 @@ void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     if (stored) {
         const enum tombstone_cause told = cause == RECALL_BY_ERASURE ? TOMBSTONE_ERASURE : TOMBSTONE_RECALL;
         marks_of(&place, recall, false, &marked);
+        prove_rest(engine, batch, node_id, place.holder, &marked);
+        ending_of(engine)->recall_for_lost = true;
         row.count += withdraw_items(engine, batch, &place, &marked, told);
-        prove_withdraw(engine, batch, node_id, place.holder, 0);
+        ending_of(engine)->recall_for_lost = false;
     }
     modules_recalled(engine, batch, node_id, recall);
     row.state = RECALL_WITHDRAWN, row.withdrawn_ms = now_ms, row.reader = OURS_YES;

@@ -110,9 +110,9 @@ void makeup_retired(struct engine *engine) {
     if (!adopting.batch) return;
     enum err err = OK;
     for (size_t i = 0; err == OK && i < own->node_count; i++) {
-        if (!((retired & ~makeup->retired) >> i & 1)) continue;
-        err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
-        if (err == OK) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
+        if ((retired & ~makeup->retired) >> i & 1)
+            err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+        if (err == OK && own->nodes[i].revoked) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
     }
     if (err == OK) err = left_again(engine, adopting.batch);
     if (err == OK) makeup->retired = retired;

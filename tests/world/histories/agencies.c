@@ -190,6 +190,11 @@ static void node_lose(struct run *run, unsigned slot) {
 
 static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
     struct place *place = &run->places[revoked];
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        if (object->count > 0 && object->author == agency_of(slot) && !object->versions[object->count - 1].recalled)
+            run->unnoticed |= BIT(number);
+    }
     if (HAS(run->planted, revoked)) {
         memcpy(place->stolen_id, place->id, sizeof place->id);
         theft_report(run, slot, revoked);

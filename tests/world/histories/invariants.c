@@ -116,8 +116,9 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
     if (!last->recalled || !run->ids[number][0] || !HAS(mesh_running(run), slot)) return;
     (void)snprintf(line, sizeof line, "recall status %s --json", run->ids[number]);
     (void)mesh_look(run, slot, line);
-    if (at_rest && HAS(run->forgetful, object->author) && strstr(world_blamed(run->world), "before any reader had it")) {
+    if (at_rest && HAS(run->forgetful, object->author) && strstr(world_blamed(run->world), "was lost may have recalled")) {
         run->outcome->exempt[EXEMPT_ONLY_NODE]++;
+        if (!HAS(run->model.facts[last->fact].backed_up, slot) && HAS(run->unnoticed, number)) return;
         for (unsigned reader = 0; reader < SLOTS; reader++)
             if (HAS(run->model.living & ~slots_of(object->author), reader) && run->places[reader].highest[number] != NOTHING)
                 run_fault(run, FAULT_NEVER, "%s knows no recall of o%u, which %s had", slot_names[slot], number,

@@ -301,6 +301,23 @@ const struct known known_histories[] = {
     {"a stricter label for one date is lost on its way through a hidden group",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber all plain; "
      "publish b1 o0 amber+strict group tied", CURED},
+    {"an erasure takes the proofs of the other objects of its block",
+     "group a1 hidden-history; admit a1 b; settle; publish b1 o01 amber+strict group plain; erase a1 o1 newest; "
+     "admit a2 c", CURED},
+    {"a second restore forgets the recall that the first made",
+     "publish b1 o3 green all plain; backup b1; lose b1; restore b1; recall b1 o3 id; lose b1", CURED},
+    {"a node that is left alone waits for a retired node's copy",
+     "publish a2 o1 red bc plain; resend a2 o1 d newest; revoke a2; erase d1 o1 first; unreadable a1 pages", CURED},
+    {"a reader that is pinned again is missing from a recall in a lost node's name",
+     "publish a2 o01 amber bcd plain; settle; revoke a2; settle; unpin a1 b; stop b1; recall a1 o1 id; settle; pin a1 b; "
+     "settle", CURED},
+    {"two agencies pass a correction to each other for ever",
+     "publish a1 o1 green bc plain; settle; share b1 o1 c; share c1 o1 b; settle; correct a1 o1", CURED},
+    {"a node that is restored twice waits for a payload that it had recalled",
+     "group a1 history; admit a1 c; settle; backup c1; publish c1 o5 amber+strict group plain; lose c1; restore c1; "
+     "recall c1 o5 filter; lose c1", CURED},
+    {"an unpinned party never hears that an agreement has ended",
+     "agree a1 c; backup a1; settle; unpin a2 c; terminate a2 c; lose a1; publish c1 o5 amber+strict ab plain", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -114,6 +114,7 @@ bool step_publish(struct run *run, const struct step *step) {
         objects |= BIT(object);
     }
     if (!objects) return false;
+    if (objects & (objects - 1)) run->unnoticed |= objects;
     enum result result = send(run, step, file, &versions[first_of(objects)], "");
     const struct allowed before = model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world));
     const bool ends_nothing = step->how == HOW_ENDED && (before.nothing || !informed(run, step->slot, first_of(objects)));

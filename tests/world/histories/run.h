@@ -71,7 +71,9 @@ struct run {
         unsigned object, value, openers; /* openers: slots that had its page */
     } blocks[BLOCKS_MAX];                /* those in which a node had a value when it was taken back */
     size_t block_count;
-    unsigned forgetful;                       /* agencies whose only node was restored */
+    unsigned forgetful; /* agencies whose only node was restored */
+    /* Objects of whose recall no notice may be left: they shared a block, or were recalled in a lost node's name. */
+    unsigned unnoticed;
     unsigned two_persons;                     /* agencies with that rule */
     unsigned planted, stolen;                 /* slots in whose node a thief has acted; those whose node was then revoked */
     char agreements[AGENCIES * AGENCIES][64]; /* their ids */
