@@ -240,8 +240,8 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     if (err != OK) goto out;
     snprintf(why, 256, "the gossip core cannot be opened");
     err = core_open(engine, &own.card);
-    if (err == OK) recovery_opened(engine);
     if (err == OK) err = modules_load(engine);
+    if (err == OK) recovery_opened(engine);
     if (err == OK) err = conversion_load(engine);
 out:
     if (opened && (err == ERR_CORRUPT || err == ERR_IO)) repair_advise(engine->store, why);

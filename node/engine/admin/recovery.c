@@ -28,7 +28,8 @@ static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_REPLAY "%s", hex);
 }
 
-/* Runs before any peer's message arrives. Heads recorded by an earlier start are kept. */
+/* Runs before any peer's message arrives. Heads recorded by an earlier start are kept. This node's own row has the end of the
+   backup's outbox instead. */
 static void ends_keep(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct store_batch *batch = store_batch_new(engine->store);
@@ -40,8 +41,9 @@ static void ends_keep(struct engine *engine) {
         end_name(name, own->nodes[i].id);
         bool noted = store_meta(engine->store, name, &held) == OK;
         buf_free(&held);
-        if (noted || memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0) continue;
+        if (noted) continue;
         put_be64(end, gossip_log_find(engine->gossip, own->nodes[i].id, &log) ? log.head : 0);
+        if (memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0) put_be64(end, outbox_of(engine)->next);
         store_batch_meta(batch, name, bytes_of(end, sizeof end));
     }
     if (batch) store_commit(engine->store, batch, 0);
@@ -91,20 +93,24 @@ static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint6
    the objects that were not recalled. Publishing the outbox again could disclose the recalled object again. */
 static void outbox_settle(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    const bool waits = outbox_of(engine)->first < outbox_of(engine)->next;
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    uint64_t backup_end;
+    end_name(name, engine->node_id);
+    if (meta_numbers(engine->store, name, &backup_end, 1) != OK) backup_end = outbox_of(engine)->settled;
+    const bool waits = outbox_of(engine)->first < backup_end;
     struct store_batch *batch = store_batch_new(engine->store);
     bool recalled = false;
     for (size_t i = 0; i < own->node_count; i++) {
-        char name[STORE_META_KEY_BYTES_MAX + 1];
+        const bool other = memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) != 0;
         struct buf end = {0};
         end_name(name, own->nodes[i].id);
-        if (waits && !recalled && store_meta(engine->store, name, &end) == OK && end.size == 8)
+        if (waits && other && !recalled && store_meta(engine->store, name, &end) == OK && end.size == 8)
             recalled = recalled_behind(engine, own->nodes[i].id, get_be64(end.data));
         buf_free(&end);
         if (batch) store_batch_meta_delete(batch, name);
     }
     if (recalled) {
-        unsigned long long dropped = outbox_drop(engine);
+        unsigned long long dropped = outbox_drop(engine, backup_end);
         engine_notice(engine,
                       "%llu object%s of the backup's outbox had been sent before the old node was lost, which then recalled a part "
                       "of it: not published again",

@@ -203,7 +203,7 @@ bool outbox_has(struct engine *engine, struct bytes id) {
     return inflight_has(&outbox->ids, store_id_mark(engine->store, id) | 1);
 }
 
-uint64_t outbox_drop(struct engine *engine) {
+uint64_t outbox_drop(struct engine *engine, uint64_t end) {
     struct outbox *outbox = outbox_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     uint64_t items = outbox->items;
@@ -213,14 +213,18 @@ uint64_t outbox_drop(struct engine *engine) {
         return 0;
     }
     outbox_again(engine);
-    for (; outbox->first < outbox->next; outbox->first++) {
+    for (; outbox->first < outbox->next && outbox->first < end; outbox->first++) {
         outbox_record_name(name, outbox->first);
         store_batch_erase_meta(batch, name);
     }
-    outbox->items = outbox->bytes = 0;
     outbox_recent_free(&outbox->recent);
     store_commit(engine->store, batch, 0);
-    return items;
+    store_wait(engine->store);
+    struct outbox rest = {0};
+    if (store_meta_each(engine->store, META_OUTBOX, record_count, &rest) != OK) return items;
+    outbox->items = rest.items;
+    outbox->bytes = rest.bytes;
+    return items - rest.items;
 }
 
 bool publisher_accepts(const struct engine *engine, const char **why) {

@@ -76,8 +76,8 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
                           uint64_t *dropped) MUST_USE;
 /* Does a version of this object wait? May also be true of one that has just left. */
 bool outbox_has(struct engine *engine, struct bytes id);
-/* Discards all waiting objects without publishing them; returns their number. */
-uint64_t outbox_drop(struct engine *engine);
+/* Discards the records with numbers below `end` without publishing them; returns the number of their objects. */
+uint64_t outbox_drop(struct engine *engine, uint64_t end);
 void outbox_again(struct engine *engine); /* trust changed: resolves the recipients of the waiting records again */
 
 #endif
