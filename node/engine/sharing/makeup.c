@@ -10,10 +10,12 @@
 #include "node/engine/sharing/group_change.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/memory/memory_sync.h"
 
 #include <string.h>
 
 #define LOOK_MS      5000
+#define HEARING_MS   120000
 #define LAPSED_BYTES (NODE_ID_BYTES + 8)
 
 SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed));
@@ -171,6 +173,12 @@ static void changes_look(struct engine *engine) {
     makeup_retired(engine);
 }
 
+/* A node that was off first hears its linked siblings: they may have ended what it is about to copy. */
+static bool siblings_awaited(const struct engine *engine) {
+    return engine_monotonic_ms(engine) < engine->started_monotonic_ms + HEARING_MS &&
+           memory_lagging(engine, MEMORY_ARRIVING, NULL) > 0;
+}
+
 void makeup_work(struct engine *engine) {
     const struct makeup *makeup = makeup_of(engine);
     if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
@@ -178,5 +186,5 @@ void makeup_work(struct engine *engine) {
     if (!makeup_review(engine)) return;
     const bool published = outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end;
     if (published && makeup->retry_ms == 0) makeup_groups(engine); /* a group's history is whole */
-    owed_pump(engine);
+    if (!siblings_awaited(engine)) owed_pump(engine);
 }
