@@ -180,7 +180,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
     *carriage = decision->carriage;
     verdict->rule = decision->rule;
     /* A version that has taken its object back stays in its file. */
-    if (!decision->allow && ended && (item->revoked || lifetime_over(item, engine_wall_ms(engine))))
+    if (!decision->allow && ended && !(flags & CONTROL_ITEM_AGAIN) &&
+        (item->revoked || lifetime_over(item, engine_wall_ms(engine))))
         *verdict = ITEMS_KNOWN;
     else if (!decision->allow)
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
