@@ -74,6 +74,8 @@ bool step_pin(struct run *run, const struct step *step) {
     if (!HAS(mesh_running(run), step->slot) || by == step->whom) return false;
     if (model_belief(&run->model, step->slot, topic) != (on ? SURELY_OFF : SURELY_ON)) return false;
     if (!on && model_was(&run->model, TOPIC_SUSPENDED(by, step->whom))) return false;
+    /* A restored node tells its siblings only once it has caught up. */
+    if (!on && run->places[step->slot].restored && !mesh_ready(run, step->slot)) return true;
     if (on) pin(run, step->slot, step->whom);
     if (!on) mesh_must(run, step->slot, "trust remove %c", 'a' + step->whom);
     (void)model_fact(&run->model, step->slot, topic, on);

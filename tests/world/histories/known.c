@@ -318,6 +318,36 @@ const struct known known_histories[] = {
      "recall c1 o5 filter; lose c1", CURED},
     {"an unpinned party never hears that an agreement has ended",
      "agree a1 c; backup a1; settle; unpin a2 c; terminate a2 c; lose a1; publish c1 o5 amber+strict ab plain", CURED},
+    {"a restored node drops what it acknowledged with the outbox of its backup",
+     "add a3 copy; publish a1 o2 green all plain; publish a2 o2 green d value; publish a3 o6 green bcd plain", CURED},
+    {"a refused revocation counts as known in spite of --again",
+     "group b1 hidden-history; admit b1 a; settle; publish a2 o0 amber group plain; publish a2 o0 red group revoked; "
+     "settle; recall a1 o0 id; settle; resend a2 o0 all again", CURED},
+    {"a node that was off copies what its sibling has recalled",
+     "publish a1 o2 green bd plain; settle; recall a2 o2 id; stop a1; days 76; start a1; wait 250", CURED},
+    {"a publication is recalled just after its node is back",
+     "publish a2 o2 green all plain; stop a2; days 76; start a2; settle; withdraw a1 o2", CURED},
+    {"a publication is recalled at a copy that is catching up",
+     "publish a2 o0 green bc plain; add a3 copy; settle; withdraw a3 o0", CURED},
+    {"a partner is unpinned at a copy that is catching up",
+     "stop a2; add a3 copy; unpin a3 c", CURED},
+    {"a restored only node waits for an own payload that its readers have dropped",
+     "group a1 hidden-history; admit a1 b; wait 15; backup b1; publish b1 o1 amber+strict group plain; lose b1; "
+     "close a2", OPEN},
+    {"a restored node's copies turn the order of two versions with one date",
+     "publish b1 o0 amber+strict a plain; backup b1; resend b1 o0 c newest; publish b1 o0 green all tied; lose b1; "
+     "add a3 copy", OPEN},
+    {"an older version shows between a recall in a lost node's name and its own",
+     "stop a2; start a2; publish a2 o5 amber bcd plain; backup a2; plant a2; publish a2 o5 amber bcd plain; lose a2; "
+     "restore a2; resend a1 o5 cd newest; withdraw a1 o5", OPEN},
+    {"a reader that erased a part and was unpinned sends no receipt",
+     "publish a2 o123 red cd plain; erase d1 o3 newest; publish a2 o2 green all ended; unpin a1 d; erase a1 o1 newest; "
+     "settle; withdraw a2 o2", OPEN},
+    {"a hidden group's member misses a version after an agreement's end and three crashes",
+     "group a1 hidden-history; admit a1 b; admit a1 d; publish a2 o0 amber group plain; settle; agree a1 b; settle; "
+     "publish a1 o0 green all expiring; publish b1 o12 green all plain; resend b1 o2 group newest; settle; crash a2 0; "
+     "settle; publish b1 o1 red c expiring; terminate b1 a; start a2; cut a1 b1; wait 15; crash a2 6; crash a1 2; "
+     "settle; settle; start a2; wait 15; publish b1 o2 amber group plain", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

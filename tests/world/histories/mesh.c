@@ -3,6 +3,7 @@
 
 #include "node/base/dir.h"
 #include "node/base/folder.h"
+#include "node/engine/memory/memory_sync.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -143,6 +144,13 @@ static bool all_linked(const struct run *run) {
     return true;
 }
 
+/* After weeks of absence the first message goes to a prekey that is gone, and is repeated. */
+static bool facts_arriving(const struct run *run) {
+    for (unsigned slot = 0; slot < SLOTS && run->world->now_ms > 30 * DAY; slot++)
+        if (HAS(mesh_running(run), slot) && memory_lagging(mesh_node(run, slot)->engine, MEMORY_ARRIVING, NULL) > 0) return true;
+    return false;
+}
+
 /* Waits for the links that can be, and then for some exchanges over them. Only links that lasted that long count. */
 void mesh_settle(struct run *run) {
     unsigned links[SLOTS];
@@ -153,6 +161,7 @@ void mesh_settle(struct run *run) {
         links[slot] = mesh_links(run, slot);
         if (links[slot] && mesh_node(run, slot)->slow_ms > slowest_ms) slowest_ms = mesh_node(run, slot)->slow_ms;
     }
+    for (int i = 0; i < 40 && facts_arriving(run); i++) world_run(run->world, SECOND);
     world_run(run->world, 6 * SECOND + 30 * slowest_ms);
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         links[slot] &= disk_harmed(run, slot) ? 0 : mesh_links(run, slot);
