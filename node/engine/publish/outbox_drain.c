@@ -59,10 +59,9 @@ static void audience_again(struct engine *engine, struct publication *publicatio
             index++;
         const bool reads = index == 0 || !removed(engine, publication, agencies.data + at);
         const size_t before = publication->audience.count;
-        if (reads && index == gossip_agency_count(engine->gossip))
-            buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
-        else if (!reads || recipients_add(engine, publication, index, NULL) != OK)
-            left_out++;
+        const bool pinned = index < gossip_agency_count(engine->gossip);
+        if (reads && !pinned) buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
+        if (!reads || !pinned || recipients_add(engine, publication, index, NULL) != OK) left_out++;
         if (index == 0 || publication->audience.count == before) continue;
         if (!sealing_awaits_key(engine, agencies.data + at) && !sealing_awaits_kem(engine, agencies.data + at, labels)) continue;
         /* A key that the partner must have went missing while the record waited: the objects are owed until it is back. */
@@ -72,8 +71,8 @@ static void audience_again(struct engine *engine, struct publication *publicatio
     recipients_close(engine, publication);
     if (left_out > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_NUMBER("recipients", left_out)),
-                     "%zu recipient%s of objects in the outbox %s no longer a member: left out", left_out, left_out == 1 ? "" : "s",
-                     left_out == 1 ? "is" : "are");
+                     "%zu recipient%s of objects in the outbox %s no longer pinned or a member: left out. A new pin sends them",
+                     left_out, left_out == 1 ? "" : "s", left_out == 1 ? "is" : "are");
 }
 
 /* Does a recipient require a pre-shared key while a node of this agency lacks the agency's secret? Then any block would be too
