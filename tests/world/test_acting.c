@@ -50,7 +50,7 @@ static const struct {
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"},
     {RIGHT_EVIDENCE, ",evidence export,ledger sign,ledger part,"},
-    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,"},
+    {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
                      "token list,token reach,"},
