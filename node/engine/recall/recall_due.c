@@ -57,12 +57,24 @@ void recall_due_learned(struct engine *engine, struct store_batch *batch, const 
     if (recalled_of_fact(fact, &block, &recalled)) recall_due_add(engine, block, &recalled, true);
 }
 
+struct loading {
+    struct engine *engine;
+    size_t tracked; /* the number of recalls that were in the list before */
+};
+
 static bool due_load(void *context, struct own_block block, const struct own_recall *recalled) {
-    due_append(context, block, recalled, true);
+    const struct loading *loading = context;
+    for (size_t i = 0; i < loading->tracked; i++) {
+        const struct own_block *other = &recalls_of(loading->engine)->due[i].block;
+        if (other->seq == block.seq && memcmp(other->node_id, block.node_id, NODE_ID_BYTES) == 0) return true;
+    }
+    due_append(loading->engine, block, recalled, true);
     return true;
 }
 
-enum err recall_due_load(struct engine *engine) { return recalled_each(engine, due_load, engine); }
+enum err recall_due_load(struct engine *engine) {
+    return recalled_each(engine, due_load, &(struct loading){engine, recalls_of(engine)->due_count});
+}
 
 static void look_later(struct recalls *recalls, struct recall_due *due, uint64_t look_ms) {
     due->look_ms = look_ms;

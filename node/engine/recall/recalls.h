@@ -256,6 +256,7 @@ bool recall_task_done(const struct engine *engine, const struct recall_task *tas
 void recall_task_free(struct recall_task *task);
 
 /* --- recall_due.c: this agency's recalls that some reader has not answered yet --- */
+/* At the start, and when a reader is pinned again: no recall has waited for it meanwhile. */
 enum err recall_due_load(struct engine *engine) MUST_USE;
 void recall_due_add(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before);
 memory_handler recall_due_learned;

@@ -12,6 +12,7 @@
 #include "node/engine/sharing/exchange.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/recalls.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -335,6 +336,7 @@ enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const
     const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
     struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
     enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    if (err == OK) err = recall_due_load(engine);
     if (err == OK) makeup_returned(engine, batch, agency, NULL, fetched_ms);
     buf_free(&repinned.replaced.before);
     buf_free(&repinned.replaced.after);
