@@ -138,7 +138,7 @@ enum err reader_pages(struct engine *engine, struct store_batch *batch, const st
     }
     if (pages) store_batch_block(batch, head->node_id, head->seq, first, page.item_first), recall_came(engine, head);
     if (!pages) retention_alias(engine, batch, head, holder, block);
-    pages ? prove_keep(batch, head, block) : prove_replace(batch, head, holder, block);
+    pages ? prove_keep(batch, head, block) : prove_replace(engine, batch, head, holder, block);
     blocks_read_change(engine, batch, 1);
     lost_recall_came(engine, head);
     return OK;

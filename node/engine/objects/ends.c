@@ -309,6 +309,13 @@ bool ends_bar(struct engine *engine, const struct item *item, bool generated) {
     return ends.count > 0 && (standing_removal(ends, &version, true) || ends_bar_content(engine, name, item, generated));
 }
 
+bool ends_erased(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item) {
+    if (author_is_ours(engine, author)) return false;
+    const struct version version = {.modified_ms = item->modified_ms};
+    const struct end *end = standing_removal(ends_of(engine, (struct object_name){author, item->id}), &version, false);
+    return end && end->kind == END_ERASED;
+}
+
 /* --- adding --- */
 
 static bool row_keep(struct engine *engine, struct store_batch *batch, const uint8_t *hash, const struct end *end) {

@@ -89,6 +89,8 @@ uint64_t ends_said(struct engine *engine, struct store_batch *batch, const struc
 bool ends_bar(struct engine *engine, const struct item *item, bool generated);
 /* Does an end of the object with this name, which need not be the item's, bar what the item says? */
 bool ends_bar_content(struct engine *engine, struct object_name name, const struct item *item, bool generated);
+/* Has this agency erased the partner's item? False also if that cannot be read. */
+bool ends_erased(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item);
 /* Lets this agency publish the ended object again, because a user asked for exactly that. */
 void ends_lift(struct engine *engine, struct store_batch *batch, struct object_name name);
 

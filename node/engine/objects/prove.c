@@ -4,13 +4,14 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/ends.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 
 /* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
-   its first item 32 (a replacement's notice, which no page holds). After prove_rest the key is zeros, and a row follows for each
+   its first item 32 (a replacement's notice, which no page holds). After an erasure the key is zeros, and a row follows for each
    item: 0 and its salt, or 1 and the leaf of an item that is gone. */
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
 #define ROW_BYTES         (1 + HASH_BYTES)
@@ -21,7 +22,9 @@ static void leaf_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_LEAF_KEY "%s/%016llx", hex, (unsigned long long)seq);
 }
 
-static void record_put(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block) {
+/* `rows`, unless it is empty, takes the place of the key. */
+static void record_put(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block,
+                       struct bytes rows) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     uint8_t record[LEAF_RECORD_BYTES], *key = record + 8, *first = key + HASH_BYTES + 2, salt[HASH_BYTES];
     struct cursor walk = cursor_of(block_frame_plain(block, 0));
@@ -33,19 +36,55 @@ static void record_put(struct store_batch *batch, const struct page_head *head, 
     block_leaf_salt(salt, key, 0);
     block_leaf_salted(first, salt, item);
     leaf_name(name, head->node_id, holder);
-    store_batch_meta(batch, name, bytes_of(record, sizeof record));
+    struct buf value = {0};
+    if (rows.size > 0) sodium_memzero(key, HASH_BYTES);
+    buf_put_raw(&value, record, sizeof record);
+    buf_put(&value, rows);
+    if (!value.failed) store_batch_meta(batch, name, bytes_of_buf(&value));
+    if (value.size > 0) sodium_memzero(value.data, value.size);
+    buf_free(&value);
     sodium_memzero(record, sizeof record);
 }
 
 void prove_keep(struct store_batch *batch, const struct page_head *head, const struct block *block) {
-    record_put(batch, head, head->seq, block);
+    record_put(batch, head, head->seq, block, bytes_of(NULL, 0));
 }
 
-void prove_replace(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block) {
+static bool is_erased(struct engine *engine, const struct page_head *head, struct bytes encoded) {
+    struct item item;
+    return item_decode(&item, encoded) == OK && ends_erased(engine, head->agency_id, &item);
+}
+
+/* Writes a row for each item of the block. Returns whether one of them was erased here. */
+static bool rows_write(struct engine *engine, struct buf *out, const struct page_head *head, const struct block *block) {
+    uint8_t key[HASH_BYTES], salt[HASH_BYTES], leaf[HASH_BYTES];
+    struct bytes encoded;
+    uint32_t index = 0;
+    bool any = false;
+    block_leaf_key(key, block);
+    for (size_t i = 0; i < block_frame_count(block); i++)
+        for (struct cursor walk = cursor_of(block_frame_plain(block, i)); block_frame_next(&walk, &encoded); index++) {
+            const bool gone = is_erased(engine, head, encoded);
+            block_leaf_salt(salt, key, index);
+            if (gone) block_leaf_salted(leaf, salt, encoded);
+            buf_put_u8(out, gone);
+            buf_put_raw(out, gone ? leaf : salt, HASH_BYTES);
+            any = any || gone;
+        }
+    sodium_memzero(key, sizeof key);
+    sodium_memzero(salt, sizeof salt);
+    return any;
+}
+
+void prove_replace(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
+                   const struct block *block) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
     leaf_name(name, head->node_id, holder);
     store_batch_erase_meta(batch, name); /* the old key must not remain in any file */
-    record_put(batch, head, holder, block);
+    struct buf rows = {0};
+    const bool erased = end_table_of(engine)->count > 0 && rows_write(engine, &rows, head, block);
+    if (!rows.failed) record_put(batch, head, holder, block, bytes_of(rows.data, erased ? rows.size : 0));
+    buf_free(&rows);
 }
 
 void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,

@@ -13,7 +13,8 @@ struct recall;
 /* Stores the data that proofs of this block need, in the batch of its pages. `block` must have been closed or opened. */
 void prove_keep(struct store_batch *batch, const struct page_head *head, const struct block *block);
 /* The block of `head` replaces a block whose items are in the pages of block `holder`, and proves those items from now on. */
-void prove_replace(struct store_batch *batch, const struct page_head *head, uint64_t holder, const struct block *block);
+void prove_replace(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t holder,
+                   const struct block *block);
 /* Call when items in the pages of block `holder` are withdrawn. `recalled` is the recalled block, and the key of its replacement is
    kept; 0: the items have expired. */
 void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/ends.h"
 
 #include <string.h>
 
@@ -32,7 +33,10 @@ void retention_alias(struct engine *engine, struct store_batch *batch, const str
     for (size_t i = 0; i < block_frame_count(block); i++) {
         struct cursor walk = cursor_of(block_frame_plain(block, i));
         while (block_frame_next(&walk, &encoded)) {
-            uint64_t item_ms = item_decode(&item, encoded) == OK ? lifetime_label_end_ms(engine, arrived_ms, &item) : 0;
+            if (item_decode(&item, encoded) != OK) continue;
+            /* The author does not know what was erased here, and seals it again. */
+            const uint64_t item_ms =
+                ends_erased(engine, head->agency_id, &item) ? head->arrived_ms : lifetime_label_end_ms(engine, arrived_ms, &item);
             if (item_ms != 0 && (end_ms == 0 || item_ms < end_ms)) end_ms = item_ms;
         }
     }

@@ -149,12 +149,18 @@ static void marks_behind(const struct recall *recall, struct recall *marked) {
     *marked = behind;
 }
 
+/* Gets a row in order to change it. That of the author's recall may be on its way to the disk, and must not be overwritten. */
+static enum err row_for_change(struct engine *engine, const uint8_t *node_id, uint64_t block, struct recall_row *row) {
+    if (store_pending(engine->store) > 0 && gossip_recalled(engine->gossip, node_id, block)) store_wait(engine->store);
+    return recall_row_get(engine, node_id, block, row);
+}
+
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *of_block) {
     struct recall marks = *of_block, *marked = &marks;
     while (block != 0 && marked->map_bytes > 0) {
         struct recall_row row;
-        bool recalled = recall_row_get(engine, node_id, block, &row) == OK;
+        bool recalled = row_for_change(engine, node_id, block, &row) == OK;
         struct event event = {.kind = EVENT_RECALL};
         withdraw_payload(engine, batch, node_id, block);
         event.recall.node_id = node_id;
@@ -359,7 +365,7 @@ static void withdraw(struct engine *engine, struct recall_waiting *waiting) {
 /* False: it is not known yet whether the author expects a receipt. The block is checked again when the key process replies. */
 static bool erased(struct engine *engine, struct store_batch *batch, const struct recall_waiting *waiting) {
     struct recall_row row;
-    if (recall_row_get(engine, waiting->node_id, waiting->block, &row) != OK) return true;
+    if (row_for_change(engine, waiting->node_id, waiting->block, &row) != OK || row.state == RECALL_NOTED) return true;
     if (row.reader == OURS_UNKNOWN) row.reader = recall_reads(engine, waiting->node_id, waiting->block);
     if (row.reader == OURS_UNKNOWN) return false;
     const struct meter meter = meter_start(waiting->node_id);

@@ -342,12 +342,15 @@ const struct known known_histories[] = {
      "restore a2; resend a1 o5 cd newest; withdraw a1 o5", OPEN},
     {"a reader that erased a part and was unpinned sends no receipt",
      "publish a2 o123 red cd plain; erase d1 o3 newest; publish a2 o2 green all ended; unpin a1 d; erase a1 o1 newest; "
-     "settle; withdraw a2 o2", OPEN},
+     "settle; withdraw a2 o2", CURED},
     {"a hidden group's member misses a version after an agreement's end and three crashes",
      "group a1 hidden-history; admit a1 b; admit a1 d; publish a2 o0 amber group plain; settle; agree a1 b; settle; "
      "publish a1 o0 green all expiring; publish b1 o12 green all plain; resend b1 o2 group newest; settle; crash a2 0; "
      "settle; publish b1 o1 red c expiring; terminate b1 a; start a2; cut a1 b1; wait 15; crash a2 6; crash a1 2; "
      "settle; settle; start a2; wait 15; publish b1 o2 amber group plain", OPEN},
+    {"a replacement brings back the key of an erased object, and breaks the proofs",
+     "group a1 hidden-history; admit a1 b; settle; publish b1 o012 amber+strict group plain; settle; "
+     "erase a1 o1 newest; settle; recall b1 o2 id; settle; admit a2 c", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
