@@ -44,6 +44,14 @@ enum err waiting_ask(struct engine *engine, struct client *client, const struct 
     uint64_t none;
     enum err err = selection_read(&finding.selection, client, NULL, ((const struct ask_name *)frame->record)->name);
     if (err != OK) return err;
+    if (selection_asks_score(&finding.selection)) {
+        selection_free(&finding.selection);
+        /* The search that follows waits for an outbox that flows. */
+        if (outbox_flows(engine)) return server_counts(client, frame->tag, NULL, 0);
+        return server_refuse(
+            client, ERR_DENIED,
+            "objects wait in the outbox, and have no score yet: leave the score out of the filter, or wait for a link");
+    }
     store_wait(engine->store);
     sight_open(&finding.sight, engine, POLICY_LOCAL, finding.selection.labels, NULL);
     err = outbox_take_back(engine, NULL, item_look, &finding, &none);
