@@ -344,7 +344,7 @@ static void retire(struct world *world, size_t by, size_t node) {
     world_run(world, 5 * SECOND);
 }
 
-static size_t b_restore(struct world *world) {
+static size_t b_restore_begin(struct world *world) {
     char dir[WORLD_DIR_BYTES];
     world_crash(world, B);
     (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
@@ -353,8 +353,43 @@ static size_t b_restore(struct world *world) {
                world_dir(world, A));
     world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
     world_start(world, node);
+    return node;
+}
+
+static size_t b_restore(struct world *world) {
+    const size_t node = b_restore_begin(world);
     world_run(world, 5 * MINUTE);
     return node;
+}
+
+static void test_what_is_acknowledged_waits_for_an_unconfirmed_group(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 31);
+    must(world, B, "group create dune --hidden");
+    must(world, B, "group add dune a c");
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    world_sleep(world, 2 * DAY);
+    must(world, B, "group remove dune c");
+    const size_t node = b_restore_begin(world);
+    world_publish(world, node, "sand.example", "amber", "group:dune");
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, A, "sand.example"));
+    must(world, node, "group remove dune c");
+    must(world, node, "group confirm dune");
+    assert_true(world_finds(world, A, "sand.example"));
+    assert_false(world_holds(world, C, "sand.example"));
+    world_close(world);
+}
+
+static void test_what_waits_in_the_outbox_has_no_score(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 32);
+    world_stop(world, B);
+    world_stop(world, A);
+    world_start(world, A);
+    world_publish(world, A, "sand.example", "amber", "b");
+    world_refused(world, A, "no score yet", "recall --filter 'score < 20' --reason weak");
+    world_close(world);
 }
 
 static void test_a_sibling_serves_what_a_retired_node_published(void **state) {
@@ -492,6 +527,8 @@ int main(void) {
         world_test(test_a_reader_gets_what_was_sealed_to_it_just_after_it_left),
         world_test(test_a_sibling_serves_what_a_retired_node_published),
         world_test(test_a_restored_node_says_what_it_lacks),
+        world_test(test_what_is_acknowledged_waits_for_an_unconfirmed_group),
+        world_test(test_what_waits_in_the_outbox_has_no_score),
         world_test(test_the_history_of_a_retired_node_is_not_lost),
         world_test(test_nothing_of_a_stolen_node_is_served),
         world_test(test_an_epoch_that_is_decided_does_not_wait_again),

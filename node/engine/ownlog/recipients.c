@@ -163,7 +163,7 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     if (place != ROSTER_MEMBER)
         return fail(resolving, ERR_DENIED, "group", name, "does not count this agency as a member any more [group.removed]");
     enum roster_phase phase = group_phase(known, engine_wall_ms(resolving->engine));
-    if (phase != ROSTER_OVER && known->lost_version != 0)
+    if (group_unconfirmed(known, engine_wall_ms(resolving->engine)))
         return fail(resolving, ERR_DENIED, "group", name,
                     "has a newer member list than this node: see `comity matter list` [group.not-yet]");
     if (phase != ROSTER_RUNNING)

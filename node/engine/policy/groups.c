@@ -43,6 +43,10 @@ enum roster_phase group_phase(const struct group_known *known, uint64_t now_ms) 
     return phase == ROSTER_RUNNING && known->lost_version != 0 ? ROSTER_BEFORE : phase;
 }
 
+bool group_unconfirmed(const struct group_known *known, uint64_t now_ms) {
+    return known->lost_version != 0 && group_phase(known, now_ms) != ROSTER_OVER;
+}
+
 bool group_admin(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     return known->group ? roster_admin(&known->group->roster, agency_id) >= 0
                         : standing_admin(&known->membership.standing, agency_id);

@@ -95,6 +95,7 @@ void groups_free(struct engine *engine);
 const char *group_name(const struct group_known *known);
 enum tlp group_ceiling(const struct group_known *known);
 enum roster_phase group_phase(const struct group_known *known, uint64_t now_ms);
+bool group_unconfirmed(const struct group_known *known, uint64_t now_ms); /* see `lost_version` */
 /* The status of an agency in the group. In a hidden group only this agency's and the admins' are known; others are ROSTER_NEVER. */
 enum roster_place group_standing(const struct engine *engine, const struct group_known *known,
                                  const uint8_t agency_id[static AGENCY_ID_BYTES]);

@@ -48,9 +48,11 @@ static unsigned items_labels(struct bytes items) {
     return labels;
 }
 
-/* Adds the recipients: they get the blocks now, or are owed them if they are away or not pinned. Omits the partners that are no
-   longer members, and tells the operator. */
+/* Adds the recipients: they get the blocks now, or are owed them if they are away or not pinned, or their group is
+   unconfirmed. Omits the partners that are no longer members, and tells the operator. */
 static void audience_again(struct engine *engine, struct publication *publication, struct bytes agencies, unsigned labels) {
+    const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
+    const bool unconfirmed = group && group_unconfirmed(group, engine_wall_ms(engine));
     size_t left_out = 0;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
         size_t index = 0;
@@ -60,8 +62,9 @@ static void audience_again(struct engine *engine, struct publication *publicatio
         const bool reads = index == 0 || !removed(engine, publication, agencies.data + at);
         const size_t before = publication->audience.count;
         const bool pinned = index < gossip_agency_count(engine->gossip);
-        if (reads && !pinned) buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
-        if (!reads || !pinned || recipients_add(engine, publication, index, NULL) != OK) left_out++;
+        const bool waits = !pinned || (unconfirmed && index > 0);
+        if (reads && waits) buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
+        if (!reads || !pinned || (!waits && recipients_add(engine, publication, index, NULL) != OK)) left_out++;
         if (index == 0 || publication->audience.count == before) continue;
         if (!sealing_awaits_key(engine, agencies.data + at) && !sealing_awaits_kem(engine, agencies.data + at, labels)) continue;
         /* A key that the partner must have went missing while the record waited: the objects are owed until it is back. */

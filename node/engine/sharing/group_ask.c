@@ -21,7 +21,7 @@ static const char *const places[] = {"invited", "member", "removed"};
 static const char *state_name(const struct engine *engine, const struct group_known *known) {
     static const char *const names[] = {"not-yet", "running", "over"};
     const enum roster_phase phase = group_phase(known, engine_wall_ms(engine));
-    return phase != ROSTER_OVER && known->lost_version != 0 ? "unconfirmed" : names[phase];
+    return group_unconfirmed(known, engine_wall_ms(engine)) ? "unconfirmed" : names[phase];
 }
 
 static struct document_rows names_of(const struct engine *engine, const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count) {

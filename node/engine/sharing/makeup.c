@@ -179,6 +179,13 @@ static bool siblings_awaited(const struct engine *engine) {
            memory_lagging(engine, MEMORY_ARRIVING, NULL) > 0;
 }
 
+/* The policy would refuse the group's objects, and they would leave the queue for good. */
+static bool roster_awaited(const struct engine *engine) {
+    for (size_t i = 0; i < groups_of(engine)->count; i++)
+        if (group_unconfirmed(groups_of(engine)->list[i], engine_wall_ms(engine))) return true;
+    return false;
+}
+
 void makeup_work(struct engine *engine) {
     const struct makeup *makeup = makeup_of(engine);
     if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
@@ -186,5 +193,5 @@ void makeup_work(struct engine *engine) {
     if (!makeup_review(engine)) return;
     const bool published = outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end;
     if (published && makeup->retry_ms == 0) makeup_groups(engine); /* a group's history is whole */
-    if (!siblings_awaited(engine)) owed_pump(engine);
+    if (!siblings_awaited(engine) && !roster_awaited(engine)) owed_pump(engine);
 }

@@ -77,7 +77,7 @@ static void version_tell(const struct engine *engine, const struct matter_visito
 static void lost_version_tell(const struct matter_visitor *visitor, const struct group_known *known) {
     struct matter matter = {.source = secrecy_of_agency()};
     char hash[9];
-    if (known->lost_version == 0 || group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
+    if (!group_unconfirmed(known, visitor->now_ms)) return;
     secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));
     matter_id(&matter, MATTER_DELIVERY, "group-%s", hash);
