@@ -1,6 +1,6 @@
 /* Histories of four agencies, compared with a model of the manual (histories/). Without variables, the fixed histories run.
 
-       HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals
+       HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals. Commas join several ranges
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
        HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
@@ -75,15 +75,25 @@ static void totals_print(const struct totals *totals) {
     printf("\n%u of %u histories right\n", totals->histories - totals->wrong, totals->histories);
 }
 
+/* Runs the seeds of a text such as "7,100:20", or without `totals` only prints their steps. */
+static void tell_seeds(struct totals *totals, const char *seeds, bool twice) {
+    struct history history;
+    for (char *rest; seeds; seeds = *rest == ',' ? rest + 1 : NULL) {
+        const unsigned long first = strtoul(seeds, &rest, 10);
+        const unsigned long count = *rest == ':' ? strtoul(rest + 1, &rest, 10) : 1;
+        for (unsigned long seed = first; totals && seed < first + count; seed++) tell_seed(totals, seed, twice);
+        for (unsigned long seed = first; !totals && seed < first + count; seed++) {
+            history_generate(&history, seed);
+            history_print(stdout, &history);
+        }
+    }
+}
+
 static int campaign(const char *seeds, const char *steps) {
     struct totals totals = {0};
     struct history history;
     struct buf file = {0};
-    char *rest = NULL;
     bool twice = getenv("HISTORY_TWICE") != NULL;
-    unsigned long first = seeds ? strtoul(seeds, &rest, 10) : 0, count = !seeds         ? 0
-                                                                         : *rest == ':' ? strtoul(rest + 1, NULL, 10)
-                                                                                        : 1;
     if (steps && dir_read_path(&file, steps, 1 << 16) == OK) {
         buf_put_u8(&file, 0);
         steps = (const char *)file.data;
@@ -91,14 +101,13 @@ static int campaign(const char *seeds, const char *steps) {
     bool parsed = !steps || history_parse(&history, steps);
     buf_free(&file);
     if (!parsed) return 2;
-    for (unsigned long seed = first; getenv("HISTORY_LIST") && seed < first + count; seed++) {
-        history_generate(&history, seed);
-        history_print(stdout, &history);
+    if (getenv("HISTORY_LIST")) {
+        tell_seeds(NULL, seeds, false);
+        return 0;
     }
-    if (getenv("HISTORY_LIST")) return 0;
     outcomes_begin();
     if (steps) tell(&totals, "history", &history, twice);
-    for (unsigned long seed = first; seed < first + count; seed++) tell_seed(&totals, seed, twice);
+    tell_seeds(&totals, seeds, twice);
     outcomes_end();
     totals_print(&totals);
     return totals.wrong > 0;

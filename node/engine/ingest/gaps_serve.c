@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/makeup.h"
+#include "node/engine/policy/groups.h"
 
 #include <string.h>
 
@@ -18,25 +19,30 @@ struct serving {
     const struct agency *agency; /* of the heir */
     const struct agency_node *retired;
     struct recall_place place;
+    struct buf page;
     enum gap gap;
     uint64_t uncopied; /* the last block for the lost node that this node cannot copy */
 };
 
 enum content { CONTENT_UNREAD, CONTENT_NOTHING, CONTENT_SHARES, CONTENT_OBJECTS };
 
-/* Objects and statements share no block, apart from the notice with which a replacement begins. Sets serving->place. */
+/* Objects and statements share no block, apart from the notice with which a replacement begins. A hidden group's shares count as nothing, since makeup_returned has them passed on again. Sets serving->place. */
 static enum content content_of(struct serving *serving, uint64_t seq) {
     struct engine *engine = serving->engine;
     struct page page;
     struct item item;
     struct bytes encoded;
     if (!recall_place_find(engine, serving->retired->id, seq, &serving->place)) return CONTENT_UNREAD;
-    for (uint64_t cursor = serving->place.cursor; recall_page_next(engine, &serving->place, &cursor, &page);)
-        for (struct cursor walk = cursor_of(page.plain); block_frame_next(&walk, &encoded);) {
+    for (uint64_t cursor = serving->place.cursor; recall_page_next(engine, &serving->place, &cursor, &page);) {
+        buf_clear(&serving->page);
+        buf_put(&serving->page, page.plain);
+        if (serving->page.failed) return CONTENT_UNREAD;
+        for (struct cursor walk = cursor_of(bytes_of_buf(&serving->page)); block_frame_next(&walk, &encoded);) {
             if (encoded.size == 0 || item_decode(&item, encoded) != OK) continue;
-            if (bytes_equal_text(item.type, SHARE_TYPE)) return CONTENT_SHARES;
+            if (bytes_equal_text(item.type, SHARE_TYPE) && !group_pass_has(engine, item.text)) return CONTENT_SHARES;
             if (!statement_is(item.type)) return CONTENT_OBJECTS;
         }
+    }
     return CONTENT_NOTHING;
 }
 
@@ -107,5 +113,6 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
         put_be64(rows + told.rows.size + GAP_ROW_BYTES, serving.uncopied);
         told.rows.size += GAP_TOLD_BYTES;
     }
+    buf_free(&serving.page);
     answer(engine, batch, serving.agency, heir, told);
 }

@@ -168,9 +168,11 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, const stru
 bool group_pass_pump(struct engine *engine);
 /* Has the objects that were forwarded before go to the members who have joined since. */
 void group_pass_again(const struct engine *engine, struct group_known *known);
-/* Has the objects that arrived since this time go to a member that was unpinned then. */
-enum err group_pass_missed(struct engine *engine, struct store_batch *batch, struct group_known *known,
-                           const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t since_ms) MUST_USE;
+/* Has the objects that arrived since this time go to a member that may have missed them, in all of its groups. */
+enum err group_pass_missed(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                           uint64_t since_ms) MUST_USE;
+/* Does this node pass on the object of another own node's share too? Views end, so `share` must be in the caller's memory. */
+bool group_pass_has(struct engine *engine, struct bytes share);
 /* May agency `via` pass objects of the group on to this node's agency without a further permission? A removed member keeps
    what it was passed. */
 bool groups_passes(const struct engine *engine, struct bytes group_id, const uint8_t via[static AGENCY_ID_BYTES]);

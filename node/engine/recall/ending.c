@@ -147,7 +147,10 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     if (list_set(list_of_block(engine, head->node_id, head->seq))) return; /* it may only have left its list */
     const struct object_name name = {engine->agency_id, object->item->id};
     const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
-    if (ends_of(engine, name).count == 0) ends_add(engine, batch, name, &end);
+    const struct ends ends = ends_of(engine, name);
+    for (const struct end *known = ends.list; known < ends.list + ends.count; known++)
+        if (known->kind == END_ALONE || (known->kind != END_IMPLIED && known->modified_ms >= end.modified_ms)) return;
+    ends_add(engine, batch, name, &end);
 }
 
 static bool is_first_version(const struct item *item) {

@@ -37,7 +37,7 @@ struct ending {
     struct recall_task task;
     uint64_t task_end;   /* the task does the jobs from `recalled` up to this one, which it excludes */
     struct buf finished; /* their numbers */
-    /* While a RECALL entry is carried out: the date of its replacement block. Otherwise 0. */
+    /* While a recall is carried out: the date of its replacement block, or of the statement for a lost node. Otherwise 0. */
     uint64_t recall_written_ms;
     bool recall_for_lost; /* a recall in a lost node's name is being carried out */
     uint64_t search_at;   /* the cursor that the search has reached */

@@ -8,6 +8,7 @@
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/objects/object.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -89,6 +90,17 @@ struct repeating {
     uint64_t since_ms;
 };
 
+/* Leaving a list ends no version that another list has. */
+static enum recall_cause cause_again(struct engine *engine, const uint8_t *node_id, uint64_t seq) {
+    struct own_block block = {.seq = seq};
+    struct own_recall recalled;
+    struct buf text = {0};
+    memcpy(block.node_id, node_id, NODE_ID_BYTES);
+    const bool left = recalled_get(engine, block, &recalled, &text) == OK && bytes_equal_text(recalled.reason, RECALL_REASON_LEFT);
+    buf_free(&text);
+    return left ? RECALL_BY_EXPIRY : RECALL_BY_AUTHOR;
+}
+
 static enum err row_repeat(void *context, const char *key, struct bytes value) {
     const struct repeating *repeating = context;
     struct recall_row row;
@@ -96,7 +108,8 @@ static enum err row_repeat(void *context, const char *key, struct bytes value) {
     (void)key;
     if (recall_row_read(&row, value) != OK || row.withdrawn_ms < repeating->since_ms) return OK;
     if (!recall_for_lost(repeating->engine, repeating->node_id, &row)) return OK;
-    enum err err = text_write(&text, repeating->node_id, &row.recall, RECALL_BY_AUTHOR);
+    const enum recall_cause cause = cause_again(repeating->engine, repeating->node_id, row.recall.block);
+    enum err err = text_write(&text, repeating->node_id, &row.recall, cause);
     if (err == OK) err = tell(repeating->engine, repeating->batch, bytes_of_buf(&text), repeating->partner);
     buf_free(&text);
     return err;
@@ -284,7 +297,8 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     looking->batch = store_batch_new(engine->store);
     if (!looking->batch) return false;
     bool done = !due || is_settled(engine, &log, recall.block, value.data);
-    if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause);
+    const uint64_t written_ms = object_written_ms(engine, value.data, seq, engine_wall_ms(engine));
+    if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause, written_ms);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
     if (!done) {
         /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then. */

@@ -224,9 +224,10 @@ void withdraw_said_again(struct engine *engine, struct store_batch *batch, const
 /* Can the pages be read from which the recall removes items? */
 bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall);
 /* Carries out a recall that an agency makes on behalf of its lost node, which published the items (lost_recall.h): removes the
-   items selected in `recall`, drops the payload, and sends receipts. */
+   items selected in `recall`, drops the payload, and sends receipts. `written_ms`: the date of the statement. */
 void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause);
+                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause,
+                  uint64_t written_ms);
 /* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                    const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block);

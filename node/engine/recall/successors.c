@@ -39,16 +39,20 @@ static bool alike(const struct item *one, const struct item *other) {
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
     if (list_set(kept_list(item))) return (struct successors){0};
     const struct held_versions held = held_versions(engine, item->id);
+    const struct held_version *current = held_current(held, engine->agency_id);
     struct successors found = {0};
     struct page_head head;
     struct item other;
     struct bytes encoded;
-    /* From the newest down. Among versions with one date the last counts, and a copy keeps the place of its original. */
+    /* From the newest down. A copy keeps the place of its original. Versions with one date may have been stored in any order, so
+       none ranks above the current one. */
     for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= item->modified_ms;) {
         const struct held_version *version = &held.list[i];
         const bool same_date = version->version.modified_ms == item->modified_ms;
         if (!holders_own(engine, version) || store_item(engine->store, version->cursor, &head, &other, &encoded) != OK) continue;
-        const bool later = !same_date || !alike(item, &other), original = !owed_is_copy(engine, version->cursor);
+        const bool later = !same_date || !alike(item, &other);
+        const bool outranked = current && current < version && current->version.modified_ms == version->version.modified_ms;
+        const bool original = !outranked && !owed_is_copy(engine, version->cursor);
         if (original && !later) break;
         if (original && found.newest == 0)
             found = (struct successors){version->cursor, successors_restricts(item, &other), same_date, found.read};

@@ -202,7 +202,8 @@ bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_
 }
 
 void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause) {
+                  const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause,
+                  uint64_t written_ms) {
     struct recall_place place;
     const uint64_t block = recall->block, now_ms = engine_wall_ms(engine);
     struct event event = {.kind = EVENT_RECALL, .recall = {.node_id = node_id, .block = block, .by = block + 1}};
@@ -224,8 +225,10 @@ void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
         marks_of(&place, recall, false, &marked);
         prove_rest(engine, batch, node_id, place.holder, &marked);
         ending_of(engine)->recall_for_lost = true;
+        ending_of(engine)->recall_written_ms = cause == RECALL_BY_EXPIRY ? 0 : written_ms;
         row.count += withdraw_items(engine, batch, &place, &marked, told);
         ending_of(engine)->recall_for_lost = false;
+        ending_of(engine)->recall_written_ms = 0;
     }
     modules_recalled(engine, batch, node_id, recall);
     row.state = RECALL_WITHDRAWN, row.withdrawn_ms = now_ms, row.reader = OURS_YES;

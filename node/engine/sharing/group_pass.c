@@ -37,16 +37,19 @@ static bool passes(const struct engine *engine, const struct group_known *known)
 
 #define MISSED_BYTES (AGENCY_ID_BYTES + 8)
 
-/* Does the member lack an object that was passed on before? Then it has joined since, or was unpinned. */
+static bool has_missed(const struct group_known *known, const uint8_t *agency_id, uint64_t arrived_ms) {
+    for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
+        const uint8_t *row = known->pass_missed.data + at;
+        if (memcmp(row, agency_id, AGENCY_ID_BYTES) == 0 && get_be64(row + AGENCY_ID_BYTES) <= arrived_ms) return true;
+    }
+    return false;
+}
+
+/* Does the member lack an object that was passed on before? Then it has joined since, or has missed it. */
 static bool lacks_old(const struct group_known *known, const struct roster_member *member, uint64_t arrived_ms) {
     const bool history = known->group->roster.history == ROSTER_HISTORY_ALL;
     if (history && member->since_ms + CLOCKS_MS > arrived_ms) return true;
-    for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
-        const uint8_t *row = known->pass_missed.data + at;
-        if (memcmp(row, member->agency_id, AGENCY_ID_BYTES) == 0 && get_be64(row + AGENCY_ID_BYTES) <= arrived_ms)
-            return member->since_ms <= arrived_ms;
-    }
-    return false;
+    return member->since_ms <= arrived_ms && has_missed(known, member->agency_id, arrived_ms);
 }
 
 /* An author sends a version once more for a node that may have missed it. That makes it no newer. */
@@ -62,6 +65,14 @@ static uint64_t first_arrival(const struct passing *passing, uint64_t cursor) {
             store_page_head(passing->engine->store, each->cursor, &head) == OK)
             return head.arrived_ms;
     return 0;
+}
+
+/* Has the group a later version? A member that may not have that one has lost this one too. */
+static bool is_replaced(const struct passing *passing) {
+    const struct sharing *sharing = &passing->sharing;
+    const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
+    return current && current->version.modified_ms > sharing->item.modified_ms && current->grouped &&
+           memcmp(current->group_id, passing->known->id, HASH_BYTES) == 0;
 }
 
 /* The members that the policy allows as readers, except the author and this agency. The author's group mark counts as a permission.
@@ -123,7 +134,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     }
     const bool old = cursor < passing->known->pass_old_until;
     passing->first_ms = err == OK ? first_arrival(passing, cursor) : 0;
-    size_t count = err == OK ? readers_find(passing, &view, old, readers, &carriage) : 0;
+    size_t count = err == OK && !(old && is_replaced(passing)) ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
     if (err == OK && !versions_single(engine, &sharing->item))
@@ -180,18 +191,41 @@ void group_pass_again(const struct engine *engine, struct group_known *known) {
     known->pass_cursor = 1;
 }
 
-enum err group_pass_missed(struct engine *engine, struct store_batch *batch, struct group_known *known,
-                           const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t since_ms) {
+static enum err missed_note(struct engine *engine, struct store_batch *batch, struct group_known *known,
+                            const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t since_ms) {
     uint64_t before = 0;
     if (!passes(engine, known) || group_place(known->group, agency_id) != ROSTER_MEMBER || group_admin(known, agency_id)) return OK;
     since_ms -= MIN(since_ms, CLOCKS_MS); /* what arrived just before may not have been sealed yet */
     const enum err err = store_cursor_at(engine->store, since_ms * 1000, &before);
     if (err != OK) return err;
+    if (known->pass_cursor <= before + 1 && has_missed(known, agency_id, since_ms)) return OK;
     known->pass_old_until = MAX(known->pass_old_until, known->pass_cursor);
     known->pass_cursor = MIN(known->pass_cursor, before + 1);
     buf_put_raw(&known->pass_missed, agency_id, AGENCY_ID_BYTES);
     buf_put_u64(&known->pass_missed, since_ms);
     return known->pass_missed.failed ? ERR_MEMORY : group_keep(batch, known);
+}
+
+enum err group_pass_missed(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                           uint64_t since_ms) {
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < groups_of(engine)->count; i++)
+        err = missed_note(engine, batch, groups_of(engine)->list[i], agency_id, since_ms);
+    return err;
+}
+
+bool group_pass_has(struct engine *engine, struct bytes share) {
+    struct share_facts facts;
+    struct item item;
+    struct marks marks;
+    if (share_read(&facts, &item, share) != OK || facts.permitted || marks_decode(&marks, item.marks) != OK) return false;
+    const struct group_known *known = marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
+    const struct held_versions held = known && passes(engine, known) ? held_versions(engine, item.id) : (struct held_versions){0};
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (!each->version.passed_on && each->grouped && each->version.modified_ms == item.modified_ms &&
+            memcmp(each->author, facts.object.entry.agency_id, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
 }
 
 bool group_pass_pump(struct engine *engine) {

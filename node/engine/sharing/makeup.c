@@ -81,8 +81,6 @@ static enum err reader_make_up(struct engine *engine, struct store_batch *batch,
     if (err == OK) err = agreements_repeat(engine, batch, agency->id);
     for (size_t i = 0; err == OK && i < groups_of(engine)->count; i++)
         err = group_tell_again(engine, batch, groups_of(engine)->list[i], agency->id);
-    for (size_t i = 0; err == OK && before->unpinned_ms != 0 && i < groups_of(engine)->count; i++)
-        err = group_pass_missed(engine, batch, groups_of(engine)->list[i], agency->id, before->unpinned_ms);
     return err == OK && before->unpinned_ms != 0 ? makeup_repinned(engine, batch, agency, before->unpinned_ms) : err;
 }
 

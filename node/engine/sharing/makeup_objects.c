@@ -13,6 +13,7 @@
 #include "node/store/keys.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/sharing/reshare.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -301,6 +302,7 @@ struct returned {
     struct store_batch *batch;
     const uint8_t *agency_id, *node_id;
     struct recall_place place;
+    bool failed;
 };
 
 static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
@@ -314,6 +316,7 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     /* A node that was left out of a replacement may be a reader of the first block, which is gone. */
     const bool anew = sealed || !returned->place.own;
     recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_ANEW : 0);
+    if (!own && reshare_again(engine, returned->batch, &returned->place, returned->agency_id) != OK) returned->failed = true;
 }
 
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
@@ -322,11 +325,12 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
     struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id};
     if (node_id && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     bool whole = agency == own || lost_recall_repeat(engine, batch, agency, since_ms) == OK;
+    if (node_id && group_pass_missed(engine, batch, agency->id, since_ms) != OK) whole = false;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
         if ((self || node->revoked) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
     }
-    if (!whole)
+    if (!whole || returned.failed)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
                      engine_agency_name(engine, agency->id));
 }
@@ -336,6 +340,7 @@ enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const
     const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
     struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
     enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
+    if (err == OK) err = group_pass_missed(engine, batch, agency->id, unpinned_ms);
     if (err == OK) err = recall_due_load(engine);
     if (err == OK) makeup_returned(engine, batch, agency, NULL, fetched_ms);
     buf_free(&repinned.replaced.before);

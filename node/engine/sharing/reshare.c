@@ -20,6 +20,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/passed_on.h"
 #include "node/engine/memory/address.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -411,7 +412,7 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
     struct policy_permission permission;
     struct buf proof = {0};
     if (!engine_agency(engine, reader)) return ERR_UNKNOWN_AUTHOR;
-    if (passed(engine, facts, index, reader)) return ERR_EXISTS;
+    if (!sharing->again && passed(engine, facts, index, reader)) return ERR_EXISTS;
     enum err err = permission_proof(engine, &proof, facts->leaf, author, reader);
     if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->policy.tlp, &sharing->marks)) {
         buf_clear(&proof);
@@ -426,9 +427,9 @@ static enum err share_one(struct sharing *sharing, struct engine *engine, struct
     return err;
 }
 
-enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
-                    const uint8_t reader[static AGENCY_ID_BYTES]) {
-    struct sharing sharing = {0};
+static enum err view_share(struct engine *engine, struct store_batch *batch, const struct object_view *view, const uint8_t *reader,
+                           bool again) {
+    struct sharing sharing = {.again = again};
     struct proof_facts facts;
     uint32_t index;
     if (agreements_of(engine)->awaited || lifetime_over_here(engine, &view->head, &view->item, engine_wall_ms(engine)))
@@ -439,6 +440,33 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
     if (err == OK) err = share_one(&sharing, engine, batch, &facts, index, reader);
     sharing_free(&sharing);
     return err;
+}
+
+enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
+                    const uint8_t reader[static AGENCY_ID_BYTES]) {
+    return view_share(engine, batch, view, reader, false);
+}
+
+enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                       const uint8_t reader[static AGENCY_ID_BYTES]) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    for (uint64_t cursor = place->cursor; cursor < place->cursor + place->items; cursor++) {
+        struct share_facts facts;
+        struct object_view view;
+        struct page_head head;
+        struct item item, original;
+        struct bytes encoded;
+        if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) continue;
+        if (!statement_is(item.type)) break; /* a block of objects has no share */
+        if (!bytes_equal_text(item.type, SHARE_TYPE) || share_read(&facts, &original, item.text) != OK) continue;
+        const struct held_version *current = held_current(held_versions(engine, original.id), facts.object.entry.agency_id);
+        if (!current || current->version.modified_ms != original.modified_ms || current->version.tlp != original.tlp) continue;
+        if (current->grouped && !facts.permitted) continue; /* left to group_pass_missed */
+        const enum err err =
+            object_view_at(engine, &view, current->cursor) == OK ? view_share(engine, batch, &view, reader, true) : OK;
+        if (err == ERR_FULL || err == ERR_MEMORY) return err;
+    }
+    return store_read_since(engine->store, reads);
 }
 
 static enum err refuse(const struct sharing *sharing, struct client *client, const char *name, enum err err) {

@@ -8,6 +8,8 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/object.h"
 
+struct recall_place;
+
 struct sharing {
     struct buf encoded; /* a copy of the object, because building its proof may invalidate pointers into the store's pages */
     struct item item;
@@ -16,6 +18,7 @@ struct sharing {
     uint8_t author[AGENCY_ID_BYTES];
     struct buf proof;
     uint64_t until_ms;         /* when the re-shared copy expires; 0: never */
+    bool again;                /* also to a reader that was sent it before */
     struct verdict verdict;    /* the policy's decision for the reader that was checked last */
     struct ledger_basis cause; /* for the ledger: the rules and clauses that allowed the disclosure to the readers checked so far */
 };
@@ -34,6 +37,10 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
    the reader has this version. ERR_NOT_FOUND, ERR_EXPIRED: the author's permission is missing. ERR_DENIED: the policy refuses. */
 enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
                     const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* Passes on once more the current objects of the shares in an own block, which the reader can no longer fetch. Permission and
+   policy are checked again. Views end. */
+enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
+                       const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
 /* May this agency have passed on an object with this id? Reads no page. */
 bool reshare_any(struct engine *engine, struct bytes id);
 /* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms` and no later

@@ -202,14 +202,15 @@ static bool passed_on(const struct run *run, unsigned slot) {
     return false;
 }
 
-/* After the restore of an only node, two things cannot be had: its kept lists since the backup, and the certainty that it had sent
+/* After the restore of an only node, two things cannot be had: the payloads that it alone held, and the certainty that it had sent
    nothing to a node that is restored later. `verify` has to say so. */
 static bool is_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reason, const char *end) {
-    const bool kept = HAS(run->forgetful, 0) && run->lists.each[LISTS - 1].slots;
     if (behind(reason, end, "may lack objects that a retired node")) return HAS(run->forgetful, whom) && run->places[slot].restored;
     if (behind(reason, end, "lacks objects that a retired node")) return run->places[slot].restored && passed_on(run, slot);
     if (behind(reason, end, "were removed there") || behind(reason, end, "were removed here")) return true; /* no difference */
-    return kept && strncmp(reason, "a: ", 3) == 0 && (behind(reason, end, "in transit") || behind(reason, end, "still requested"));
+    if (!behind(reason, end, "in transit") && !behind(reason, end, "still requested")) return false;
+    const unsigned agency = (unsigned)(reason[0] - 'a'); /* "b: 2 payloads ..." */
+    return HAS(run->forgetful, agency) && strtoul(reason + 2, NULL, 10) <= stored_nowhere(run, agency);
 }
 
 static bool all_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reasons) {

@@ -65,7 +65,8 @@ bool model_may_bar(const struct model *model, const struct version *version, uns
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         if (!HAS(model->living, slot) || (agency_of(slot) != author && !(through && agency_of(slot) == admin))) continue;
         barred |= model_barred(model, slot, whom, version->label) != SURELY_OFF;
-        barred |= through && model_barred(model, slot, admin, whom == admin ? version->label : RED) != SURELY_OFF;
+        barred |= through && model_barred(model, slot, admin, version->label) != SURELY_OFF;
+        barred |= through && whom != admin && model_belief(model, slot, TOPIC_AGREED(author, admin)) != SURELY_OFF;
     }
     return barred && whom != author;
 }

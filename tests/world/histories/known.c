@@ -333,13 +333,13 @@ const struct known known_histories[] = {
      "stop a2; add a3 copy; unpin a3 c", CURED},
     {"a restored only node waits for an own payload that its readers have dropped",
      "group a1 hidden-history; admit a1 b; wait 15; backup b1; publish b1 o1 amber+strict group plain; lose b1; "
-     "close a2", OPEN},
+     "close a2", CURED},
     {"a restored node's copies turn the order of two versions with one date",
      "publish b1 o0 amber+strict a plain; backup b1; resend b1 o0 c newest; publish b1 o0 green all tied; lose b1; "
-     "add a3 copy", OPEN},
+     "add a3 copy", CURED},
     {"an older version shows between a recall in a lost node's name and its own",
      "stop a2; start a2; publish a2 o5 amber bcd plain; backup a2; plant a2; publish a2 o5 amber bcd plain; lose a2; "
-     "restore a2; resend a1 o5 cd newest; withdraw a1 o5", OPEN},
+     "restore a2; resend a1 o5 cd newest; withdraw a1 o5", CURED},
     {"a reader that erased a part and was unpinned sends no receipt",
      "publish a2 o123 red cd plain; erase d1 o3 newest; publish a2 o2 green all ended; unpin a1 d; erase a1 o1 newest; "
      "settle; withdraw a2 o2", CURED},
@@ -347,10 +347,31 @@ const struct known known_histories[] = {
      "group a1 hidden-history; admit a1 b; admit a1 d; publish a2 o0 amber group plain; settle; agree a1 b; settle; "
      "publish a1 o0 green all expiring; publish b1 o12 green all plain; resend b1 o2 group newest; settle; crash a2 0; "
      "settle; publish b1 o1 red c expiring; terminate b1 a; start a2; cut a1 b1; wait 15; crash a2 6; crash a1 2; "
-     "settle; settle; start a2; wait 15; publish b1 o2 amber group plain", OPEN},
+     "settle; settle; start a2; wait 15; publish b1 o2 amber group plain", CURED},
     {"a replacement brings back the key of an erased object, and breaks the proofs",
      "group a1 hidden-history; admit a1 b; settle; publish b1 o012 amber+strict group plain; settle; "
      "erase a1 o1 newest; settle; recall b1 o2 id; settle; admit a2 c", CURED},
+    {"a restored only node remembers the recall of the first version alone",
+     "publish c1 o0 amber a plain; publish c1 o0 amber all value; settle; backup c1; recall c1 o0 id; lose c1; "
+     "restore c1; resend c1 o0 ad newest; settle", CURED},
+    {"a restored member is told of a gap in what a retired node of the hidden group's admin passed on",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; backup b1; backup a2; publish c1 o5 green group plain; lose a2; "
+     "restore a2; lose b1", CURED},
+    {"a hidden group's member is away until what was passed on has expired",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; stop c1; publish b1 o0 amber group plain; days 26; days 26; "
+     "days 26; publish b1 o1 amber group plain; settle; start c1", CURED},
+    {"the only node of a hidden group's admin is restored, and then a member",
+     "group b1 hidden; admit b1 c; admit b1 d; settle; backup d1; publish c1 o0 amber group plain; settle; backup b1; "
+     "lose b1; restore b1; lose d1", CURED},
+    {"a lost node's version is recalled while the node of the older one is off",
+     "add a3 copy; settle; publish a1 o0 amber b plain; settle; publish a2 o0 amber b plain; revoke a2; settle; "
+     "stop a1; recall a3 o0 id; settle", CURED},
+    {"a restored member gets back a version that the hidden group's admin had taken from it",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; agree a1 c; settle; backup c1; publish b1 o0 amber group plain; "
+     "settle; publish b1 o0 red group plain; settle; lose c1", CURED},
+    {"a reader is away until what was shared with it has expired",
+     "publish b1 o0 green c plain; publish b1 o1 amber c plain; settle; stop d1; share c1 o0 d; share c1 o1 d; days 26; "
+     "days 26; days 26; start d1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

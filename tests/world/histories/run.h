@@ -159,7 +159,9 @@ void exits_check(struct run *run, unsigned slot);
    brings. */
 unsigned stored_writings(const struct run *run);
 const char *stored_last_written(const struct run *run); /* the type of the newest item, and its node */
-void residue_note(struct run *run, unsigned object);    /* before the step that takes a value back */
+/* Counts the blocks of the agency's revoked nodes that still stand, and whose payload no node has. */
+unsigned stored_nowhere(const struct run *run, unsigned agency);
+void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
 void residue_check(struct run *run, unsigned slot, unsigned object);
 
 #endif

@@ -86,6 +86,36 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
     }
 }
 
+/* --- what was lost with a node --- */
+
+struct loss {
+    const struct run *run;
+    const struct engine *engine;
+    unsigned payloads;
+};
+
+static bool loss_count(void *context, uint64_t seq, bool verified, struct bytes bytes) {
+    struct loss *loss = context;
+    struct entry entry;
+    struct block_body body;
+    (void)verified;
+    if (entry_parse(&entry, bytes) != OK || entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK) return true;
+    bool lost = body.expires_ms > world_now_ms(loss->run->world) && !gossip_recalled(loss->engine->gossip, entry.node_id, seq);
+    for (unsigned slot = 0; slot < SLOTS && lost; slot++)
+        if (HAS(mesh_running(loss->run), slot))
+            lost = !store_payload_exists(mesh_node(loss->run, slot)->engine->store, entry.node_id, seq);
+    loss->payloads += lost;
+    return true;
+}
+
+unsigned stored_nowhere(const struct run *run, unsigned agency) {
+    struct loss loss = {.run = run, .engine = mesh_node(run, first_of(mesh_running(run) & slots_of(agency)))->engine};
+    const struct agency *own = gossip_agency(loss.engine->gossip, 0);
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (node->revoked && store_entries(loss.engine->store, node->id, 1, loss_count, &loss) != OK) return 0;
+    return loss.payloads;
+}
+
 /* --- quiescence --- */
 
 static bool entry_count(void *count, uint64_t seq, bool verified, struct bytes bytes) {
