@@ -9,6 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/makeup.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/memory/copied.h"
 
 #include <string.h>
 
@@ -20,6 +21,7 @@ struct serving {
     const struct agency_node *retired;
     struct recall_place place;
     struct buf page;
+    struct spans copies; /* the blocks for the lost node that hold copies */
     enum gap gap;
     uint64_t uncopied; /* the last block for the lost node that this node cannot copy */
 };
@@ -57,12 +59,30 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
         gossip_sister_block(engine->gossip, node_id, seq, bytes_of(serving->heir, NODE_ID_BYTES)) != OK)
         engine_fail(engine, "out of memory for a restored reader");
     const enum content content = content_of(serving, seq);
+    if (content == CONTENT_UNREAD && reads && copied_block(engine, node_id, seq) && spans_add(&serving->copies, seq, seq + 1) == OK)
+        return;
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
     if (reads && content == CONTENT_OBJECTS)
         recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
+}
+
+/* Only its maker stores a copy, so the original is queued. */
+static void originals_serve(void *context, const struct copied_run *run) {
+    struct serving *serving = context;
+    struct engine *engine = serving->engine;
+    struct recall others = {0};
+    if (!spans_has(&serving->copies, run->copy)) return;
+    if (!recall_place_find(engine, run->node_id, run->seq, &serving->place)) {
+        if (!gossip_recalled(engine->gossip, run->node_id, run->seq) && run->copy > serving->uncopied)
+            serving->uncopied = run->copy;
+        return;
+    }
+    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
+        if (i / 8 >= run->map.size || !(run->map.data[i / 8] >> i % 8 & 1)) recall_mark(&others, i);
+    recall_remains_owe(engine, serving->batch, &serving->place, &others, serving->agency->id, 0);
 }
 
 /* Without an answer the heir asks again. */
@@ -108,6 +128,9 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
         serving.uncopied = 0;
         serving.gap = GAP_NONE;
         if (!makeup_blocks(engine, serving.retired, since_ms, block_serve, &serving)) serving.gap = GAP_UNKNOWN;
+        if (serving.copies.count > 0 && copied_by(engine, serving.retired->id, originals_serve, &serving) != OK)
+            serving.gap = GAP_UNKNOWN;
+        spans_free(&serving.copies);
         memcpy(rows + told.rows.size, serving.retired->id, NODE_ID_BYTES);
         rows[told.rows.size + NODE_ID_BYTES] = (uint8_t)serving.gap;
         put_be64(rows + told.rows.size + GAP_ROW_BYTES, serving.uncopied);

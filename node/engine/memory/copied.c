@@ -122,6 +122,31 @@ enum err copied_to(const struct engine *engine, const struct item_place *origina
     return err != OK ? err : buf_result(places);
 }
 
+struct listing {
+    const struct engine *engine;
+    const uint8_t *node_id;
+    copied_run_visit *visit;
+    void *context;
+};
+
+static bool run_visit(void *context, const struct memory_fact *fact) {
+    const struct listing *listing = context;
+    const struct agency *own = gossip_agency(listing->engine->gossip, 0);
+    struct copied copied;
+    if (fact->key.size != KEY_BYTES || !copied_read(&copied, fact->value)) return true;
+    if (memcmp(copied.node_id, listing->node_id, NODE_ID_BYTES) != 0) return true;
+    const uint64_t seq = get_be64(fact->key.data + 4) & (UINT64_MAX >> 16);
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (memcmp(node->id, fact->key.data, 6) == 0)
+            listing->visit(listing->context, &(struct copied_run){copied.seq, node->id, seq, copied.map});
+    return true;
+}
+
+enum err copied_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], copied_run_visit *visit,
+                   void *context) {
+    return memory_each(engine, FACT_COPIED, bytes_of(NULL, 0), run_visit, &(struct listing){engine, node_id, visit, context});
+}
+
 bool copied_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     uint8_t key[KEY_BYTES];
     return memory_get(engine, FACT_COPY, copy_key(key, node_id, seq), NULL) == OK;

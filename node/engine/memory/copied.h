@@ -25,6 +25,16 @@ struct item_place item_place_of(const struct page_head *head, uint64_t cursor);
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
 /* Appends a struct item_place for each block of another node that has the item too, as far as one fact tells. */
 enum err copied_to(const struct engine *engine, const struct item_place *original, struct buf *places) MUST_USE;
+/* Visits the originals of all copies that a node has made for partners, in one pass over the facts. */
+struct copied_run {
+    uint64_t copy;          /* the block of the copies */
+    const uint8_t *node_id; /* the node and block of their originals */
+    uint64_t seq;
+    struct bytes map; /* a bit for each item of that block, lowest first */
+};
+typedef void copied_run_visit(void *context, const struct copied_run *run);
+enum err copied_by(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], copied_run_visit *visit,
+                   void *context) MUST_USE;
 /* Does the block hold copies? False also if that cannot be read. */
 bool copied_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 

@@ -251,19 +251,17 @@ static bool own_find(void *context, const char *key, struct bytes value) {
     struct step *step = context;
     struct engine *engine = step->engine;
     struct ending_job job;
-    bool others = false;
     if (!ending_job_read(&job, value)) return true;
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = held_versions(engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         if (fate_of(engine, &job, each, &held.err) != FATE_GOES) continue;
         const enum err err = recall_task_add(engine, &ending_of(engine)->task, each->cursor);
-        others = others || (err == ERR_DENIED && !lost_recall_of(engine, each->node_id));
         if (err != OK && err != ERR_DENIED) held.err = err;
     }
     if (held.err != OK) job_failed(engine, job_number(key));
-    /* The first pass has left the job open, or an item has arrived since and has a job of its own. */
-    if (held.err == OK && !(others && ending_of(engine)->retry_ms != 0)) buf_put_u64(&ending_of(engine)->finished, job_number(key));
+    /* An earlier job may have failed in either pass. If not, the next attempt deletes it. */
+    if (job_number(key) > ending_of(engine)->failed) buf_put_u64(&ending_of(engine)->finished, job_number(key));
     return true;
 }
 

@@ -303,7 +303,9 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     if (!done) {
         /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then. */
         const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO;
-        done = engine->scratch_entry.size > 0 && (!sealed || over(engine));
+        /* If a relay's request for the payload fails, only this recall ends it. */
+        const bool asked = gossip_payload_coming(engine->gossip, lost.node_id, recall.block);
+        done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine));
         if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, recall.block);
     }
     if (done) {

@@ -154,6 +154,7 @@ static void send(struct engine *engine, struct store_batch *batch, const struct 
     statement.agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     statement.node_id = node_id;
     statement.only_link = spare;
+    statement.valid_until_ms = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS; /* a repeated one may tell of long ago */
     const enum err err = statement_publish(engine, batch, &statement);
     if (err != OK && !spare)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",

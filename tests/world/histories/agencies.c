@@ -256,7 +256,7 @@ bool step_restore(struct run *run, const struct step *step) {
     char name[12];
     (void)snprintf(name, sizeof name, "%u", place->backups);
     from_backup(run, slot, name);
-    model_restore(&run->model, slot);
+    model_restore(&run->model, slot, world_now_ms(run->world));
     place->lost = false;
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)

@@ -372,6 +372,30 @@ const struct known known_histories[] = {
     {"a reader is away until what was shared with it has expired",
      "publish b1 o0 green c plain; publish b1 o1 amber c plain; settle; stop d1; share c1 o0 d; share c1 o1 d; days 26; "
      "days 26; days 26; start d1", CURED},
+    {"a value stays in a list because its node could not read it when it left",
+     "backup c1; lose c1; edition a1 o4 cd newest; restore c1; edition a2 o4 cd newest; unreadable a2 pages; "
+     "edition a1 o0 bd newest; wait 35", CURED},
+    {"a second-hand reader's last receipt is lost with the author's node",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o1 amber+strict group plain; settle; "
+     "recall b1 o1 id; wait 35; backup b1; lose b1", CURED},
+    {"a restored reader is told of a gap in a retired node's copies",
+     "publish a2 o0 amber+strict bd plain; backup d1; days 76; revoke a2; lose d1", CURED},
+    {"a restored reader lacks the history that a retired node had copied for it",
+     "group a1 history; admit a1 b; settle; publish a2 o01 amber group plain; days 1; backup d1; admit a1 d; settle; "
+     "revoke a2; lose d1", CURED},
+    {"a receipt that is repeated after 75 days is dropped as too old",
+     "publish b1 o0 amber a plain; settle; backup b1; recall b1 o0 id; days 76; lose b1", CURED},
+    {"a restored only node does not know what was for all, or for later members",
+     "group b1 history; admit b1 a; unpin b1 d; settle; backup b1; publish b1 o0 amber group plain; "
+     "publish b1 o1 green all plain; lose b1; restore b1; again-to b1 d; admit b1 c", CURED},
+    {"a restored only node's files are published again for later readers",
+     "group b1 history; admit b1 a; settle; backup b1; publish b1 o0 amber group plain; lose b1; restore b1; "
+     "admit b1 c; settle; resend b1 o0 group newest", CURED},
+    {"an only node is restored after its payloads have expired",
+     "backup b1; publish b1 o4 amber a plain; lose b1; days 76", CURED},
+    {"an added node asks for ever for a payload that was recalled in a lost node's name",
+     "edition a2 o4 bcd first; publish c1 o0 green b plain; edition a1 o0 c self; edition a1 o04 bd first; "
+     "edition a2 o0 bd first; revoke a1; publish b1 o4 amber ac plain; backup a2; lose a2; restore a2; add a3 empty", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

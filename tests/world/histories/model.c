@@ -205,6 +205,7 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
                                    : own->ways != way ? EXEMPT_TWO_AUDIENCES
                                    : own->unsure      ? own->unsure
                                                       : own->may_end;
+        if (version->unaddressed && !(way == WAY_GROUP && relayed(model, object->author))) exemption = EXEMPT_ONLY_NODE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
         if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);
@@ -362,8 +363,14 @@ static bool survives(const struct model *model, const struct version *version) {
     return false;
 }
 
+static bool informed_by_backup(const struct model *model, unsigned slot, const struct object *object) {
+    for (const struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++)
+        if (fact->topic == topic_of(model, object) && fact->agency == object->author && !HAS(fact->backed_up, slot)) return false;
+    return true;
+}
+
 /* A restored node recovers all that somebody else can give it. */
-void model_restore(struct model *model, unsigned slot) {
+void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     unsigned agency = agency_of(slot);
     bool only = !(model->living & slots_of(agency));
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
@@ -376,6 +383,8 @@ void model_restore(struct model *model, unsigned slot) {
             bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
             bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
             bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
+            lost |= own && only && !version->recalled && version->modified_ms + PAYLOAD_MS < now_ms;
+            version->unaddressed |= own && only && !informed_by_backup(model, slot, object);
             if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);
             bool barred = !own && model_was_barred(model, object->author, agency, version->label);

@@ -10,6 +10,7 @@
 
 #define VERSIONS_MAX 12
 #define FACTS_MAX    1024
+#define PAYLOAD_MS   (75 * 24 * 3600 * 1000ull) /* the life of a payload */
 
 #define EXEMPTIONS(X)                                                                                                              \
     X(RACE, "race")                   /* a node acted before it surely knew what another one had done */                           \
@@ -73,6 +74,7 @@ struct version {
     uint64_t modified_ms, until_ms; /* until_ms: 0 if it does not end by date */
     enum how how;
     bool corrects, recalled, again;
+    bool unaddressed; /* whom it was meant for was lost with an only node */
     size_t fact;
     struct claim claims[AGENCIES];
 };
@@ -146,7 +148,7 @@ void model_again_to(struct model *model, unsigned slot, unsigned whom, bool sure
 void model_member(struct model *model, unsigned slot, unsigned whom, bool on);
 void model_close(struct model *model, unsigned slot);
 void model_add(struct model *model, unsigned slot, unsigned from, bool copy);
-void model_restore(struct model *model, unsigned slot);
+void model_restore(struct model *model, unsigned slot, uint64_t now_ms);
 
 /* The label under which an agency has the version: each form of the one before is corrected under its own. */
 unsigned model_label(const struct version *version, unsigned agency);
