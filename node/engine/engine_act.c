@@ -59,7 +59,7 @@ static void own_entry_store(struct engine *engine, const struct action *action) 
     if (!draft || entry_parse(&entry, action->store_entries.entries) != OK) return;
     if (draft->type == ENTRY_BLOCK) address_keep(engine, batch, draft);
     if (draft->type == ENTRY_BLOCK) copied_keep(engine, batch, draft);
-    if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, draft->seq, draft->list);
+    if (draft->type == ENTRY_BLOCK) list_block_keep(engine, batch, engine->node_id, draft->seq, draft->list);
     if (draft->type != ENTRY_RECALL) return;
     recall_entry(engine, batch, &entry, draft->ticket);
 }

@@ -8,6 +8,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/engine/editions/reclaim.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -276,6 +277,7 @@ enum err edition_end_ask(struct engine *engine, struct client *client, const str
     edition->at_ms = engine_wall_ms(engine) + 1;
     edition->wait = (struct ending_wait){ending_of(engine)->next, ending_of(engine)->next, false};
     edition->err = waiting_end(engine, edition);
+    if (edition->err == OK) edition->err = reclaim_blocks(engine, edition->list);
     server_later(client, frame->tag, end_go_on);
     return end_go_on(engine, client);
 }

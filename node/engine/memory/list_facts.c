@@ -67,10 +67,11 @@ static void block_take(struct engine *engine, const uint8_t *key, const uint8_t 
     memcpy(grown[at].list.bytes, list, LIST_ID_BYTES);
 }
 
-void list_block_keep(struct engine *engine, struct store_batch *batch, uint64_t seq, struct list_id list) {
+void list_block_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+                     struct list_id list) {
     uint8_t key[KEY_BYTES];
     if (!list_set(list)) return;
-    key_of(key, engine->node_id, seq);
+    key_of(key, node_id, seq);
     block_take(engine, key, list.bytes);
     const struct memory_fact fact = {
         .kind = FACT_LIST_BLOCK, .key = bytes_of(key, sizeof key), .value = bytes_of(list.bytes, LIST_ID_BYTES)};

@@ -31,8 +31,9 @@ memory_handler list_facts_learned;
 
 /* Adds the list, or replaces its row. It is stored in this round or the next. */
 void list_row_put(struct engine *engine, struct list_row row);
-/* Records the list of an own block, in the batch that stores the block. */
-void list_block_keep(struct engine *engine, struct store_batch *batch, uint64_t seq, struct list_id list);
+/* Records the list of a block of this agency, in the batch that stores the block; null: it is stored already. */
+void list_block_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+                     struct list_id list);
 /* The list of a block of one of this agency's nodes; zeros: it has none. Reads no disk. */
 struct list_id list_of_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 

@@ -121,6 +121,18 @@ static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot,
     return false;
 }
 
+/* A version that has come in a replacement keeps the rank of its first block. That matters only between those with the last
+   `modified`, which end the list. */
+static void ranks_restore(struct engine *engine, struct version *versions, size_t count) {
+    if (count < 2 || versions[count - 2].modified_ms != versions[count - 1].modified_ms) return;
+    for (size_t i = count; i-- > 0 && versions[i].modified_ms == versions[count - 1].modified_ms;) {
+        struct version *version = &versions[i];
+        const uint64_t first = recall_first_block(engine, version->node_id, version->seq);
+        if (first != version->seq) version->written_ms = object_written_ms(engine, version->node_id, first, version->written_ms);
+        version->seq = first;
+    }
+}
+
 /* Judges the versions of the author of the one at `first`, which is that author's first. */
 static void author_judge(struct engine *engine, struct held_slot *slot, struct bytes id, size_t first, bool *judged) {
     struct version *versions = calloc(slot->count, sizeof *versions);
@@ -137,7 +149,8 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
         versions[count] = held->version;
         count += held->shown && !is_crossed_twin(engine, slot, held);
     }
-    const size_t current = count > 0 ? standing_current(ends_of(engine, name), versions, count) : SIZE_MAX;
+    ranks_restore(engine, versions, count);
+    const size_t current = standing_current((struct ends){0}, versions, count); /* none of them has ended */
     if (current != SIZE_MAX) slot->list[places[current]].current = true;
     free(versions);
     free(places);

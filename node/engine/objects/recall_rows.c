@@ -99,6 +99,23 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
     return *held < place->items;
 }
 
+/* A replacement's RECALL is the next entry. */
+uint64_t recall_first_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct buf bytes = {0};
+    struct entry entry;
+    struct recall recall;
+    bool verified;
+    for (size_t hops = 0; hops < BLOCK_ITEMS_MAX; hops++) {
+        buf_clear(&bytes);
+        if (store_entry(engine->store, node_id, seq + 1, &bytes, &verified) != OK) break;
+        if (entry_parse(&entry, bytes_of_buf(&bytes)) != OK || entry.type != ENTRY_RECALL) break;
+        if (recall_read(&recall, entry.seq, entry.body) != OK || recall.replacement != seq) break;
+        seq = recall.block;
+    }
+    buf_free(&bytes);
+    return seq;
+}
+
 void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                         const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
     const uint32_t items = place->own ? place->items : place->map_count + 1;

@@ -144,7 +144,9 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
 static void lost_end_renew(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *head = object->head;
     if (!engine->replaying || !inherited_from(engine, head->node_id)) return;
-    if (list_set(list_of_block(engine, head->node_id, head->seq))) return; /* it may only have left its list */
+    /* It may only have left its list. A RECALL entry does not tell, but its notice does (inherited.h). */
+    const bool meant = ending_of(engine)->recall_for_lost && ending_of(engine)->recall_written_ms != 0;
+    if (!meant && list_set(list_of_block(engine, head->node_id, head->seq))) return;
     const struct object_name name = {engine->agency_id, object->item->id};
     const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
     const struct ends ends = ends_of(engine, name);

@@ -9,6 +9,8 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/recall/relatives.h"
 
 #include <string.h>
 
@@ -19,6 +21,26 @@ bool inherited_from(const struct engine *engine, const uint8_t node_id[static NO
     return former && !sibling_linked(engine, node_id);
 }
 
+/* Has the agency a third node, which may have the lost one's ends? */
+static bool has_witness(const struct engine *engine, const uint8_t *lost) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (sibling_index(engine, node->id) != SIZE_MAX && memcmp(node->id, lost, NODE_ID_BYTES) != 0) return true;
+    return false;
+}
+
+/* A value that a person has recalled stays out of the next edition, and out of the other lists if its own is known. */
+static void values_bar(struct engine *engine, struct store_batch *batch, const uint8_t *lost, const struct recall_notice *notice) {
+    const struct end bar = {.kind = END_RECALLED, .at_ms = END_UNDATED, .said = END_SAID_NOTHING};
+    const struct list_id list = list_of_block(engine, lost, notice->block);
+    struct pack_reader ids = pack_reader_of(notice->ids.values);
+    char text[ITEM_ID_BYTES_MAX + 1];
+    if (notice->cause == RECALL_BY_EXPIRY || bytes_equal_text(notice->reason, RECALL_REASON_LEFT)) return;
+    if (list_kept(list) || has_witness(engine, lost)) return;
+    for (uint32_t i = 0; i < notice->ids.count; i++)
+        ends_add(engine, batch, (struct object_name){engine->agency_id, relatives_turn(text, pack_read_str(&ids), list)}, &bar);
+}
+
 void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct recall_notice *notice) {
     const struct recalled_object object = {notice->time_ms, notice->cause, notice->reason};
@@ -27,6 +49,7 @@ void inherited_notice(struct engine *engine, struct store_batch *batch, const st
     enum err err = OK;
     if (!inherited_from(engine, head->node_id) || revocation_hides(engine, head->node_id, head->seq)) return;
     memcpy(block.node_id, head->node_id, NODE_ID_BYTES);
+    if (recalled_known(engine, block) == ERR_NOT_FOUND) values_bar(engine, batch, head->node_id, notice);
     for (uint32_t i = 0; err == OK && i < notice->ids.count; i++)
         err = recalled_object_put(engine, batch, block, recalled_mark(engine, batch, pack_read_str(&ids)), &object);
     if (err != OK) engine_event(engine, LOG_RECALL_FAILED, NULL, "a lost node's recall cannot be recorded: %s", err_text(err));

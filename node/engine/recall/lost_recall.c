@@ -90,15 +90,20 @@ struct repeating {
     uint64_t since_ms;
 };
 
-/* Leaving a list ends no version that another list has. */
+/* Leaving a list is told as an expiry, because it ends no version that another list has. */
+static enum recall_cause cause_told(enum recall_cause cause, struct bytes reason) {
+    return cause == RECALL_BY_AUTHOR && bytes_equal_text(reason, RECALL_REASON_LEFT) ? RECALL_BY_EXPIRY : cause;
+}
+
 static enum recall_cause cause_again(struct engine *engine, const uint8_t *node_id, uint64_t seq) {
     struct own_block block = {.seq = seq};
     struct own_recall recalled;
     struct buf text = {0};
     memcpy(block.node_id, node_id, NODE_ID_BYTES);
-    const bool left = recalled_get(engine, block, &recalled, &text) == OK && bytes_equal_text(recalled.reason, RECALL_REASON_LEFT);
+    enum recall_cause cause = RECALL_BY_AUTHOR;
+    if (recalled_get(engine, block, &recalled, &text) == OK) cause = cause_told(cause, recalled.reason);
     buf_free(&text);
-    return left ? RECALL_BY_EXPIRY : RECALL_BY_AUTHOR;
+    return cause;
 }
 
 static enum err row_repeat(void *context, const char *key, struct bytes value) {
@@ -170,7 +175,7 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
         for (end = at; end < noted->size && memcmp(first, noted->data + end, BLOCK_KEY) == 0; end += NOTE_BYTES)
             recall_mark(&recall, get_be32(noted->data + end + BLOCK_KEY));
         if (!withdraw_today(engine, first, &recall)) continue;
-        err = block_make(engine, batch, first, &recall, cause);
+        err = block_make(engine, batch, first, &recall, cause_told(cause, reason));
         struct own_block block = {.seq = recall.block};
         memcpy(block.node_id, first, NODE_ID_BYTES);
         struct buf marks = {0};

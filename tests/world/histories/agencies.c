@@ -263,6 +263,7 @@ bool step_restore(struct run *run, const struct step *step) {
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
     if (only) run->forgetful |= BIT(agency);
     if (only) guards_restored(run, slot);
+    if (only) lists_restored(run, slot);
     for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);
     mesh_settle(run);
     for (int i = 0; !mesh_ready(run, slot); i++)

@@ -178,6 +178,8 @@ static void check_siblings(struct run *run, unsigned slot, unsigned other) {
         for (unsigned index = 0; index < object->count; index++) {
             const struct claim *claim = &object->versions[index].claims[agency_of(slot)];
             comparable &= !claim->ways || (HAS(claim->slots, slot) && HAS(claim->slots, other));
+            /* `removal`: from a node that had not heard of it, an object may reach only some of the removed member's nodes. */
+            comparable &= claim->ways != WAY_GROUP || claim->owed || !HAS(run->model.group.removed, agency_of(slot));
         }
         if (comparable && one != two)
             run_fault(run, FAULT_SIBLINGS, "%s has o%uv%d, %s has v%d", slot_names[slot], number, one, slot_names[other], two);

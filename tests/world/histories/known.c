@@ -396,6 +396,20 @@ const struct known known_histories[] = {
     {"an added node asks for ever for a payload that was recalled in a lost node's name",
      "edition a2 o4 bcd first; publish c1 o0 green b plain; edition a1 o0 c self; edition a1 o04 bd first; "
      "edition a2 o0 bd first; revoke a1; publish b1 o4 amber ac plain; backup a2; lose a2; restore a2; add a3 empty", CURED},
+    {"a restored only node's values since the backup never leave their list",
+     "backup a1; edition a1 o05 cd first; revoke a2; lose a1; restore a1; edition a1 o0 bd first", CURED},
+    {"a restored only node's next edition brings back a recalled value",
+     "revoke a2; edition a1 o6 b first; backup a1; unlist a1 o6; lose a1", CURED},
+    {"an object that crosses a removal reaches one of the removed member's nodes",
+     "group b1 plain; admit b1 a; admit b1 c; backup a1; lose a1; restore a1; remove b1 a; stop c1; days 76; start c1; "
+     "publish c1 o4 green group plain", CURED},
+    {"a replacement turns the order of two versions with one date",
+     "publish b1 o46 red ac plain; publish b1 o6 green ad tied; recall b1 o4 id", CURED},
+    {"a replacement gives a reader that was off the weaker of two labels",
+     "stop d1; publish b1 o456 green cd plain; publish b1 o6 amber d tied; settle; recall b1 o4 id; recall b1 o5 id; "
+     "settle", CURED},
+    {"a restored only node forgets a value that was recalled in a lost node's name",
+     "edition a2 o01 b first; revoke a2; backup a1; unlist a1 o1; lose a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -71,6 +71,16 @@ bool step_unlist(struct run *run, const struct step *step) {
     return true;
 }
 
+/* `only-node`: a kept list is as it was at the backup, and of several recalls only the last need be known. */
+void lists_restored(struct run *run, unsigned slot) {
+    unsigned acts = 0;
+    for (const struct fact *fact = run->model.facts; fact < run->model.facts + run->model.fact_count; fact++)
+        acts += fact->topic == TOPIC_LISTS && !HAS(fact->backed_up, slot);
+    if (agency_of(slot) != AUTHOR || acts == 0) return;
+    if (run->lists.each[LISTS - 1].slots) run->lists.each[LISTS - 1].lingering = BIT(OBJECTS) - 1;
+    run->lists.raced |= acts > 1;
+}
+
 static bool is_for(const struct listed *list, unsigned slot) { return agency_of(slot) == AUTHOR || HAS(list->to, agency_of(slot)); }
 
 static unsigned blocked_at(struct run *run, unsigned slot) {

@@ -125,7 +125,8 @@ void publication_note(struct run *run, const struct step *step, unsigned objects
 
 /* --- lists.c --- */
 step_function step_edition, step_unlist;
-void lists_check(struct run *run); /* at rest; it publishes */
+void lists_check(struct run *run);                   /* at rest; it publishes */
+void lists_restored(struct run *run, unsigned slot); /* call when an agency's only node is */
 
 /* --- guards.c --- */
 step_function step_suspend, step_two_persons, step_agree, step_terminate, step_plant;

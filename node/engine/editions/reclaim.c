@@ -1,0 +1,53 @@
+#include "node/engine/editions/reclaim.h"
+
+#include "node/engine/memory/address.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/recall/inherited.h"
+#include "node/engine/recall/relatives.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/table/generate.h"
+#include "node/store/keys.h"
+#include "node/engine/runtime/records.h"
+
+#define SAMPLE 64 /* objects of a block that are tried: one with a port, or a person, does not show its list */
+
+static enum err block_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id, uint64_t seq) {
+    char text[ITEM_ID_BYTES_MAX + 1];
+    struct object_view view;
+    uint64_t cursor;
+    uint32_t items;
+    bool listed = false;
+    if (list_set(list_of_block(engine, node_id, seq)) || !store_block(engine->store, node_id, seq, &cursor, &items)) return OK;
+    struct walk walk = {.engine = engine, .depth = WALK_STORED, .after = cursor - 1, .before = cursor + items};
+    for (size_t tried = 0; !listed && tried < SAMPLE && walk_next(&walk, &view); tried++) {
+        struct item plain = view.item;
+        plain.id = relatives_turn(text, view.item.id, list);
+        listed = generate_made(engine->agency_id, &plain);
+    }
+    if (listed) list_block_keep(engine, NULL, node_id, seq, list);
+    return walk_end(&walk);
+}
+
+/* Goes back to the last block of which the agency's memory knows. */
+static enum err log_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id, uint64_t since_ms) {
+    struct gossip_log_view log;
+    enum err err = OK;
+    if (!inherited_from(engine, node_id) || !gossip_log_find(engine->gossip, node_id, &log)) return OK;
+    for (uint64_t seq = log.head_durable; err == OK && seq > 0; seq--) {
+        if (address_of(engine, node_id, seq)->has_address || object_written_ms(engine, node_id, seq, 0) < since_ms) break;
+        err = block_reclaim(engine, list, node_id, seq);
+    }
+    return err;
+}
+
+enum err reclaim_blocks(struct engine *engine, struct list_id list) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    uint64_t restored_ms;
+    enum err err = meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1);
+    if (err == ERR_NOT_FOUND || (err == OK && restored_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine))) return OK;
+    for (size_t i = 0; err == OK && i < own->node_count; i++)
+        err = log_reclaim(engine, list, own->nodes[i].id, restored_ms - PUBLISHER_EXPIRE_MS);
+    return err;
+}
