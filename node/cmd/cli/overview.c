@@ -39,6 +39,7 @@ void overview_first(FILE *out, const struct command *const *table) {
                  "comity help --all        all commands, the node's directory, and exit codes\n"
                  "comity help COMMAND      one command, with examples\n"
                  "comity help WORDS        the command for a task, such as: comity help firewall\n"
+                 "comity help node         further nodes, certificates and the passphrase\n"
                  "comity help police       cases, wanted persons and hit/no-hit\n");
 }
 
