@@ -305,12 +305,22 @@ struct returned {
     bool failed;
 };
 
+/* The agency's memory counts the heir of any heir as a reader. But only those in an epoch's own record are given its secret. */
+static bool can_open(struct engine *engine, const uint8_t *node_id, uint64_t seq, const uint8_t *reader) {
+    struct buf readers = {0};
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0)
+        return sent_to_node(&address_of(engine, node_id, seq)->readers, reader);
+    const bool reads = recall_block_readers(engine, seq, &readers) == OK && has_node(bytes_of_buf(&readers), reader);
+    buf_free(&readers);
+    return reads;
+}
+
 static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
     struct returned *returned = context;
     struct engine *engine = returned->engine;
     const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    const bool sealed = !returned->node_id || sent_to_node(readers, returned->node_id);
+    const bool sealed = !returned->node_id || can_open(engine, node_id, seq, returned->node_id);
     if (!sent_to_agency(engine, readers, returned->agency_id) || (sealed && publisher_fetchable(engine, body->expires_ms))) return;
     if (!recall_place_find(engine, node_id, seq, &returned->place) || (own && owed_is_copy(engine, returned->place.cursor))) return;
     /* A node that was left out of a replacement may be a reader of the first block, which is gone. */
