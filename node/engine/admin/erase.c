@@ -163,23 +163,27 @@ struct ended {
     uint64_t modified_ms, said;
 };
 
+static void ended_add(struct erasing *erasing, struct object_name name, const struct item *object) {
+    struct engine *engine = erasing->engine;
+    struct ended ended = {.id_bytes = name.id.size, .modified_ms = object->modified_ms};
+    memcpy(ended.name.author, name.author, AGENCY_ID_BYTES);
+    memcpy(ended.name.id, name.id.data, name.id.size);
+    if (author_is_ours(engine, name.author)) ended.said = ends_said(engine, erasing->batch, object);
+    buf_put_raw(&erasing->ended, (const uint8_t *)&ended, sizeof ended);
+}
+
 static void item_end(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
     struct engine *engine = erasing->engine;
     struct object_view view;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && object_view_at(engine, &view, cursor) == OK;
     const struct item *object = passed_on ? &view.item : item;
     const struct object_name name = {passed_on ? view.author : head->agency_id, object->id};
-    const bool ours = author_is_ours(engine, name.author);
     /* The messages about one request share an id, and are no versions of each other. A share that is not shown may be forged. */
     if (statement_is(object->type) && !bytes_equal_text(object->type, INQUIRY_TYPE)) {
         ending_one(engine, erasing->batch, name, cursor, RECALL_BY_ERASURE, reason_told());
         return;
     }
-    struct ended ended = {.id_bytes = name.id.size, .modified_ms = object->modified_ms};
-    memcpy(ended.name.author, name.author, AGENCY_ID_BYTES);
-    memcpy(ended.name.id, name.id.data, name.id.size);
-    if (ours) ended.said = ends_said(engine, erasing->batch, object);
-    buf_put_raw(&erasing->ended, (const uint8_t *)&ended, sizeof ended);
+    ended_add(erasing, name, object);
 }
 
 static int name_compare(const struct ended *a, const struct ended *b) {
@@ -207,7 +211,6 @@ static void objects_end(struct erasing *erasing) {
         relatives_bar(erasing->engine, erasing->batch, name, &end);
         ending_put(erasing->engine, erasing->batch, name, &end, reason_told());
     }
-    buf_free(&erasing->ended);
 }
 
 /* --- what waits to be sent --- */
@@ -223,9 +226,12 @@ static bool waiting_tells(const struct erasing *erasing, const struct item *item
 static bool waiting_erase(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
     struct erasing *erasing = context;
-    const bool tells = waiting_tells(erasing, item);
-    if (tells) ledger_id_add(&erasing->ids, item->id);
-    return tells;
+    uint8_t author[AGENCY_ID_BYTES];
+    if (!waiting_tells(erasing, item)) return false;
+    ledger_id_add(&erasing->ids, item->id);
+    kept_author(author, erasing->engine, item);
+    ended_add(erasing, (struct object_name){author, item->id}, item);
+    return true;
 }
 
 /* The end of a request also removes its row, at all nodes of the agency. */
@@ -350,6 +356,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     buf_free(&erasing.found);
+    buf_free(&erasing.ended);
     buf_free(&erasing.blocks);
     buf_free(&erasing.parts);
     buf_free(&erasing.own_marks);

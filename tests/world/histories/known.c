@@ -412,6 +412,8 @@ const struct known known_histories[] = {
      "edition a2 o01 b first; revoke a2; backup a1; unlist a1 o1; lose a1", CURED},
     {"the backup of a copied node is restored twice",
      "add a3 copy; backup a3; plant a3; add b2 empty; lose a3; restore a3; publish b1 o4 green acd value; lose a3", CURED},
+    {"the erasure of a version in the outbox leaves the one before current",
+     "crash a1 0; publish a2 o0 red bcd plain; start a1; publish a1 o0 green all value; erase a2 o0 newest", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
