@@ -423,14 +423,37 @@ static void test_a_late_restore_gets_objects_whose_payloads_have_expired(void **
     world_close(world);
 }
 
-/* Only the retired node could read the copy that it had sealed to b. */
+static void test_values_since_the_backup_leave_their_lists(void **state) {
+    (void)state;
+    static const char *const values[] = {"reed.example:8443", "ja3:6734f37431670b3ab4292b8f60f29984",
+                                         "t13d1516h2_8daaf6152771_b186095e22b6", "1BvBMSEYstWetqTFn5Au4m4GFg7xJaNVN2"};
+    static const char *const parts[] = {"reed.example", "6734f374", "t13d1516h2", "1BvBMSEY"};
+    struct world *world = world_open(2, 23);
+    char options[4][64], lost[2 * NODE_ID_BYTES + 1];
+    hex_encode(lost, bytes_of(world->nodes[B].engine->node_id, NODE_ID_BYTES));
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    for (size_t i = 0; i < 4; i++) {
+        (void)snprintf(options[i], sizeof options[i], "--format list --tlp green --to a --edition list%zu", i);
+        publish(world, B, values[i], options[i]);
+    }
+    const size_t node = b_restore(world);
+    world_must(world, node, "node revoke %s", lost);
+    for (size_t i = 0; i < 4; i++) {
+        assert_true(world_holds(world, A, parts[i]));
+        publish(world, node, "sand.example\n", options[i]);
+        assert_false(world_holds(world, A, parts[i]));
+    }
+    world_close(world);
+}
+
+/* What a retired node has shared is not shared again. */
 static void test_a_restored_node_says_what_it_lacks(void **state) {
     (void)state;
     struct world *world = world_open(3, 14);
     const size_t second = sibling(world, A);
     world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
-    publish(world, second, "sand.example\n", "--format list --tlp amber --to c");
-    publish(world, second, "sand.example\n", "--format list --tlp amber --to b,c");
+    publish(world, C, VERSION("1", "sand.example"), "--tlp green --to a");
+    must(world, second, "share " ID " --to b");
     retire(world, A, second);
     const size_t node = b_restore(world);
     world_crash(world, node);
@@ -526,6 +549,7 @@ int main(void) {
         world_test(test_a_node_whose_keys_had_lapsed_gets_what_its_agency_got),
         world_test(test_a_reader_gets_what_was_sealed_to_it_just_after_it_left),
         world_test(test_a_sibling_serves_what_a_retired_node_published),
+        world_test(test_values_since_the_backup_leave_their_lists),
         world_test(test_a_restored_node_says_what_it_lacks),
         world_test(test_what_is_acknowledged_waits_for_an_unconfirmed_group),
         world_test(test_what_waits_in_the_outbox_has_no_score),

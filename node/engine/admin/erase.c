@@ -223,12 +223,21 @@ static bool waiting_tells(const struct erasing *erasing, const struct item *item
     return false;
 }
 
+/* The key of the ends is in use at once, so it must not be made in a batch that a refusal drops. */
+static void key_ensure(struct engine *engine) {
+    struct store_batch *batch = end_table_of(engine)->key_count == 0 ? store_batch_new(engine->store) : NULL;
+    if (!batch) return;
+    (void)ends_key(engine, batch);
+    store_commit(engine->store, batch, 0);
+}
+
 static bool waiting_erase(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
     struct erasing *erasing = context;
     uint8_t author[AGENCY_ID_BYTES];
     if (!waiting_tells(erasing, item)) return false;
     ledger_id_add(&erasing->ids, item->id);
+    key_ensure(erasing->engine);
     kept_author(author, erasing->engine, item);
     ended_add(erasing, (struct object_name){author, item->id}, item);
     return true;

@@ -11,7 +11,7 @@
 #include "node/store/keys.h"
 #include "node/engine/runtime/records.h"
 
-#define SAMPLE 64 /* objects of a block that are tried: one with a port, or a person, does not show its list */
+#define SAMPLE 8 /* objects of a block that are tried: a person does not show its list */
 
 static enum err block_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id, uint64_t seq) {
     char text[ITEM_ID_BYTES_MAX + 1];
@@ -24,7 +24,7 @@ static enum err block_reclaim(struct engine *engine, struct list_id list, const 
     for (size_t tried = 0; !listed && tried < SAMPLE && walk_next(&walk, &view); tried++) {
         struct item plain = view.item;
         plain.id = relatives_turn(text, view.item.id, list);
-        listed = generate_made(engine->agency_id, &plain);
+        listed = generate_made_any(engine->agency_id, &plain);
     }
     if (listed) list_block_keep(engine, NULL, node_id, seq, list);
     return walk_end(&walk);

@@ -16,6 +16,9 @@
 #define RECALL_REASON_PASSED "its author recalled it"
 /* The reason for items that have left their list. Their object's other versions stay, and nobody waits for receipts. */
 #define RECALL_REASON_LEFT "it has left its list"
+/* The reason for the objects of a closed group: its name stands between the two. */
+#define RECALL_REASON_GROUP "the group "
+#define RECALL_REASON_OVER  " is over"
 
 enum recall_cause { RECALL_BY_AUTHOR = 1, RECALL_BY_EXPIRY = 2, RECALL_BY_ERASURE = 3 };
 

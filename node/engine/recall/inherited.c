@@ -29,14 +29,21 @@ static bool has_witness(const struct engine *engine, const uint8_t *lost) {
     return false;
 }
 
+static bool is_by_person(const struct recall_notice *notice) {
+    const struct bytes reason = notice->reason;
+    const size_t head = strlen(RECALL_REASON_GROUP), tail = strlen(RECALL_REASON_OVER);
+    const bool closed = reason.size > head + tail && memcmp(reason.data, RECALL_REASON_GROUP, head) == 0 &&
+                        memcmp(reason.data + reason.size - tail, RECALL_REASON_OVER, tail) == 0;
+    return notice->cause != RECALL_BY_EXPIRY && !bytes_equal_text(reason, RECALL_REASON_LEFT) && !closed;
+}
+
 /* A value that a person has recalled stays out of the next edition, and out of the other lists if its own is known. */
 static void values_bar(struct engine *engine, struct store_batch *batch, const uint8_t *lost, const struct recall_notice *notice) {
     const struct end bar = {.kind = END_RECALLED, .at_ms = END_UNDATED, .said = END_SAID_NOTHING};
     const struct list_id list = list_of_block(engine, lost, notice->block);
     struct pack_reader ids = pack_reader_of(notice->ids.values);
     char text[ITEM_ID_BYTES_MAX + 1];
-    if (notice->cause == RECALL_BY_EXPIRY || bytes_equal_text(notice->reason, RECALL_REASON_LEFT)) return;
-    if (list_kept(list) || has_witness(engine, lost)) return;
+    if (!is_by_person(notice) || list_kept(list) || has_witness(engine, lost)) return;
     for (uint32_t i = 0; i < notice->ids.count; i++)
         ends_add(engine, batch, (struct object_name){engine->agency_id, relatives_turn(text, pack_read_str(&ids), list)}, &bar);
 }

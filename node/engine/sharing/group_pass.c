@@ -9,6 +9,7 @@
 #include "node/engine/policy/lifetime.h"
 #include "gossip/records/recall.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/objects/recall_rows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -27,7 +28,7 @@ struct passing {
     struct group_known *known;
     struct store_batch *batch;
     struct sharing sharing; /* the current object */
-    uint64_t first_ms;      /* if it is a copy of a version that was here before: when that arrived; else 0 */
+    uint64_t first_ms;      /* the latest time at which it can have been published */
 };
 
 /* Must this node pass on the members' objects? */
@@ -52,9 +53,11 @@ static bool lacks_old(const struct group_known *known, const struct roster_membe
     return member->since_ms <= arrived_ms && has_missed(known, member->agency_id, arrived_ms);
 }
 
-/* An author sends a version once more for a node that may have missed it. That makes it no newer. */
-static uint64_t first_arrival(const struct passing *passing, uint64_t cursor) {
+/* An object is no newer because it has reached this node late, in a replacement, or once more for a node that may have missed it. */
+static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     const struct sharing *sharing = &passing->sharing;
+    const uint64_t cursor = view->cursor, block = recall_first_block(passing->engine, view->head.node_id, view->head.seq);
+    const uint64_t written_ms = object_written_ms(passing->engine, view->head.node_id, block, view->head.arrived_ms);
     const struct held_versions held = held_rivals(passing->engine, sharing->item.id);
     struct page_head head;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
@@ -63,16 +66,16 @@ static uint64_t first_arrival(const struct passing *passing, uint64_t cursor) {
             memcmp(each->group_id, passing->known->id, HASH_BYTES) == 0 &&
             memcmp(each->author, sharing->author, AGENCY_ID_BYTES) == 0 &&
             store_page_head(passing->engine->store, each->cursor, &head) == OK)
-            return head.arrived_ms;
-    return 0;
+            return MIN(head.arrived_ms, each->version.written_ms + CLOCKS_MS);
+    return written_ms + CLOCKS_MS;
 }
 
 /* Has the group a later version? A member that may not have that one has lost this one too. */
 static bool is_replaced(const struct passing *passing) {
     const struct sharing *sharing = &passing->sharing;
     const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
-    return current && current->version.modified_ms > sharing->item.modified_ms && current->grouped &&
-           memcmp(current->group_id, passing->known->id, HASH_BYTES) == 0;
+    if (!current || !current->grouped || memcmp(current->group_id, passing->known->id, HASH_BYTES) != 0) return false;
+    return current->version.modified_ms > sharing->item.modified_ms || current->version.tlp != sharing->item.tlp;
 }
 
 /* The members that the policy allows as readers, except the author and this agency. The author's group mark counts as a permission.
@@ -88,7 +91,7 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
         const uint8_t *id = member->agency_id;
         struct policy_permission permission = {.object_id = sharing->item.id, .verified = true};
         if (old && !lacks_old(passing->known, member, view->head.arrived_ms)) continue;
-        if (passing->first_ms != 0 && member->since_ms > passing->first_ms && group->roster.history != ROSTER_HISTORY_ALL) continue;
+        if (member->since_ms > passing->first_ms && group->roster.history != ROSTER_HISTORY_ALL) continue;
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0) continue;
         if (group_place(group, id) != ROSTER_MEMBER || roster_admin(&group->roster, id) >= 0) continue;
         memcpy(permission.to, id, AGENCY_ID_BYTES);
@@ -133,7 +136,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
         return unread;
     }
     const bool old = cursor < passing->known->pass_old_until;
-    passing->first_ms = err == OK ? first_arrival(passing, cursor) : 0;
+    passing->first_ms = err == OK ? published_by(passing, &view) : 0;
     size_t count = err == OK && !(old && is_replaced(passing)) ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
@@ -220,7 +223,8 @@ bool group_pass_has(struct engine *engine, struct bytes share) {
     struct marks marks;
     if (share_read(&facts, &item, share) != OK || facts.permitted || marks_decode(&marks, item.marks) != OK) return false;
     const struct group_known *known = marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
-    const struct held_versions held = known && passes(engine, known) ? held_versions(engine, item.id) : (struct held_versions){0};
+    if (!known || !passes(engine, known) || group_place(known->group, facts.object.entry.agency_id) != ROSTER_MEMBER) return false;
+    const struct held_versions held = held_versions(engine, item.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
         if (!each->version.passed_on && each->grouped && each->version.modified_ms == item.modified_ms &&
             memcmp(each->author, facts.object.entry.agency_id, AGENCY_ID_BYTES) == 0)

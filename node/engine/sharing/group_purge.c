@@ -58,7 +58,7 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
 }
 
 static void reason_put(struct buf *out, const struct group_known *known) {
-    buf_put_format(out, "the group %s is over", group_name(known));
+    buf_put_format(out, RECALL_REASON_GROUP "%s" RECALL_REASON_OVER, group_name(known));
 }
 
 /* A sibling recalls its items itself, unless it is lost first. A former member hears of the end in no other way. */

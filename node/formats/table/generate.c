@@ -10,6 +10,7 @@
 #include "node/formats/misp/misp_type.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/misp/misp_person.h"
+#include "node/formats/json/jsonpick.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -125,7 +126,8 @@ static void value_name_put(struct buf *out, const struct generate_source *source
     buf_put(out, source->port);
 }
 
-bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item) {
+/* Does one of the item's values, in the form of `source`, give its id? */
+static bool made_as(const uint8_t *agency_id, const struct item *item, struct generate_source source) {
     uint8_t space[UUID_BYTES], uuid[UUID_BYTES];
     char id[UUID_CHARS + 1];
     struct buf name = {0};
@@ -133,12 +135,31 @@ bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const st
     generate_space(space, agency_id);
     for (size_t i = 0; i < item->observable_count && item->id.size > UUID_CHARS && !made; i++) {
         buf_clear(&name);
-        value_name_put(&name, &(struct generate_source){.observable = item->observables[i]});
+        source.observable = item->observables[i];
+        value_name_put(&name, &source);
         uuid_v5(uuid, space, bytes_of_buf(&name));
         uuid_text(id, uuid);
         made = memcmp(item->id.data + item->id.size - UUID_CHARS, id, UUID_CHARS) == 0;
     }
     buf_free(&name);
+    return made;
+}
+
+bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item) {
+    return made_as(agency_id, item, (struct generate_source){0});
+}
+
+bool generate_made_any(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item) {
+    static const char before[] = "port "; /* see put_description */
+    char description[4096] = "";
+    const char *digits = description + strlen(before);
+    const struct bytes text = jsonpick_string(item->text, "description", (uint8_t *)description, sizeof description - 1);
+    bool made = text.size > 0 && strncmp(description, before, strlen(before)) == 0 &&
+                made_as(agency_id, item, (struct generate_source){.port = bytes_of(digits, strspn(digits, "0123456789"))});
+    for (int print = TLSPRINT_NONE; print < TLSPRINT_COUNT && !made; print++)
+        made = made_as(agency_id, item, (struct generate_source){.print = (enum tlsprint)print});
+    for (int field = PERSON_FIELD_NONE + 1; field < IDENTIFIER_KIND_COUNT && !made; field++)
+        made = made_as(agency_id, item, (struct generate_source){.field = (enum person_field)field});
     return made;
 }
 

@@ -66,6 +66,8 @@ void generate_free(struct generate *generate);
 void generate_space(uint8_t out[static UUID_BYTES], const uint8_t agency_id[static INTAKE_AGENCY_BYTES]);
 /* Is the item what this agency makes of a plain value of a list? Its id says so. */
 bool generate_made(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item);
+/* The same, also for a value with a port, a fingerprint or an identifier. Many times slower. */
+bool generate_made_any(const uint8_t agency_id[static INTAKE_AGENCY_BYTES], const struct item *item);
 
 /* A comment among the values: a classification that it names ("# TLP:AMBER") holds for all that follows it. */
 void generate_comment(struct generate *generate, struct bytes text);

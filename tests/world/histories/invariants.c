@@ -196,11 +196,13 @@ static void check_evidence(struct run *run, unsigned slot, unsigned number) {
         run_fault(run, FAULT_EVIDENCE, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
 }
 
-/* What a retired node has passed on cannot be copied for a restored one. */
+/* What a retired node has passed on cannot be copied for a restored one, except for a present member of a hidden group. */
 static bool passed_on(const struct run *run, unsigned slot) {
     for (const struct object *object = run->model.objects; object < run->model.objects + OBJECTS; object++)
         for (unsigned index = 0; index < object->count; index++)
-            if (object->versions[index].claims[agency_of(slot)].ways & WAY_SHARE) return true;
+            if (object->versions[index].claims[agency_of(slot)].ways &
+                (WAY_SHARE | (run->model.group.hidden && HAS(run->model.group.removed, object->author) ? WAY_GROUP : 0)))
+                return true;
     return false;
 }
 

@@ -414,6 +414,11 @@ const struct known known_histories[] = {
      "add a3 copy; backup a3; plant a3; add b2 empty; lose a3; restore a3; publish b1 o4 green acd value; lose a3", CURED},
     {"the erasure of a version in the outbox leaves the one before current",
      "crash a1 0; publish a2 o0 red bcd plain; start a1; publish a1 o0 green all value; erase a2 o0 newest", CURED},
+    {"a restored node of a hidden group's admin passes an old object to a new member",
+     "group a1 hidden; admit a1 b; settle; backup a2; publish b1 o0 amber group plain; days 1; admit a1 d; settle; "
+     "lose a2; restore a2", CURED},
+    {"an only node that is restored after 75 days erases its copy, and not the original",
+     "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
