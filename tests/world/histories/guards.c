@@ -63,8 +63,11 @@ int guarded_ask(struct run *run, unsigned slot, const char *line) {
     if (!HAS(run->two_persons, agency_of(slot))) return code;
     if (code == 0) run_fault(run, FAULT_ALONE, "%s: %s", slot_names[slot], line);
     if (!strstr(world_blamed(run->world), "two_persons") && !mesh_said(run, "two_persons")) return code;
+    /* An act that was asked for again after a crash may still wait, so the id is that of the refusal, if it names one. */
+    const char *named = strstr(world_blamed(run->world), "signature-act-");
+    if (named) (void)snprintf(id, sizeof id, "%.16s", named + strlen("signature-act-"));
     (void)mesh_look(run, slot, "matter list --json");
-    if (!string_after(id, world_said(run->world), "\"signature-act-")) {
+    if (named ? !mesh_said(run, id) : !string_after(id, world_said(run->world), "\"signature-act-")) {
         run_fault(run, FAULT_STUCK, "%s: nothing waits for a second person after %s", slot_names[slot], line);
         return code;
     }

@@ -419,6 +419,8 @@ const struct known known_histories[] = {
      "lose a2; restore a2", CURED},
     {"an only node that is restored after 75 days erases its copy, and not the original",
      "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", OPEN},
+    {"two acts wait for a second person",
+     "two-persons b1; publish b1 o12 green a plain; crash b1 6; erase b1 o1 first; erase b1 o2 newest", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
