@@ -316,6 +316,23 @@ static enum err act_answer(const struct engine *engine, struct client *client, c
     return server_document(client, frame->tag, &document);
 }
 
+struct repeats {
+    struct store_batch *batch;
+    const struct waiting_act *confirmed;
+};
+
+/* An erasure that was asked for twice is done with the later request. The earlier one would keep the value for a week. */
+static bool repeat_drop(void *context, const char *key, struct bytes value) {
+    const struct repeats *repeats = context;
+    struct waiting_act act;
+    struct ask_erase done, asked;
+    if (!waiting_act_read(&act, value) || act.type != FRAME_ASK_ERASE || act.at_ms > repeats->confirmed->at_ms) return true;
+    if (!ask_erase_read(&asked, act.body) || !ask_erase_read(&done, repeats->confirmed->body)) return true;
+    if (bytes_equal(asked.values.values, done.values.values) && bytes_equal(asked.cursors.values, done.cursors.values))
+        store_batch_meta_delete(repeats->batch, key);
+    return true;
+}
+
 enum err second_person_confirms(struct engine *engine, struct client *client, const struct frame *frame, struct waiting_act *out,
                                 struct buf *kept, bool *confirmed) {
     const struct ask_named *ask = frame->record;
@@ -336,6 +353,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
     store_batch_meta_delete(batch, key);
+    if (!refuses && out->type == FRAME_ASK_ERASE) /* one that is not read stays an open matter */
+        (void)!store_meta_each(engine->store, META_PENDING_ACT, repeat_drop, &(struct repeats){batch, out});
     snprintf(row, sizeof row, "%s %s%sasked for by %s", out->name, out->about, out->about[0] ? ", " : "", out->by);
     const struct secrecy label = out->type == FRAME_ASK_CASE ? cases_named_secrecy(engine, out->body) : (struct secrecy){0};
     ledger_act_of(engine, batch, client, refuses ? "refuse as second person" : "confirm as second person", row, label);

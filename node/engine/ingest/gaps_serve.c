@@ -28,7 +28,8 @@ struct serving {
 
 enum content { CONTENT_UNREAD, CONTENT_NOTHING, CONTENT_SHARES, CONTENT_OBJECTS };
 
-/* Objects and statements share no block, apart from the notice with which a replacement begins. A hidden group's shares count as nothing, since makeup_returned has them passed on again. Sets serving->place. */
+/* Objects and statements share no block, apart from the notice with which a replacement begins. A hidden group's shares count
+   as nothing, since makeup_returned has them passed on again. Sets serving->place. */
 static enum content content_of(struct serving *serving, uint64_t seq) {
     struct engine *engine = serving->engine;
     struct page page;

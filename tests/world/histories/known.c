@@ -421,6 +421,9 @@ const struct known known_histories[] = {
      "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", OPEN},
     {"two acts wait for a second person",
      "two-persons b1; publish b1 o12 green a plain; crash b1 6; erase b1 o1 first; erase b1 o2 newest", CURED},
+    {"a member leaves while the admin is off",
+     "group a1 history; admit a1 c; admit a1 d; settle; leave d1; crash a1 8; stop a2; settle; "
+     "publish c1 o2 green group list", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -316,7 +316,8 @@ static void welcome(struct model *model, size_t fact, struct object *object, uns
 }
 
 void model_member(struct model *model, unsigned slot, unsigned whom, bool on) {
-    (void)model_fact(model, slot, TOPIC_MEMBER(whom), on);
+    const size_t change = model_fact(model, slot, TOPIC_MEMBER(whom), on);
+    model->facts[change].far = agency_of(slot) != model->group.admin; /* the others hear from the admin who has left */
     size_t fact = model_fact(model, slot, TOPIC_HISTORY, true);
     model->facts[fact].far = true;
     for (unsigned each = 0; each < SLOTS; each++)
