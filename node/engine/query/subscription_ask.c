@@ -140,6 +140,7 @@ enum err subscription_ask_add(struct engine *engine, struct client *client, cons
     made_keep(engine, batch, made, former);
     subscription_groups(engine, made, false);
     subscription_shared(engine, made, false);
+    if (ask->from_start) subscription_claimed(engine, made); /* or the other nodes would begin at this moment */
     return answer(engine, client, frame, made);
 }
 

@@ -424,6 +424,8 @@ const struct known known_histories[] = {
     {"a member leaves while the admin is off",
      "group a1 history; admit a1 c; admit a1 d; settle; leave d1; crash a1 8; stop a2; settle; "
      "publish c1 o2 green group list", CURED},
+    {"a subscription from the start begins later at another node",
+     "publish a1 o2 amber all plain; settle; correct a1 o2; add a3 copy; backup a3; poll; lose a3", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
