@@ -13,6 +13,7 @@
 #include "node/engine/recall/successors.h"
 #include "node/engine/policy/sealing.h"
 #include "node/store/read_failures.h"
+#include "node/engine/memory/address.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -330,6 +331,18 @@ static void held_back_count(struct engine *engine, const struct item *item, uint
                                "values, or have stricter markings");
 }
 
+/* Is the stored version at `cursor` queued for the agency: here, or at the sibling that published it while the agency was away? */
+static bool is_queued(struct engine *engine, uint64_t cursor) {
+    const uint8_t *agency_id = owed_of(engine)->sending.agency_id;
+    struct page_head head;
+    if (owed_has(engine, agency_id, cursor)) return true;
+    if (store_page_head(engine->store, cursor, &head) != OK || sibling_index(engine, head.node_id) == SIZE_MAX) return false;
+    const struct bytes away = address_of(engine, head.node_id, head.seq)->address.away;
+    for (size_t at = 0; at + 8 <= away.size; at += 8)
+        if (memcmp(away.data + at, agency_id, 8) == 0) return true;
+    return false;
+}
+
 /* Sends one owed item. If a later version restricts it, it goes to no new agency, unless a user has just published it for that
    agency. If the agency already has a later version, all its nodes get that version too. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
@@ -344,10 +357,10 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
     /* Of two versions with one date, the copy that is sealed last would count. */
-    const bool outranked = later.same_date && (later.read != 0 || owed_has(engine, sending->agency_id, later.newest));
-    if (due || !(later.restricts || outranked))
+    const bool outranked = later.same_date && (later.read != 0 || is_queued(engine, later.newest));
+    if (!outranked && (due || !later.restricts))
         err = copy_send(engine, &item, encoded, cursor);
-    else if (later.read == 0 && !owed_has(engine, sending->agency_id, later.newest))
+    else if (later.read == 0 && !is_queued(engine, later.newest))
         held_back_count(engine, &item, later.newest);
     return err == OK && later.read != 0 ? successor_send(engine, later.read) : err;
 }

@@ -426,6 +426,8 @@ const struct known known_histories[] = {
      "publish c1 o2 green group list", CURED},
     {"a subscription from the start begins later at another node",
      "publish a1 o2 amber all plain; settle; correct a1 o2; add a3 copy; backup a3; poll; lose a3", CURED},
+    {"two nodes copy two versions with one date for a reader that is back",
+     "publish a1 o02 amber bd plain; stop b1; days 76; publish a2 o2 green bd tied; publish a2 o0 amber d value", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
