@@ -52,11 +52,10 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index,
     for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
     for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        const struct prekey *prekey =
-            node->revoked || is_sealed_to(&audience, node->id) ? NULL : gossip_prekey(engine->gossip, node->id);
-        if (!prekey || gossip_node_waits(engine->gossip, node->id)) continue;
+        if (node->revoked || is_sealed_to(&audience, node->id) || gossip_node_waits(engine->gossip, node->id)) continue;
+        const struct prekey *prekey = gossip_prekey(engine->gossip, node->id); /* null: its log has not come yet */
         memcpy(lapsed + reader.lapsed.size, node->id, NODE_ID_BYTES);
-        put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey->created_ms);
+        put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey ? prekey->created_ms : engine_wall_ms(engine));
         reader.lapsed.size += LAPSED_BYTES;
     }
     audience_free(&audience);

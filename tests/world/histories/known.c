@@ -428,6 +428,11 @@ const struct known known_histories[] = {
      "publish a1 o2 amber all plain; settle; correct a1 o2; add a3 copy; backup a3; poll; lose a3", CURED},
     {"two nodes copy two versions with one date for a reader that is back",
      "publish a1 o02 amber bd plain; stop b1; days 76; publish a2 o2 green bd tied; publish a2 o0 amber d value", CURED},
+    {"a new node publishes before it has the prekeys of all nodes",
+     "group a1 history; admit a1 b; settle; publish b1 o0 red group plain; add b2 empty; stop b2; settle; start b2; "
+     "publish b2 o0 amber acd plain", CURED},
+    {"two corrections follow two forms of a version",
+     "publish a2 o3 amber+strict bd plain; settle; publish a1 o3 amber bc tied; correct a1 o3; correct a1 o3", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -404,6 +404,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
 
 unsigned model_label(const struct version *version, unsigned agency) {
     if (version->claims[agency].ways == WAY_SHARE) agency = version->claims[agency].via;
+    while (version->corrects && version[-1].corrects) version--;
     const bool first_form = version->corrects && version[-1].how == HOW_TIED && !version[-1].claims[agency].ways;
     return first_form ? version[-2].label : version->label;
 }
