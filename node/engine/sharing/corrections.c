@@ -75,9 +75,12 @@ void corrections_arrived(struct engine *engine, struct store_batch *batch, const
     struct item original;
     const bool shared = bytes_equal_text(item->type, SHARE_TYPE);
     if (corrections->rows.count > 0 && (shared || bytes_equal_text(item->type, PERMIT_GRANT_TYPE))) corrections->due_ms = 0;
-    if (memcmp(object->head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
+    const bool own = memcmp(object->head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    if (own && !shared) return;
     if (shared && share_read(&facts, &original, item->text) == OK) item = &original;
-    if (statement_is(item->type) || (!corrects_personal_data(item) && !reshare_any(engine, item->id))) return;
+    if (statement_is(item->type)) return;
+    if (own ? reshare_admitted(engine, engine->agency_id, item) : !corrects_personal_data(item) && !reshare_any(engine, item->id))
+        return;
     const struct correction_row row = {
         .kind = CORRECTION_ARRIVED, .cursor = object->cursor, .since_ms = object->head->arrived_ms, .id = item->id};
     row_keep(engine, batch, SIZE_MAX, object->head->agency_id, &row);
@@ -112,8 +115,8 @@ static bool passed_on_anyway(const struct engine *engine, const struct object_vi
            !groups_shut_out(engine, marks.group, view->author, view->head.arrived_ms);
 }
 
-/* Turns a version that has arrived into what is to be done about it. */
-static void arrival_look(struct engine *engine, struct store_batch *batch, struct correction_row row) {
+/* Turns a version that has arrived into what is to be done about it. `again`: it has been looked at before. */
+static void version_look(struct engine *engine, struct store_batch *batch, struct correction_row row, bool again) {
     struct object_view view;
     struct buf readers = {0};
     uint8_t sender[AGENCY_ID_BYTES];
@@ -126,7 +129,7 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
     const bool unread = corrects_personal_data(&view.item), passes = passed_on_anyway(engine, &view);
     if (versions_superseded(engine, &view) && !row.corrected) return;
     row.kind = CORRECTION_UNREAD;
-    if (unread) row_renew(engine, batch, sender, row);
+    if (unread && !again) row_renew(engine, batch, sender, row);
     if (!passes) reshare_outdated(engine, row.author, row.id, modified_ms, false, &readers);
     const size_t own = readers.size;
     /* The node that passed it on may be off or lost. */
@@ -138,6 +141,21 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
         row_renew(engine, batch, engine->agency_id, row);
     }
     buf_free(&readers);
+}
+
+/* A later version may have come while an own share waited to be written. */
+static void arrival_look(struct engine *engine, struct store_batch *batch, struct correction_row row) {
+    const struct held_versions held = held_versions(engine, row.id);
+    const struct held_version *share = held.list;
+    while (share < held.list + held.count && share->cursor != row.cursor) share++;
+    if (share == held.list + held.count || !agency_node_find(gossip_agency(engine->gossip, 0), share->node_id)) {
+        version_look(engine, batch, row, false);
+        return;
+    }
+    const struct held_version *current = held_current(held, share->author);
+    if (!current || current->version.modified_ms <= share->version.modified_ms || current->cursor > row.cursor) return;
+    row.cursor = current->cursor;
+    version_look(engine, batch, row, true);
 }
 
 /* --- passing corrections on --- */

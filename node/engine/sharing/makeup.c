@@ -11,6 +11,7 @@
 #include "node/store/keys.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/identity/newnode.h"
 
 #include <string.h>
 
@@ -18,7 +19,7 @@
 #define HEARING_MS   120000
 #define LAPSED_BYTES (NODE_ID_BYTES + 8)
 
-SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed));
+SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed), UINT(nodes));
 
 enum err makeup_load(struct engine *engine) {
     const enum err err = records_load(&makeup_of(engine)->readers, engine->store, META_MADE_UP, engine->agency_id);
@@ -40,12 +41,20 @@ static bool is_sealed_to(const struct audience *audience, const uint8_t *node_id
     return false;
 }
 
+/* Since when a node that has just become known was left out. Just after a start, this node may have published before it heard
+   of it. A certificate's date alone is not believed: whoever signs one could get old objects by it. */
+static uint64_t unknown_since(const struct engine *engine, const struct agency_node *node) {
+    const uint64_t running_ms = engine_monotonic_ms(engine) - engine->started_monotonic_ms, now_ms = engine_wall_ms(engine);
+    const bool was_there = node->not_before_ms + NEWNODE_EARLY_MS <= now_ms - running_ms;
+    return was_there && running_ms < HEARING_MS ? now_ms - running_ms : now_ms;
+}
+
 /* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to
    tell a reader is left to the others. */
 static struct makeup_reader reader_now(struct engine *engine, size_t index,
                                        uint8_t lapsed[static AGENCY_NODES_MAX * LAPSED_BYTES]) {
     const struct agency *own = gossip_agency(engine->gossip, 0), *agency = gossip_agency(engine->gossip, index);
-    struct makeup_reader reader = {.lapsed = {lapsed, 0}};
+    struct makeup_reader reader = {.lapsed = {lapsed, 0}, .nodes = agency->node_count};
     struct audience audience = {0};
     memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
     if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
@@ -55,7 +64,7 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index,
         if (node->revoked || is_sealed_to(&audience, node->id) || gossip_node_waits(engine->gossip, node->id)) continue;
         const struct prekey *prekey = gossip_prekey(engine->gossip, node->id); /* null: its log has not come yet */
         memcpy(lapsed + reader.lapsed.size, node->id, NODE_ID_BYTES);
-        put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey ? prekey->created_ms : engine_wall_ms(engine));
+        put_be64(lapsed + reader.lapsed.size + NODE_ID_BYTES, prekey ? prekey->created_ms : unknown_since(engine, node));
         reader.lapsed.size += LAPSED_BYTES;
     }
     audience_free(&audience);
@@ -111,6 +120,11 @@ static enum err reader_compare(struct engine *engine, struct store_batch *batch,
         err = lost_recall_repeat(engine, batch, agency, engine_wall_ms(engine) - PUBLISHER_EXPIRE_MS);
     if (err != OK) return err;
     lapsed_compare(engine, batch, agency, before.lapsed, lapsed, now.lapsed.size);
+    for (size_t i = before.nodes; before.nodes > 0 && i < now.nodes; i++) {
+        const struct agency_node *node = &agency->nodes[i];
+        if (!node->revoked && gossip_prekey(engine->gossip, node->id))
+            makeup_returned(engine, batch, agency, node->id, unknown_since(engine, node));
+    }
     if (now.terms == 0) now.unpinned_ms = before.unpinned_ms;
     return records_keep(readers, batch, at, makeup_reader_schema(), &now, &(struct records_cause){.agency_id = agency->id});
 }

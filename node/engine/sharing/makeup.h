@@ -23,8 +23,9 @@ struct makeup_reader {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t terms;       /* a hash of its nodes that could be sealed to; 0: there were none */
     uint64_t unpinned_ms; /* since when it is not pinned; 0: it is, and has been made up for */
-    /* Its nodes that are left out because their keys have lapsed: for each, its id and when it was last online (8 bytes). */
+    /* Its nodes that are left out because their keys have lapsed or not come yet: for each, its id and since when (8 bytes). */
     struct bytes lapsed;
+    size_t nodes; /* in its chain, to which new ones are appended */
 };
 SCHEMA_FOR(makeup_reader);
 

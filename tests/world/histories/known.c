@@ -433,6 +433,8 @@ const struct known known_histories[] = {
      "publish b2 o0 amber acd plain", CURED},
     {"two corrections follow two forms of a version",
      "publish a2 o3 amber+strict bd plain; settle; publish a1 o3 amber bc tied; correct a1 o3; correct a1 o3", CURED},
+    {"a correction comes while the share of the wrong version waits",
+     "publish c1 o1 green bd plain; settle; stop b1; correct c1 o1; start b1; share b1 o1 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
