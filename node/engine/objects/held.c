@@ -151,7 +151,7 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
     }
     ranks_restore(engine, versions, count);
     const size_t current = standing_current((struct ends){0}, versions, count); /* none of them has ended */
-    if (current != SIZE_MAX) slot->list[places[current]].current = true;
+    if (current < count) slot->list[places[current]].current = true;
     free(versions);
     free(places);
 }
