@@ -306,8 +306,10 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause, written_ms);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
     if (!done) {
-        /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then. */
-        const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO;
+        /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then, but
+           a node that is being restored may have lost those too. */
+        const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
+                            (engine->replaying && lost_recall_of(engine, lost.node_id));
         /* If a relay's request for the payload fails, only this recall ends it. */
         const bool asked = gossip_payload_coming(engine->gossip, lost.node_id, recall.block);
         done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine));

@@ -435,6 +435,10 @@ const struct known known_histories[] = {
      "publish a2 o3 amber+strict bd plain; settle; publish a1 o3 amber bc tied; correct a1 o3; correct a1 o3", CURED},
     {"a correction comes while the share of the wrong version waits",
      "publish c1 o1 green bd plain; settle; stop b1; correct c1 o1; start b1; share b1 o1 a", CURED},
+    {"a node that is restored twice reads a block after its recall in the lost node's name",
+     "backup b1; publish c1 o1 amber+strict bd plain; edition a1 o126 bc newest; lose b1; restore b1; "
+     "publish c1 o1 amber ab value; settle; backup c1; settle; correct c1 o1; settle; wait 35; lose c1; restore c1; "
+     "suspend a1 c; settle; recall c1 o1 value; settle; lose c1; cut a1 a2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
