@@ -439,6 +439,8 @@ const struct known known_histories[] = {
      "backup b1; publish c1 o1 amber+strict bd plain; edition a1 o126 bc newest; lose b1; restore b1; "
      "publish c1 o1 amber ab value; settle; backup c1; settle; correct c1 o1; settle; wait 35; lose c1; restore c1; "
      "suspend a1 c; settle; recall c1 o1 value; settle; lose c1; cut a1 a2", CURED},
+    {"a publication is recalled after its only part has expired",
+     "publish a1 o1 amber all retained; settle; slow d1 40; settle; settle; withdraw a1 o1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -90,8 +90,13 @@ bool step_withdraw(struct run *run, const struct step *step) {
     if (code != 0 && code <= 3 && knows && !restored && !run->repeated && !disk_harmed(run, step->slot))
         run_fault(run, FAULT_RECALL_REFUSED, "%s %s: %s", slot_names[step->slot], whole->id, world_blamed(run->world));
     const enum exemption doubt = code != 0 || run->repeated ? EXEMPT_UNANSWERED : knows ? EXEMPT_NONE : EXEMPT_RACE;
-    for (unsigned object = 0; object < OBJECTS; object++)
-        if (whole->versions[object]) part_recall(model, step->slot, whole, object, doubt);
+    for (unsigned object = 0; object < OBJECTS; object++) {
+        if (!whole->versions[object]) continue;
+        struct version *last = &model->objects[object].versions[model->objects[object].count - 1];
+        const bool expired = !last->recalled && last->until_ms && last->until_ms <= world_now_ms(run->world);
+        part_recall(model, step->slot, whole, object, doubt);
+        last->recalled &= !expired; /* nothing was left to recall */
+    }
     whole->recalled = !doubt;
     whole->doubted = true;
     (void)model_fact(model, step->slot, TOPIC_WHOLES, false);
