@@ -441,6 +441,9 @@ const struct known known_histories[] = {
      "suspend a1 c; settle; recall c1 o1 value; settle; lose c1; cut a1 a2", CURED},
     {"a publication is recalled after its only part has expired",
      "publish a1 o1 amber all retained; settle; slow d1 40; settle; settle; withdraw a1 o1", CURED},
+    {"a hidden group's member shows the earlier of two versions with one date during their erasure",
+     "group b1 hidden; admit b1 a; admit b1 c; settle; publish a2 o1 red group plain; settle; stop a2; "
+     "publish a1 o1 amber group tied; settle; erase a1 o1 first", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
