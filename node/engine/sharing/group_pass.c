@@ -53,7 +53,7 @@ static bool lacks_old(const struct group_known *known, const struct roster_membe
     return member->since_ms <= arrived_ms && has_missed(known, member->agency_id, arrived_ms);
 }
 
-/* An object is no newer because it has reached this node late, in a replacement, or once more for a node that may have missed it. */
+/* Dates the object by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     const struct sharing *sharing = &passing->sharing;
     const uint64_t cursor = view->cursor, block = recall_first_block(passing->engine, view->head.node_id, view->head.seq);
