@@ -16,6 +16,7 @@
 #include "node/net/proxy.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/runtime/chains.h"
 
 #include <stdlib.h>
 #include <stdio.h>
@@ -101,12 +102,9 @@ static void entries_store(struct engine *engine, const struct action *action) {
 
 /* Stores a chain that grew, or a rival chain that contradicts it. */
 static void chain(struct engine *engine, const struct action *action) {
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    snprintf(name, sizeof name, "%s", action->kind == ACTION_SPLIT ? META_RIVAL_CHAIN : META_CHAIN);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
-    hex_encode(name + strlen(name), bytes_of(action->chain.agency_id, CHAIN_NAME_BYTES));
-    store_batch_meta(batch, name, action->chain.chain);
+    chains_keep(batch, action->chain.agency_id, action->kind == ACTION_SPLIT, action->chain.chain);
     store_commit(engine->store, batch, 0);
     if (action->kind != ACTION_CHAIN) return;
     lost_recall_again(engine);

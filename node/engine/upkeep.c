@@ -28,6 +28,7 @@
 #include "node/store/health.h"
 #include "node/store/keys.h"
 #include "node/engine/sharing/suspensions.h"
+#include "node/engine/runtime/chains.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -42,25 +43,6 @@
 #define STORE_KEY_MS 240000
 
 /* --- the start --- */
-
-static bool chain_take(void *context, const char *key, struct bytes value) {
-    struct engine *engine = context;
-    struct event event = {.kind = EVENT_TRUST};
-    uint8_t id[CHAIN_NAME_BYTES];
-    if (!hex_decode(id, sizeof id, bytes_of_text(key + strlen(META_CHAIN)))) return true;
-    /* Load only the chains of agencies that are still pinned. */
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
-        if (memcmp(gossip_agency(engine->gossip, i)->id, id, sizeof id) != 0) continue;
-        event.trust.chain = value;
-        event.trust.stored = true;
-        enum err err = engine_step(engine, &event);
-        /* A chain that a later card has ruled out or overruled needs no notice. */
-        if (err != OK && err != ERR_SPLIT && err != ERR_CHAIN)
-            engine_notice(engine, "a stored agency chain was refused: %s", err_text(err));
-        break;
-    }
-    return true;
-}
 
 static bool audience_take(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
@@ -161,8 +143,7 @@ static enum err core_open(struct engine *engine, const struct card *own) {
     if (err == OK) err = preshared_load(engine);
     if (err != OK) return err;
     trust_load_all(engine);
-    err = store_meta_each(engine->store, META_CHAIN, chain_take, engine);
-    if (err == OK) err = store_meta_each(engine->store, META_RIVAL_CHAIN, chain_take, engine);
+    err = chains_load(engine);
     buf_clear(&engine->scratch_entry);
     if (err == OK && store_entry(engine->store, engine->node_id, 1, &engine->scratch_entry, &known) == ERR_NOT_FOUND)
         err = genesis_take(engine, own);

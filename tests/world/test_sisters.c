@@ -2,6 +2,8 @@
 #include "node/engine/nodes/erasures.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
+#include "node/engine/memory/address.h"
+#include "node/engine/ownlog/publisher.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -497,6 +499,37 @@ static void test_serves_the_lost_ones(void **state) {
     world_close(world);
 }
 
+static bool with_a(size_t by, size_t whom) { return by == A || whom == A; }
+
+/* The pinned card still lists a node that was revoked since, and the only partner within reach knows nothing of that agency. */
+static void test_knows_revoked_nodes(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 31, with_a);
+    uint8_t revoked[NODE_ID_BYTES];
+    char hex[2 * NODE_ID_BYTES + 1];
+    const size_t heir = sister(world, B);
+    memcpy(revoked, world->nodes[B].engine->node_id, sizeof revoked);
+    hex_encode(hex, bytes_of(revoked, sizeof revoked));
+    world_stop(world, B);
+    world_must(world, heir, "node revoke %s --key %s/root.key", hex, world_dir(world, B));
+    world_run(world, MINUTE);
+    const size_t added = world_join(world, "--from %s", world_dir(world, A));
+    world_cut(world, added, A);
+    world_cut(world, added, heir);
+    world_start(world, added);
+    world_run(world, MINUTE);
+    world_publish(world, added, "first.example", "amber", "b");
+    world_run(world, MINUTE);
+    world_heal(world, added, A);
+    world_heal(world, added, heir);
+    world_run(world, 3 * MINUTE);
+    struct engine *engine = world->nodes[added].engine;
+    for (uint64_t seq = 1; seq <= publisher_of(engine)->head; seq++)
+        assert_false(sent_to_node(&address_of(engine, engine->node_id, seq)->readers, revoked));
+    assert_true(world_finds(world, heir, "first.example"));
+    world_close(world);
+}
+
 static void test_passphrase(void **state) {
     char before[256], after[256];
     (void)state;
@@ -522,6 +555,7 @@ int main(void) {
         world_test(test_decisions_are_shared),   world_test(test_answer_to_another),
         world_test(test_dies_while_it_hears),    world_test(test_dies_while_it_tells),
         world_test(test_erasures_overlap),       world_test(test_unreadable_policy_stays),
+        world_test(test_knows_revoked_nodes),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

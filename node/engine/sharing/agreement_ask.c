@@ -12,6 +12,7 @@
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/origins.h"
+#include "node/engine/runtime/chains.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -224,6 +225,15 @@ static void record_answer(void *context, unsigned kind, struct bytes value, stru
     buf_free(&record);
 }
 
+static void chain_answer(void *context, const struct heard_chain *heard) {
+    struct copying *copying = context;
+    struct buf value = {0};
+    const enum err err = heard_chain_write(&value, heard);
+    if (err == OK) record_answer(copying, COMMON_CHAIN, bytes_of_buf(&value), bytes_of(NULL, 0));
+    if (err != OK) copying->err = err;
+    buf_free(&value);
+}
+
 /* Handles a request of `comity node add`: sends the client all records that this agency's nodes share, such as agreements and
    groups, so that the new node starts with them. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -232,6 +242,9 @@ enum err agreement_ask_copy(struct engine *engine, struct client *client, const 
     common_records_each(engine, record_answer, &copying);
     for (size_t i = 0; i < origins_of(engine)->rows.count; i++)
         record_answer(&copying, COMMON_ORIGIN, records_at(&origins_of(engine)->rows, i), bytes_of(NULL, 0));
+    store_wait(engine->store);
+    const enum err err = chains_each(engine, chain_answer, &copying);
+    if (err != OK) return err;
     return copying.err == OK ? server_counts(client, frame->tag, NULL, 0) : copying.err;
 }
 

@@ -10,6 +10,7 @@
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/shared_pins.h"
 #include "node/engine/sharing/topic.h"
+#include "node/engine/runtime/chains.h"
 
 #include <string.h>
 
@@ -104,6 +105,7 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     case KIND_BLOCK: return sister_block_take(engine, batch, row.value);
     case KIND_ACCESS: return access_take(engine, batch, row.value, origin);
     case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
+    case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
     default: return ERR_VERSION;
     }
 }

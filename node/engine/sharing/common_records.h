@@ -26,6 +26,7 @@ struct store_batch;
 /* kind number of a record that says who changed a grant; such a record is accepted only from DIR/joined, the file with a new node's
    first records, and never from another node's message */
 #define COMMON_ORIGIN 32
+#define COMMON_CHAIN  33 /* only in DIR/joined: runtime/chains.h */
 
 /* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);

@@ -5,7 +5,7 @@
 #include "node/net/address_kind.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/store/keys.h"
+#include "node/engine/runtime/chains.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -65,19 +65,6 @@ static enum err card_take(struct engine *engine, const char *name, const struct 
     entry->by_policy = origin.by_policy;
     introductions_pinned(engine, entry->agency_id);
     return err;
-}
-
-/* An agency that is pinned again later starts from the card that is pinned then. */
-static void chains_forget(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    char hex[2 * CHAIN_NAME_BYTES + 1], name[64];
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) return;
-    hex_encode(hex, bytes_of(agency_id, CHAIN_NAME_BYTES));
-    snprintf(name, sizeof name, META_CHAIN "%s", hex);
-    store_batch_meta_delete(batch, name);
-    snprintf(name, sizeof name, META_RIVAL_CHAIN "%s", hex);
-    store_batch_meta_delete(batch, name);
-    store_commit(engine->store, batch, 0);
 }
 
 /* Forgets an agency that is no longer pinned under any name. Its links are closed in the same step. */

@@ -5,7 +5,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define KNOWN_MAX 200
+#define KNOWN_MAX 300
 
 struct known {
     const char *name, *steps;

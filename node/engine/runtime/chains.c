@@ -1,0 +1,76 @@
+#include "node/engine/runtime/chains.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/store/keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+SCHEMA(heard_chain, FIXED(agency), BOOL(rival), BIN(chain));
+
+static const char *prefix_of(bool rival) { return rival ? META_RIVAL_CHAIN : META_CHAIN; }
+
+static const char *key_of(char key[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *agency, bool rival) {
+    char hex[2 * CHAIN_NAME_BYTES + 1];
+    hex_encode(hex, bytes_of(agency, CHAIN_NAME_BYTES));
+    (void)snprintf(key, STORE_META_KEY_BYTES_MAX + 1, "%s%s", prefix_of(rival), hex);
+    return key;
+}
+
+void chains_keep(struct store_batch *batch, const uint8_t agency[static CHAIN_NAME_BYTES], bool rival, struct bytes chain) {
+    char key[STORE_META_KEY_BYTES_MAX + 1];
+    store_batch_meta(batch, key_of(key, agency, rival), chain);
+}
+
+void chains_forget(struct engine *engine, const uint8_t agency[static CHAIN_NAME_BYTES]) {
+    char key[STORE_META_KEY_BYTES_MAX + 1];
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return;
+    store_batch_meta_delete(batch, key_of(key, agency, false));
+    store_batch_meta_delete(batch, key_of(key, agency, true));
+    store_commit(engine->store, batch, 0);
+}
+
+struct visiting {
+    chains_visit *visit;
+    void *context;
+    bool rival;
+};
+
+static bool row_visit(void *context, const char *key, struct bytes value) {
+    const struct visiting *visiting = context;
+    struct heard_chain heard = {.rival = visiting->rival, .chain = value};
+    if (hex_decode(heard.agency, sizeof heard.agency, bytes_of_text(key + strlen(prefix_of(heard.rival)))))
+        visiting->visit(visiting->context, &heard);
+    return true;
+}
+
+enum err chains_each(struct engine *engine, chains_visit *visit, void *context) {
+    const enum err err = store_meta_each(engine->store, META_CHAIN, row_visit, &(struct visiting){visit, context, false});
+    return err == OK ? store_meta_each(engine->store, META_RIVAL_CHAIN, row_visit, &(struct visiting){visit, context, true}) : err;
+}
+
+static bool is_pinned(const struct engine *engine, const struct heard_chain *heard) {
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++)
+        if (memcmp(gossip_agency(engine->gossip, i)->id, heard->agency, CHAIN_NAME_BYTES) == 0) return true;
+    return false;
+}
+
+static void chain_take(void *context, const struct heard_chain *heard) {
+    struct engine *engine = context;
+    struct event event = {.kind = EVENT_TRUST, .trust = {.chain = heard->chain, .stored = true}};
+    const enum err err = is_pinned(engine, heard) ? engine_step(engine, &event) : OK;
+    /* A chain that a later card has ruled out or overruled needs no notice. */
+    if (err != OK && err != ERR_SPLIT && err != ERR_CHAIN)
+        engine_notice(engine, "a stored agency chain was refused: %s", err_text(err));
+}
+
+enum err chains_load(struct engine *engine) { return chains_each(engine, chain_take, engine); }
+
+enum err chains_adopt(struct engine *engine, struct store_batch *batch, struct bytes record) {
+    struct heard_chain heard;
+    if (!heard_chain_read(&heard, record)) return ERR_FORMAT;
+    chain_take(engine, &heard);
+    if (is_pinned(engine, &heard)) chains_keep(batch, heard.agency, heard.rival, heard.chain);
+    return OK;
+}
