@@ -110,6 +110,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/publish/recall_ask.h"
 #include "node/engine/recall/awaited.h"
+#include "node/engine/recall/secondhand.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -183,6 +184,7 @@ static const struct module list[] = {
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
+    {.name = "second-hand", .arrived = secondhand_arrived, .recalled = secondhand_recalled},
     {.name = "objects that have left lists", STATE(left), .work = left_work, .free = left_free},
     {.name = "recalls of other nodes",
      STATE(awaited),

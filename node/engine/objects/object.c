@@ -11,20 +11,18 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Replaces a share with the object inside, if the object's author is pinned here and allowed this route. */
-static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
-    struct item original;
+enum err object_share_check(struct engine *engine, struct object_view *out, struct item *original, const char **why) {
     struct entry held;
     bool verified;
-    enum err err = share_read(&out->facts, &original, out->item.text);
+    enum err err = share_read(&out->facts, original, out->item.text);
     *why = "it is not well formed";
     if (err != OK) return err;
     const struct agency *author = engine_agency(engine, out->facts.object.entry.agency_id);
     *why = "its author is not pinned here, so that nothing vouches for it";
     if (!author) return ERR_UNKNOWN_AUTHOR;
-    struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, &original),
+    struct share_way way = {out->head.agency_id, engine->agency_id, reshare_admitted(engine, out->head.agency_id, original),
                             out->head.arrived_ms};
-    err = share_verify_once(engine, &out->facts, &original, out->item.text, author, &way, why);
+    err = share_verify_once(engine, &out->facts, original, out->item.text, author, &way, why);
     if (err != OK) return err;
     /* The entry must also match the one stored at that number in the author's log. */
     buf_clear(&engine->scratch_entry);
@@ -32,7 +30,14 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
         store_entry(engine->store, out->facts.object.entry.node_id, out->facts.object.entry.seq, &engine->scratch_entry, &verified);
     if (err == OK) err = entry_parse(&held, bytes_of_buf(&engine->scratch_entry));
     *why = "it contradicts its author's log";
-    if (err == OK && memcmp(held.id, out->facts.object.entry.id, HASH_BYTES) != 0) return ERR_FORK;
+    return err == OK && memcmp(held.id, out->facts.object.entry.id, HASH_BYTES) != 0 ? ERR_FORK : OK;
+}
+
+/* Replaces a share with the object inside. */
+static enum err unwrap(struct engine *engine, struct object_view *out, const char **why) {
+    struct item original;
+    const enum err err = object_share_check(engine, out, &original, why);
+    if (err != OK) return err;
     *why = "its author recalled it";
     if (reshare_was_recalled(engine, out->facts.object.entry.node_id, out->facts.object.entry.seq, out->facts.item_index))
         return ERR_REVOKED;

@@ -55,4 +55,7 @@ uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static N
 struct version object_version(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
                               const struct share_facts *share);
 
+/* Is the author of the share in `out->head` and `out->item` pinned here, and has it allowed this route? Sets `out->facts`. */
+enum err object_share_check(struct engine *engine, struct object_view *out, struct item *original, const char **why) MUST_USE;
+
 #endif

@@ -164,15 +164,17 @@ bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGEN
     return marks_decode(&marks, original->marks) == OK && groups_passes(engine, marks.group, via);
 }
 
-bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index) {
+bool recall_item_follow(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *seq, uint32_t *index) {
     struct recall_row row;
-    while (recall_row_get(engine, node_id, seq, &row) == OK) {
-        if (recall_marked(&row.recall, index)) return true;
-        /* Follow the item into the block that republishes the items left after this partial recall. Stop unless that is a later
-           block: the block numbers then only grow, so the loop ends. */
-        if (row.recall.replacement <= seq) return false;
-        index = recall_index_behind(&row.recall, index);
-        seq = row.recall.replacement;
+    while (recall_row_get(engine, node_id, *seq, &row) == OK) {
+        if (recall_marked(&row.recall, *index)) return false;
+        if (row.recall.replacement <= *seq) break; /* so the numbers only grow, and the loop ends */
+        *index = recall_index_behind(&row.recall, *index);
+        *seq = row.recall.replacement;
     }
-    return false;
+    return true;
+}
+
+bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index) {
+    return !recall_item_follow(engine, node_id, &seq, &index);
 }

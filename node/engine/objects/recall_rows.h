@@ -70,6 +70,8 @@ void recall_remains_owe(struct engine *engine, struct store_batch *batch, const 
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
 /* The block in which the items of this one were first published: itself, unless it is a replacement. */
 uint64_t recall_first_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+/* Follows an item through the replacements of its block. False: it was recalled from the place that is returned. */
+bool recall_item_follow(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *seq, uint32_t *index);
 /* Did the author recall item `index` of this block? Also follows the item into later blocks, in which it was republished after
    other items of its block were recalled. */
 bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);

@@ -15,6 +15,7 @@
 #include "node/engine/recall/inherited.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/engine/policy/kept.h"
+#include "node/engine/recall/secondhand.h"
 
 #include <string.h>
 
@@ -125,7 +126,8 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
                             const struct held_version *last, enum tombstone_cause cause) {
     struct end end = end_before(engine, name, &last->version);
     const uint64_t now_ms = end.at_ms;
-    if (cause == TOMBSTONE_RECALL) end.at_ms = ending_of(engine)->recall_written_ms;
+    if (cause == TOMBSTONE_RECALL)
+        end.at_ms = last->version.passed_on ? last->version.written_ms : ending_of(engine)->recall_written_ms;
     if (!standing_in_force(ends_of(engine, name), &end)) return;
     if (author_is_ours(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
         end.kind = END_RECALLED;
@@ -185,8 +187,9 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
     if ((ending->recall_for_lost || ending->recall_written_ms != 0) && !statement_is(item->type))
         lost_end_renew(engine, batch, object);
-    if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
+    if (passed_on) secondhand_leaves(engine, batch, &facts, object->cursor);
+    if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
     const struct held_versions held = held_rivals(engine, item->id);
@@ -208,6 +211,13 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
         expiry_follows(engine, batch, name, &last.version);
     else if (!alone)
         removal_follows(engine, batch, name, &last, cause);
+}
+
+void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct held_version *last) {
+    const struct held_version *current = held_current(held_rivals(engine, id), last->author);
+    if (!current || current->version.modified_ms > last->version.modified_ms) return;
+    if (current->version.written_ms <= last->version.written_ms)
+        removal_follows(engine, batch, (struct object_name){last->author, id}, last, TOMBSTONE_RECALL);
 }
 
 static bool has_implied(struct ends ends) {

@@ -11,6 +11,7 @@
 #include "node/engine/recall/recalls.h"
 
 struct arrived;
+struct held_version;
 
 /* What readers are told with the recall. */
 struct ending_reason {
@@ -67,6 +68,8 @@ void ending_one(struct engine *engine, struct store_batch *batch, struct object_
 /* Call before an item is removed from its page. If it is its object's current version, or that cannot be read, the older ones
    end. */
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause);
+/* The same for a version that was passed on, when its author recalls it. */
+void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct held_version *last);
 /* Call for each notice of a recall. It may say that the older versions are to stay. */
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice);

@@ -443,7 +443,13 @@ const struct known known_histories[] = {
      "publish a1 o1 amber all retained; settle; slow d1 40; settle; settle; withdraw a1 o1", CURED},
     {"a hidden group's member shows the earlier of two versions with one date during their erasure",
      "group b1 hidden; admit b1 a; admit b1 c; settle; publish a2 o1 red group plain; settle; stop a2; "
-     "publish a1 o1 amber group tied; settle; erase a1 o1 first", OPEN},
+     "publish a1 o1 amber group tied; settle; erase a1 o1 first", CURED},
+    {"a member goes back to the older version, while the admin has yet to recall its copy",
+     "group b1 hidden; admit b1 a; admit b1 c; settle; publish a2 o1 amber group plain; settle; stop a2; "
+     "publish a1 o12 amber group value; settle; stop b1; recall a1 o2 id; settle; recall a1 o1 id; settle", CURED},
+    {"a second-hand reader goes back to the version that it had from the author",
+     "publish a2 o1 green bc plain; settle; stop a2; publish a1 o1 green b value; settle; share b1 o1 c; settle; "
+     "recall a1 o1 id; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

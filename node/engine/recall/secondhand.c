@@ -1,0 +1,93 @@
+#include "node/engine/recall/secondhand.h"
+
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+#include "node/engine/objects/held.h"
+#include "node/engine/objects/object.h"
+#include "node/formats/table/generate.h"
+#include "node/engine/runtime/list_rows.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+static void key_of(char key[static RECALL_META_BYTES], const uint8_t *node_id, uint64_t block, uint32_t index) {
+    recall_meta_name(key, META_SECONDHAND, node_id, block);
+    (void)snprintf(key + strlen(key), sizeof "/0000", "/%04x", index & UINT16_MAX);
+}
+
+/* False: the author has recalled the item. */
+static bool key_today(struct engine *engine, char key[static RECALL_META_BYTES], const struct share_facts *share) {
+    uint64_t block = share->object.entry.seq;
+    uint32_t index = share->item_index;
+    const bool stands = recall_item_follow(engine, share->object.entry.node_id, &block, &index);
+    key_of(key, share->object.entry.node_id, block, index);
+    return stands;
+}
+
+void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    char key[RECALL_META_BYTES];
+    struct share_facts share;
+    struct item inside;
+    if (!bytes_equal_text(object->item->type, SHARE_TYPE) || author_is_ours(engine, object->head->agency_id)) return;
+    if (share_read(&share, &inside, object->item->text) == OK && key_today(engine, key, &share))
+        meta_numbers_put(batch, key, &object->cursor, 1);
+}
+
+/* A forged share must not end anything. */
+static void older_end(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+    struct object_view view;
+    struct item original;
+    uint8_t id[ITEM_ID_BYTES_MAX]; /* other pages are read */
+    const char *why;
+    if (store_item(engine->store, cursor, &view.head, &view.item, &view.encoded) != OK) return;
+    if (object_share_check(engine, &view, &original, &why) != OK) return;
+    struct held_version last = {.version = object_version(engine, &view.head, cursor, &original, &view.facts)};
+    memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
+    if (original.modified_ms == 0 || generate_made(last.author, &original)) return;
+    ending_follows_share(engine, batch, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size), &last);
+}
+
+void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor) {
+    char key[RECALL_META_BYTES];
+    uint64_t last;
+    const bool stands = key_today(engine, key, share);
+    if (meta_numbers(engine->store, key, &last, 1) != OK || last != cursor) return;
+    store_batch_meta_delete(batch, key);
+    if (!stands) older_end(engine, batch, cursor); /* both recalls have come together */
+}
+
+struct following {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *node_id;
+    const struct recall *recall;
+};
+
+static enum err row_follow(void *context, const char *key, struct bytes value) {
+    const struct following *following = context;
+    const struct recall *recall = following->recall;
+    const uint32_t index = (uint32_t)strtoul(strrchr(key, '/') + 1, NULL, 16);
+    char moved[RECALL_META_BYTES];
+    if (value.size != 8) return ERR_CORRUPT;
+    if (!recall_marked(recall, index) && recall->replacement == 0) return OK;
+    store_batch_meta_delete(following->batch, key);
+    if (recall_marked(recall, index)) {
+        older_end(following->engine, following->batch, get_be64(value.data));
+        return OK;
+    }
+    key_of(moved, following->node_id, recall->replacement, recall_index_behind(recall, index));
+    store_batch_meta(following->batch, moved, value);
+    return OK;
+}
+
+void secondhand_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
+    char prefix[RECALL_META_BYTES];
+    recall_meta_name(prefix, META_SECONDHAND, node_id, recall->block);
+    const enum err err = meta_load(engine->store, prefix, row_follow, &(struct following){engine, batch, node_id, recall});
+    if (err != OK)
+        engine_tell(engine, LOG_RECALL_FAILED, NULL,
+                    "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
+}

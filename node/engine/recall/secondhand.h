@@ -1,0 +1,18 @@
+/* secondhand: leads from an author's block to the shares in which this node got its items. The author's recall hides such a share
+   at once, before the agency in between has recalled it. The older versions have to end in that moment too (ending.h).
+
+   Meta key "second/NODE/BLOCK/INDEX", for the item's place in the author's log today: the cursor of its last share. */
+#ifndef NODE_SECONDHAND_H
+#define NODE_SECONDHAND_H
+
+#include "gossip/statements/share.h"
+#include "node/engine/recall/recalls.h"
+
+struct arrived;
+
+void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void secondhand_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
+/* Call before a share leaves its page. */
+void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor);
+
+#endif
