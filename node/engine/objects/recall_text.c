@@ -40,4 +40,4 @@ SCHEMA_EITHER(recall_receipt, 6, receipt_sound, UINT(form, RECALL_RECEIPT, RECAL
               UINT(count), UINT(state, RECALL_WITHDRAWN, RECALL_KEPT), UINT(time_ms), FIXED(via),
               UINT(index, 0, BLOCK_ITEMS_MAX - 1));
 
-SCHEMA(recall_receipt_ask, IS(1), FIXED(node_id), UINT(block));
+SCHEMA(recall_receipt_ask, IS(1), FIXED(node_id), UINT(block), FIXED_OR_EMPTY(via), UINT(index, 0, UINT16_MAX));

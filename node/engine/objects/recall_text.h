@@ -66,6 +66,8 @@ SCHEMA_FOR(recall_receipt);
 struct recall_receipt_ask {
     uint8_t node_id[NODE_ID_BYTES]; /* the author's node */
     uint64_t block;
+    uint8_t via[AGENCY_ID_BYTES]; /* as in the last receipt of a second-hand reader; otherwise zeros */
+    uint32_t index;               /* likewise; otherwise 65535 */
 };
 SCHEMA_FOR(recall_receipt_ask);
 

@@ -97,8 +97,8 @@ struct counting {
 static void reader_count(void *context, const struct recall_reader *reader) {
     struct counting *counting = context;
     counting->waiting += reader->awaited;
-    if (counting->asks && reader->awaited && !reader->unknown && reader->receipt.index == RECEIPT_DIRECT)
-        counting->asked |= recall_receipt_ask(counting->engine, counting->block, reader->receipt.node_id);
+    if (counting->asks && reader->awaited && !reader->unknown)
+        counting->asked |= recall_receipt_ask(counting->engine, counting->block, &reader->receipt);
 }
 
 /* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. */

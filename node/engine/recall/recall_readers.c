@@ -6,7 +6,6 @@
 #include "gossip/records/features.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/announced.h"
-#include "node/engine/memory/address.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -58,22 +57,11 @@ static const struct agency *agency_of(const struct engine *engine, const uint8_t
     return gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
 }
 
-/* A second-hand reader's last receipt may have been lost with the block's node, and cannot be asked for. But the agency in between
-   reports "erased" only when it has that receipt itself (passed_on.h). */
-static bool is_vouched(const struct listing *listing, const struct receipt *receipt) {
-    const struct agency *via = receipt->index != RECEIPT_DIRECT ? engine_agency(listing->engine, receipt->via) : NULL;
-    if (!via || !address_retired(listing->engine, listing->recalled.by)) return false;
-    for (size_t i = 0; i < via->node_count; i++)
-        if (!via->nodes[i].revoked && receipt_of(listing, via->nodes[i].id).state == RECALL_ERASED)
-            return announced_agency(listing->engine, via, FEATURE_RECEIPT_ASK);
-    return false;
-}
-
 static void reader_tell(const struct listing *listing, struct receipt receipt) {
     static const char *const texts[] = {"not reached", "withdrawn", "erased", "kept: court order"};
     const struct agency *agency = agency_of(listing->engine, receipt.node_id);
     const struct agency_node *node = agency ? agency_node_find(agency, receipt.node_id) : NULL;
-    const bool answered = receipt.state == RECALL_ERASED || receipt.state == RECALL_KEPT || is_vouched(listing, &receipt);
+    const bool answered = receipt.state == RECALL_ERASED || receipt.state == RECALL_KEPT;
     struct recall_reader reader = {.receipt = receipt, .state = texts[receipt.state]};
     reader.agency = agency ? engine_agency_name(listing->engine, agency->id) : NULL;
     reader.maker = memcmp(receipt.node_id, listing->recalled.by, NODE_ID_BYTES) == 0;

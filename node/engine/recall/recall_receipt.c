@@ -220,11 +220,13 @@ static void ask_answer(struct engine *engine, struct store_batch *batch, const s
     if (row.state != RECALL_NOTED) repeat(engine, batch, ask->node_id, &row, asker);
 }
 
-bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]) {
-    struct recall_receipt_ask ask = {.block = block.seq};
+bool recall_receipt_ask(struct engine *engine, struct own_block block, const struct receipt *last) {
+    struct recall_receipt_ask ask = {.block = block.seq, .index = last->index};
+    const uint8_t *reader = last->node_id;
     struct gossip_log_view log;
     uint32_t features;
     memcpy(ask.node_id, block.node_id, NODE_ID_BYTES);
+    memcpy(ask.via, last->via, AGENCY_ID_BYTES);
     if (memcmp(reader, engine->node_id, NODE_ID_BYTES) == 0) {
         ask_answer(engine, NULL, &ask, engine->agency_id, reader);
         return true;
@@ -244,9 +246,31 @@ bool recall_receipt_ask(struct engine *engine, struct own_block block, const uin
     return statement_publish(engine, NULL, &statement) == OK;
 }
 
+/* The asker has this node's "withdrawn", and lacks its "erased". */
+static void relayed_answer(struct engine *engine, struct store_batch *batch, const struct recall_receipt_ask *ask,
+                           const struct statement_seen *seen) {
+    struct recall_receipt receipt = {.form = RECALL_RECEIPT_PASSED_ON,
+                                     .block = ask->block,
+                                     .count = 1,
+                                     .state = RECALL_ERASED,
+                                     .time_ms = engine_wall_ms(engine),
+                                     .index = ask->index};
+    struct gossip_log_view log;
+    if (!gossip_log_find(engine->gossip, ask->node_id, &log) || memcmp(log.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0)
+        return;
+    if (log.head_durable < ask->block || relayed_receipt_owed(engine, ask)) return;
+    memcpy(receipt.node_id, ask->node_id, NODE_ID_BYTES);
+    memcpy(receipt.via, ask->via, AGENCY_ID_BYTES);
+    send(engine, batch, &receipt, seen->agency_id, seen->node_id, true);
+}
+
 void recall_receipt_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct recall_receipt_ask ask;
-    if (recall_receipt_ask_read(&ask, seen->item->text)) ask_answer(engine, batch, &ask, seen->agency_id, seen->node_id);
+    if (!recall_receipt_ask_read(&ask, seen->item->text)) return;
+    if (ask.index == RECEIPT_DIRECT)
+        ask_answer(engine, batch, &ask, seen->agency_id, seen->node_id);
+    else
+        relayed_answer(engine, batch, &ask, seen);
 }
 
 struct repeating {

@@ -243,6 +243,8 @@ void withdraw_commit(struct engine *engine, struct store_batch *batch);
 void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                                uint64_t block, const uint8_t via[static AGENCY_ID_BYTES], const struct recall_place *place,
                                const struct recall *marked);
+/* Has this node yet to erase a share of that item, or cannot it tell? */
+bool relayed_receipt_owed(struct engine *engine, const struct recall_receipt_ask *ask);
 void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
 

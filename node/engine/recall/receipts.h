@@ -32,7 +32,7 @@ void recall_receipts_again(struct engine *engine, struct store_batch *batch, con
 enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES],
                                        const struct recall_row *row);
 /* Asks a node for its receipt: it may have sent one in vain, or not know that it counts as a reader. False: it cannot be asked. */
-bool recall_receipt_ask(struct engine *engine, struct own_block block, const uint8_t reader[static NODE_ID_BYTES]);
+bool recall_receipt_ask(struct engine *engine, struct own_block block, const struct receipt *last);
 statement_handler recall_receipt_take, recall_receipt_asked;
 /* Merges a receipt with the earlier ones of its reader, in whatever order they come. */
 enum err receipt_keep(struct engine *engine, struct store_batch *batch, struct own_block block,

@@ -84,3 +84,26 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
     }
     buf_free(&rows);
 }
+
+struct search {
+    struct engine *engine;
+    const struct recall_receipt_ask *ask;
+};
+
+static enum err rows_search(void *context, const char *key, struct bytes rows) {
+    const struct search *search = context;
+    (void)key;
+    for (struct cursor cursor = cursor_of(rows); cursor.left >= ROW_BYTES;) {
+        const uint8_t *node_id = cursor_take(&cursor, AGENCY_ID_BYTES + NODE_ID_BYTES).data + AGENCY_ID_BYTES;
+        uint64_t block = cursor_u64(&cursor);
+        uint32_t index = cursor_u32(&cursor);
+        if (memcmp(node_id, search->ask->node_id, NODE_ID_BYTES) != 0) continue;
+        (void)recall_item_follow(search->engine, node_id, &block, &index);
+        if (block == search->ask->block && index == search->ask->index) return ERR_EXISTS;
+    }
+    return OK;
+}
+
+bool relayed_receipt_owed(struct engine *engine, const struct recall_receipt_ask *ask) {
+    return meta_load(engine->store, META_RECEIPT_OWED, rows_search, &(struct search){engine, ask}) != OK;
+}

@@ -450,6 +450,8 @@ const struct known known_histories[] = {
     {"a second-hand reader goes back to the version that it had from the author",
      "publish a2 o1 green bc plain; settle; stop a2; publish a1 o1 green b value; settle; share b1 o1 c; settle; "
      "recall a1 o1 id; settle", CURED},
+    {"a second-hand reader's last receipt is lost while it has unpinned the author",
+     "publish b1 o0 green ac plain; settle; share c1 o0 a; settle; unpin a2 b; stop a1; settle; recall b1 o0 id", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
