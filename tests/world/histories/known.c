@@ -417,8 +417,8 @@ const struct known known_histories[] = {
     {"a restored node of a hidden group's admin passes an old object to a new member",
      "group a1 hidden; admit a1 b; settle; backup a2; publish b1 o0 amber group plain; days 1; admit a1 d; settle; "
      "lose a2; restore a2", CURED},
-    {"an only node that is restored after 75 days erases its copy, and not the original",
-     "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", OPEN},
+    {"`only-node`: readers keep what their author has lost after 75 days",
+     "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", CURED},
     {"two acts wait for a second person",
      "two-persons b1; publish b1 o12 green a plain; crash b1 6; erase b1 o1 first; erase b1 o2 newest", CURED},
     {"a member leaves while the admin is off",
@@ -452,6 +452,9 @@ const struct known known_histories[] = {
      "recall a1 o1 id; settle", CURED},
     {"a second-hand reader's last receipt is lost while it has unpinned the author",
      "publish b1 o0 green ac plain; settle; share c1 o0 a; settle; unpin a2 b; stop a1; settle; recall b1 o0 id", CURED},
+    {"`only-node`: a second restore from one backup loses the rest of a partly recalled block",
+     "backup b1; publish b1 o12 amber acd plain; lose b1; restore b1; publish b1 o1 green all retained; lose b1; "
+     "restore b1; publish b1 o2 green a revoked", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -18,6 +18,7 @@ static bool informed(const struct model *model, unsigned slots, const struct obj
 
 /* The version ends at this agency: surely, or perhaps if there is an exemption. */
 static void end(struct claim *claim, enum end cause, enum exemption exemption) {
+    if (!exemption && claim->orphan) exemption = EXEMPT_ONLY_NODE;
     if (exemption) claim->may_end = exemption;
     if (!exemption && (!claim->ended || claim->ended == END_NARROWED)) claim->ended = cause;
 }
@@ -370,6 +371,16 @@ static bool informed_by_backup(const struct model *model, unsigned slot, const s
     return true;
 }
 
+/* May an object that was published together with this version have ended? */
+static bool block_touched(struct model *model, const struct version *version) {
+    EACH_OBJECT (object, model)
+        for (const struct version *other = object->versions; other < object->versions + object->count; other++)
+            if (other != version && other->slot == version->slot && other->modified_ms == version->modified_ms &&
+                (object->taken_back || other != newest(object)))
+                return true;
+    return false;
+}
+
 /* A restored node recovers all that somebody else can give it. */
 void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     unsigned agency = agency_of(slot);
@@ -384,7 +395,12 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
             bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
             bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
-            lost |= own && only && !version->recalled && version->modified_ms + PAYLOAD_MS < now_ms;
+            /* Its payload has expired, or may have gone with a recall after an earlier restore. */
+            const bool gone =
+                own && only && !version->recalled &&
+                (version->modified_ms + PAYLOAD_MS < now_ms || (version->unaddressed && block_touched(model, version)));
+            EACH_AGENCY (reader) version->claims[reader].orphan |= gone && missing && reader != agency;
+            lost |= gone;
             version->unaddressed |= own && only && !informed_by_backup(model, slot, object);
             if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);
