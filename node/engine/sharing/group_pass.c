@@ -53,6 +53,12 @@ static bool lacks_old(const struct group_known *known, const struct roster_membe
     return member->since_ms <= arrived_ms && has_missed(known, member->agency_id, arrived_ms);
 }
 
+/* An author's clock may be behind. But what is dated before this node's start may just as well be that old. */
+static uint64_t written_by(const struct engine *engine, uint64_t written_ms) {
+    const uint64_t running_ms = engine_monotonic_ms(engine) - engine->started_monotonic_ms;
+    return written_ms + running_ms < engine_wall_ms(engine) ? written_ms : written_ms + CLOCKS_MS;
+}
+
 /* Dates the object by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     const struct sharing *sharing = &passing->sharing;
@@ -66,8 +72,8 @@ static uint64_t published_by(const struct passing *passing, const struct object_
             memcmp(each->group_id, passing->known->id, HASH_BYTES) == 0 &&
             memcmp(each->author, sharing->author, AGENCY_ID_BYTES) == 0 &&
             store_page_head(passing->engine->store, each->cursor, &head) == OK)
-            return MIN(head.arrived_ms, each->version.written_ms + CLOCKS_MS);
-    return written_ms + CLOCKS_MS;
+            return MIN(head.arrived_ms, written_by(passing->engine, each->version.written_ms));
+    return written_by(passing->engine, written_ms);
 }
 
 /* Has the group a later version? A member that may not have that one has lost this one too. */

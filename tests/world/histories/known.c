@@ -455,6 +455,8 @@ const struct known known_histories[] = {
     {"`only-node`: a second restore from one backup loses the rest of a partly recalled block",
      "backup b1; publish b1 o12 amber acd plain; lose b1; restore b1; publish b1 o1 green all retained; lose b1; "
      "restore b1; publish b1 o2 green a revoked", CURED},
+    {"a restored admin passes an object to a member that joined seconds after it",
+     "group a1 hidden; admit a1 b; settle; publish b1 o0 amber group plain; backup a1; settle; admit a2 d; lose a1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
