@@ -127,7 +127,7 @@ static void ranks_restore(struct engine *engine, struct version *versions, size_
     if (count < 2 || versions[count - 2].modified_ms != versions[count - 1].modified_ms) return;
     for (size_t i = count; i-- > 0 && versions[i].modified_ms == versions[count - 1].modified_ms;) {
         struct version *version = &versions[i];
-        const uint64_t first = recall_first_block(engine, version->node_id, version->seq);
+        const uint64_t first = recall_first_block(engine, version->node_id, version->seq, &version->index);
         if (first != version->seq) version->written_ms = object_written_ms(engine, version->node_id, first, version->written_ms);
         version->seq = first;
     }

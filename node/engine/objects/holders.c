@@ -67,12 +67,23 @@ static bool is_stored(struct held_versions held, const struct item_place *place)
     return false;
 }
 
+/* This node may have another node's item only from a replacement. The agency's facts name its first place. */
+static struct item_place first_place(const struct engine *engine, const struct held_version *version) {
+    struct item_place place = {.seq = version->seq, .index = version->version.index};
+    memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
+    if (memcmp(place.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+        place.seq = recall_first_block(engine, place.node_id, place.seq, &place.index);
+    return place;
+}
+
 enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
                         struct buf *places) {
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     struct buf all = {0};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
+    const struct item_place first = first_place(engine, version);
     enum err err = copied_to(engine, &place, &all);
+    if (err == OK && first.seq != place.seq) err = copied_to(engine, &first, &all);
     /* A copy leads to its original, and that to the copies for partners. */
     for (size_t at = 0, direct = all.size; err == OK && at < direct; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
@@ -100,11 +111,11 @@ static void copies_add(struct engine *engine, struct holders *holders, struct he
 }
 
 static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version,
-                       const struct addressed *block) {
+                       const struct addressed *block, uint32_t index) {
     if (holders->addressed && !block->has_address) return;
     holders->shown = version;
     holders->addressed = block->has_address;
-    if (block->has_address) holders->effect = address_effect(&block->address, version->version.index);
+    if (block->has_address) holders->effect = address_effect(&block->address, index);
     buf_clear(&holders->withheld);
     buf_put(&holders->withheld, block->address.withheld);
     if (!block->has_address && memcmp(version->node_id, engine->node_id, NODE_ID_BYTES) == 0)
@@ -140,13 +151,15 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
     for (size_t i = first_from(held, modified_ms); i < held.count && held.list[i].version.modified_ms == modified_ms; i++) {
         const struct held_version *version = &held.list[i];
         if (!holders_own(engine, version) || (like && !is_like(engine, version, like))) continue;
-        const struct addressed *block = address_of(engine, version->node_id, version->seq);
+        const struct item_place first = first_place(engine, version);
+        if (first.seq != version->seq) readers_add(engine, out, address_of(engine, version->node_id, version->seq));
+        const struct addressed *block = address_of(engine, version->node_id, first.seq);
         out->unknown |= !block->has_readers;
         out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
         out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
         readers_add(engine, out, block);
         waiting_add(engine, out, &block->address, version->cursor);
-        if (version->shown) shown_note(engine, out, version, block);
+        if (version->shown) shown_note(engine, out, version, block, first.index);
         copies_add(engine, out, held, version);
     }
     if (out->agencies.failed || out->nodes.failed || out->withheld.failed)

@@ -100,7 +100,15 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
 }
 
 /* A replacement's RECALL is the next entry. */
-uint64_t recall_first_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+/* The inverse of recall_index_behind. */
+static uint32_t index_before(const struct recall *recall, uint32_t behind) {
+    uint32_t index = 0;
+    while (index + 1 < BLOCK_ITEMS_MAX && (recall_marked(recall, index) || behind-- > 1)) index++;
+    return index;
+}
+
+uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+                            uint32_t *index) {
     struct buf bytes = {0};
     struct entry entry;
     struct recall recall;
@@ -111,6 +119,7 @@ uint64_t recall_first_block(struct engine *engine, const uint8_t node_id[static 
         if (entry_parse(&entry, bytes_of_buf(&bytes)) != OK || entry.type != ENTRY_RECALL) break;
         if (recall_read(&recall, entry.seq, entry.body) != OK || recall.replacement != seq) break;
         seq = recall.block;
+        if (index) *index = index_before(&recall, *index);
     }
     buf_free(&bytes);
     return seq;

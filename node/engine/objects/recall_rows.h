@@ -68,8 +68,10 @@ void recall_remains_owe(struct engine *engine, struct store_batch *batch, const 
                         const struct recall *recall, const uint8_t *agency_id, unsigned flags);
 /* Do the rules of the object's group allow the agency `via` to re-share this object? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
-/* The block in which the items of this one were first published: itself, unless it is a replacement. */
-uint64_t recall_first_block(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+/* The block in which the items of this one were first published: itself, unless it is a replacement. `index` follows an
+   item there, and may be null. */
+uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+                            uint32_t *index);
 /* Follows an item through the replacements of its block. False: it was recalled from the place that is returned. */
 bool recall_item_follow(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *seq, uint32_t *index);
 /* Did the author recall item `index` of this block? Also follows the item into later blocks, in which it was republished after

@@ -62,7 +62,7 @@ static uint64_t written_by(const struct engine *engine, uint64_t written_ms) {
 /* Dates the object by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     const struct sharing *sharing = &passing->sharing;
-    const uint64_t cursor = view->cursor, block = recall_first_block(passing->engine, view->head.node_id, view->head.seq);
+    const uint64_t cursor = view->cursor, block = recall_first_block(passing->engine, view->head.node_id, view->head.seq, NULL);
     const uint64_t written_ms = object_written_ms(passing->engine, view->head.node_id, block, view->head.arrived_ms);
     const struct held_versions held = held_rivals(passing->engine, sharing->item.id);
     struct page_head head;
@@ -76,10 +76,11 @@ static uint64_t published_by(const struct passing *passing, const struct object_
     return written_by(passing->engine, written_ms);
 }
 
-/* Has the group a later version? A member that may not have that one has lost this one too. */
+/* Is there a stricter version, or a later one for the group? A member that may not have that one has lost this one too. */
 static bool is_replaced(const struct passing *passing) {
     const struct sharing *sharing = &passing->sharing;
     const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
+    if (current && current->version.tlp > sharing->item.tlp) return true;
     if (!current || !current->grouped || memcmp(current->group_id, passing->known->id, HASH_BYTES) != 0) return false;
     return current->version.modified_ms > sharing->item.modified_ms || current->version.tlp != sharing->item.tlp;
 }

@@ -75,7 +75,10 @@ void makeup_addressed(struct engine *engine, struct store_batch *batch, const st
     uint64_t cursor;
     uint32_t items;
     if (fact->key.size != NODE_ID_BYTES + 8) return;
-    if (!store_block(engine->store, fact->key.data, get_be64(fact->key.data + NODE_ID_BYTES), &cursor, &items)) return;
+    struct recall_row row;
+    for (uint64_t seq = get_be64(fact->key.data + NODE_ID_BYTES); !store_block(engine->store, fact->key.data, seq, &cursor, &items);
+         seq = row.recall.replacement)
+        if (recall_row_get(engine, fact->key.data, seq, &row) != OK || row.recall.replacement <= seq) return;
     spans_put(engine, &makeup_of(engine)->unreviewed, cursor, cursor + items);
     if (cursor < makeup_of(engine)->reviewed) reviewed_keep(engine, batch, cursor);
 }
@@ -190,8 +193,9 @@ static enum err page_review(struct reviewing *reviewing) {
     const struct page_head *head = &reviewing->head;
     if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 || owed_is_copy(engine, head->cursor)) return OK;
     if (revocation_hides(engine, head->node_id, head->seq)) return OK;
-    const struct addressed *block = address_of(engine, head->node_id, head->seq);
-    const bool judges = block->has_address && any_effect(&block->address, head);
+    const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
+    const struct addressed *block = address_of(engine, head->node_id, first);
+    const bool judges = block->has_address && (first != head->seq || any_effect(&block->address, head));
     bool files = block->has_address && address_retired(engine, head->node_id);
     buf_clear(&reviewing->withheld);
     buf_put(&reviewing->withheld, block->address.withheld);
