@@ -111,6 +111,7 @@
 #include "node/engine/publish/recall_ask.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/secondhand.h"
+#include "node/engine/sharing/reshare.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -305,7 +306,7 @@ static const struct module list[] = {
      .matters = corrections_matters,
      CLIENT(correcting),
      .left = correcting_left},
-    {.name = "re-shares", .work = reshare_pump},
+    {.name = "re-shares", .work = reshare_pump, .withdrawn = reshare_withdrawn},
     {.name = "sightings", .work = sightings_pump},
     {.name = "sources",
      LATE_STATE(sources),

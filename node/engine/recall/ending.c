@@ -204,9 +204,9 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     memcpy(last.author, passed_on ? facts.object.entry.agency_id : object->head->agency_id, AGENCY_ID_BYTES);
     memcpy(last.node_id, object->head->node_id, NODE_ID_BYTES);
     const struct object_name name = {last.author, item->id};
-    /* Whoever passed an object on takes back its own copy only. And each list is meant for its own recipients, so its version of a
-       value does not replace those of other lists. */
-    const bool alone = (passed_on && cause == TOMBSTONE_RECALL) || item->modified_ms == 0 || generate_made(last.author, item);
+    /* A share that could not be judged may be forged. And each list is meant for its own recipients, so its version of a value
+       does not replace those of other lists. */
+    const bool alone = (passed_on && held.err != OK) || item->modified_ms == 0 || generate_made(last.author, item);
     if (expires)
         expiry_follows(engine, batch, name, &last.version);
     else if (!alone)

@@ -266,9 +266,9 @@ bool reshare_any(struct engine *engine, struct bytes id) {
 }
 
 /* If the row at `index` is about a version of the object that this node passed on, gets the row, that version's `modified` and the
-   nodes that received it. `any`: also if another own node did. */
+   agencies that received it, pinned or not. `any`: also if another own node did. */
 static bool row_passed(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, bool any, struct share_row *row,
-                       uint64_t *modified_ms, struct buf *nodes) {
+                       uint64_t *modified_ms, struct buf *agencies) {
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
@@ -282,44 +282,71 @@ static bool row_passed(struct engine *engine, size_t index, const uint8_t *autho
     if (err != OK || share_read(&facts, &original, item.text) != OK) return false;
     *modified_ms = original.modified_ms;
     const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
-    buf_clear(nodes);
-    for (size_t i = 0; i < readers->count; i++) buf_put_raw(nodes, readers->list[i].node_id, NODE_ID_BYTES);
+    buf_clear(agencies);
+    for (size_t i = 0; i < readers->count; i++) {
+        struct gossip_log_view log;
+        const bool pinned = gossip_log_find(engine->gossip, readers->list[i].node_id, &log);
+        buf_put_raw(agencies, pinned ? log.agency_id : readers->list[i].agency_id, AGENCY_ID_BYTES);
+    }
     return true;
+}
+
+static bool among(const struct buf *agencies, const uint8_t *id) {
+    return exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])agencies->data, agencies->size / AGENCY_ID_BYTES, id);
 }
 
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers) {
     struct share_row row;
-    struct buf nodes = {0}, older = {0}, current = {0};
+    struct buf agencies = {0}, older = {0}, current = {0};
     uint64_t passed_ms;
     for (size_t i = 0; i < share_rows_of(engine)->count; i++)
-        if (row_passed(engine, i, author, id, any, &row, &passed_ms, &nodes))
-            buf_put(passed_ms < modified_ms ? &older : &current, bytes_of_buf(&nodes));
-    for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++) {
-        const struct agency *agency = gossip_agency(engine->gossip, k);
-        if (!exchange_is_reader(agency, bytes_of_buf(&older)) || exchange_is_reader(agency, bytes_of_buf(&current))) continue;
-        if (memcmp(agency->id, author, AGENCY_ID_BYTES) != 0 &&
-            !exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])readers->data, readers->size / AGENCY_ID_BYTES, agency->id))
-            buf_put_raw(readers, agency->id, AGENCY_ID_BYTES);
+        if (row_passed(engine, i, author, id, any, &row, &passed_ms, &agencies))
+            buf_put(passed_ms < modified_ms ? &older : &current, bytes_of_buf(&agencies));
+    for (size_t at = 0; at < older.size; at += AGENCY_ID_BYTES) {
+        const uint8_t *reader = older.data + at;
+        if (memcmp(reader, author, AGENCY_ID_BYTES) == 0 || memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        if (!among(&current, reader) && !among(readers, reader)) buf_put_raw(readers, reader, AGENCY_ID_BYTES);
     }
-    buf_free(&nodes);
+    buf_free(&agencies);
     buf_free(&older);
     buf_free(&current);
 }
 
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
-                       struct bytes id, uint64_t modified_ms, const uint8_t reader[static AGENCY_ID_BYTES]) {
-    const struct agency *agency = engine_agency(engine, reader);
+                       struct bytes id, uint64_t modified_ms, const uint8_t *reader) {
+    const bool pinned = reader && engine_agency(engine, reader);
     struct share_row row;
-    struct buf nodes = {0};
+    struct buf agencies = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
         uint64_t passed_ms;
-        if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &nodes) || passed_ms >= modified_ms) continue;
-        if (agency && !exchange_is_reader(agency, bytes_of_buf(&nodes))) continue;
+        if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &agencies) || passed_ms >= modified_ms) continue;
+        if (pinned && !among(&agencies, reader)) continue;
         row.gone = exchanges_of(engine)->withdrawing = true;
         exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));
     }
-    buf_free(&nodes);
+    buf_free(&agencies);
+}
+
+/* A copy of this version that this agency has sent, or has received; null: there is none besides that at `except`. */
+static const struct held_version *copy_of(struct engine *engine, const uint8_t *author, const struct item *item, bool sent,
+                                          uint64_t except) {
+    const struct held_versions held = held_versions(engine, item->id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->cursor != except && each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp &&
+            memcmp(each->author, author, AGENCY_ID_BYTES) == 0 &&
+            sent == (agency_node_find(gossip_agency(engine->gossip, 0), each->node_id) != NULL))
+            return each;
+    return NULL;
+}
+
+void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    const uint8_t *via = object->head->agency_id;
+    const struct item *item = object->item;
+    if (memcmp(via, object->author, AGENCY_ID_BYTES) == 0 || memcmp(via, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
+    if (!reshare_any(engine, item->id)) return;
+    if (copy_of(engine, object->author, item, true, 0) && !copy_of(engine, object->author, item, false, object->cursor))
+        reshare_take_back(engine, batch, object->author, item->id, item->modified_ms + 1, NULL);
 }
 
 /* --- sending --- */
@@ -459,11 +486,10 @@ enum err reshare_again(struct engine *engine, struct store_batch *batch, const s
         if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) continue;
         if (!statement_is(item.type)) break; /* a block of objects has no share */
         if (!bytes_equal_text(item.type, SHARE_TYPE) || share_read(&facts, &original, item.text) != OK) continue;
-        const struct held_version *current = held_current(held_versions(engine, original.id), facts.object.entry.agency_id);
-        if (!current || current->version.modified_ms != original.modified_ms || current->version.tlp != original.tlp) continue;
-        if (current->grouped && !facts.permitted) continue; /* left to group_pass_missed */
+        const struct held_version *source = copy_of(engine, facts.object.entry.agency_id, &original, false, 0);
+        if (!source || (source->grouped && !facts.permitted)) continue; /* the latter is left to group_pass_missed */
         const enum err err =
-            object_view_at(engine, &view, current->cursor) == OK ? view_share(engine, batch, &view, reader, true) : OK;
+            object_view_at(engine, &view, source->cursor) == OK ? view_share(engine, batch, &view, reader, true) : OK;
         if (err == ERR_FULL || err == ERR_MEMORY) return err;
     }
     return store_read_since(engine->store, reads);

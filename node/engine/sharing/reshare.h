@@ -7,6 +7,7 @@
 #include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/runtime/module.h"
 
 struct recall_place;
 
@@ -47,8 +48,11 @@ bool reshare_any(struct engine *engine, struct bytes id);
    one, each once. `any`: also those to which another own node did. */
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers);
-/* Recalls from the agency `reader` those versions of the object, older than `modified_ms`, that this node passed on to it. */
+/* Recalls from the agency `reader` those versions of the object, older than `modified_ms`, that this node passed on to it.
+   Null: from all. */
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
-                       struct bytes id, uint64_t modified_ms, const uint8_t reader[static AGENCY_ID_BYTES]);
+                       struct bytes id, uint64_t modified_ms, const uint8_t *reader);
+/* What was passed on ends with the last copy that this node has received of it. */
+void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 
 #endif
