@@ -8,6 +8,7 @@
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/holders.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -88,6 +89,32 @@ static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint6
     return store_entries(engine->store, node_id, end + 1, behind_visit, &behind) != OK || behind.recalled;
 }
 
+static bool all_read(struct engine *engine, const struct held_version *version, struct bytes agencies) {
+    const struct sent_readers *readers = &address_of(engine, version->node_id, version->seq)->readers;
+    for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES)
+        if (memcmp(agencies.data + at, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+            !sent_to_agency(engine, readers, agencies.data + at))
+            return false;
+    return true;
+}
+
+/* Has the waiting item gone out since the backup? A second time, it would outrank whatever came after it. */
+static bool was_sent(void *context, const struct item *item, const struct outbox_record *record) {
+    struct engine *engine = context;
+    const struct held_versions held = list_set(record->list) ? (struct held_versions){0} : held_versions(engine, item->id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        char name[STORE_META_KEY_BYTES_MAX + 1];
+        uint64_t end;
+        if (!holders_own(engine, each) || each->version.modified_ms != item->modified_ms || each->version.tlp != item->tlp)
+            continue;
+        end_name(name, each->node_id);
+        if (each->grouped == record->group_set && meta_numbers(engine->store, name, &end, 1) == OK && each->seq > end &&
+            all_read(engine, each, record->agencies))
+            return true;
+    }
+    return false;
+}
+
 /* Publications are sent in the order of their arrival. So if the lost node recalled an object that it published after the backup,
    it had already published the whole outbox of the backup, and the recalled object may be from that outbox. Partners already have
    the objects that were not recalled. Publishing the outbox again could disclose the recalled object again. */
@@ -115,6 +142,11 @@ static void outbox_settle(struct engine *engine) {
                       "%llu object%s of the backup's outbox had been sent before the old node was lost, which then recalled a part "
                       "of it: not published again",
                       dropped, dropped == 1 ? "" : "s");
+    } else if (waits && batch) {
+        uint64_t dropped;
+        store_wait(engine->store);
+        if (outbox_take_back(engine, batch, was_sent, engine, &dropped) != OK)
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the backup's outbox cannot be read: its objects may be published twice");
     }
     if (batch) store_commit(engine->store, batch, 0);
 }

@@ -128,7 +128,15 @@ static void again_allow(struct engine *engine, const struct publication *publica
         return;
     }
     kept_author(author, engine, item);
-    ends_lift(engine, batch, (struct object_name){author, item->id});
+    const struct object_name name = {author, item->id};
+    const struct version older = {.modified_ms = item->modified_ms - 1, .written_ms = END_ALL};
+    const bool older_ended =
+        item->modified_ms > 0 && !(flags & CONTROL_ITEM_GENERATED) && standing_removal(ends_of(engine, name), &older, true);
+    ends_lift(engine, batch, name);
+    if (older_ended) { /* nobody has asked for those */
+        const struct end end = ends_now(engine, name, END_RECALLED, older.modified_ms);
+        ending_put(engine, batch, name, &end, (struct ending_reason){.text = bytes_of_text("its author has withdrawn it")});
+    }
     relatives_lift(engine, batch, publication->list, item, flags & CONTROL_ITEM_GENERATED);
     store_commit(engine->store, batch, 0);
 }
