@@ -1,5 +1,7 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "tests/world/histories/run.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/runtime/runtime.h"
 
 #include <string.h>
 
@@ -79,6 +81,7 @@ bool step_pin(struct run *run, const struct step *step) {
     if (on) pin(run, step->slot, step->whom);
     if (!on) mesh_must(run, step->slot, "trust remove %c", 'a' + step->whom);
     (void)model_fact(&run->model, step->slot, topic, on);
+    if (!on) model_unpin(&run->model, by, step->whom);
     /* An unpinned agency's objects are hidden, and come back. */
     for (unsigned slot = 0; slot < SLOTS; slot++) memset(run->places[slot].withdrew, 0, sizeof run->places[slot].withdrew);
     return true;
@@ -179,9 +182,10 @@ bool step_add(struct run *run, const struct step *step) {
     return true;
 }
 
-/* A node ends only after all others have had what it wrote. */
+/* A node ends only after it has caught up, and all others have had what it wrote. */
 static void node_lose(struct run *run, unsigned slot) {
     run_calm(run);
+    for (int i = 0; i < 20 && mesh_node(run, slot)->engine->replaying; i++) mesh_settle(run);
     if (run->world->now_ms > 30 * DAY) world_run(run->world, 35 * SECOND); /* a direct message to a dropped prekey is repeated */
     mesh_settle(run);
     id_read(run, slot);
@@ -220,8 +224,9 @@ bool step_backup(struct run *run, const struct step *step) {
     if (!HAS(mesh_running(run), step->slot) || disk_harmed(run, step->slot)) return false;
     if (place->backups > 0 && step->kind == STEP_BACKUP) return false;
     mesh_start(run, step->slot);
+    const bool outbox = outbox_of(mesh_node(run, step->slot)->engine)->items > 0;
     mesh_must(run, step->slot, "backup %s/%s.%u", run->world->dir, slot_names[step->slot], ++place->backups);
-    model_backup(&run->model, step->slot);
+    model_backup(&run->model, step->slot, outbox);
     return true;
 }
 

@@ -84,9 +84,12 @@ void exits_poll(struct run *run, unsigned slot) {
 /* The version that a fresh reader with this label gets. */
 static int current_of(const struct run *run, unsigned slot, unsigned level, unsigned object) {
     int current = newest_in(&run->places[slot].shown, object);
-    return current != NOTHING && model_label(&run->model.objects[object].versions[current], agency_of(slot)) > ceilings[level]
-               ? NOTHING
-               : current;
+    if (current == NOTHING) return NOTHING;
+    const unsigned labels = model_labels(&run->model.objects[object].versions[current], agency_of(slot));
+    const unsigned below = labels & (BIT(ceilings[level] + 1) - 1);
+    /* If the model leaves the label open, the exits still have to agree. */
+    if (below && below != labels) return run->places[slot].followers[level].feed.versions[object] ? current : NOTHING;
+    return below ? current : NOTHING;
 }
 
 static void follower_check(struct run *run, unsigned slot, unsigned level, const char *exit, const struct view *view) {

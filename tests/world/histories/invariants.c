@@ -41,7 +41,9 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
     view->versions[object] |= BIT(index);
     const struct claim *claim = &version->claims[agency_of(slot)];
     if (!claim->ways && !claim->earlier) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
-    if (!is_label(label, model_label(version, agency_of(slot))))
+    unsigned shown = 0;
+    while (shown < TLPS && !is_label(label, shown)) shown++;
+    if (!HAS(model_labels(version, agency_of(slot)), shown))
         run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
 }
 

@@ -89,6 +89,16 @@ void model_bar(struct model *model, unsigned by, unsigned whom, unsigned label) 
             }
 }
 
+void model_unpin(struct model *model, unsigned by, unsigned whom) {
+    for (struct object *object = model->objects; object < model->objects + OBJECTS; object++)
+        for (struct version *version = object->versions; version < object->versions + object->count; version++) {
+            struct claim *claim = &version->claims[whom];
+            if (claim->ways != WAY_SHARE || claim->via != by) continue;
+            claim->slots &= model->facts[claim->sent].seen;
+            claim->unsure = EXEMPT_UNPINNED;
+        }
+}
+
 /* Only a direct link to a node of the fact's agency counts: relays may bring it sooner. */
 void model_settled(struct model *model, const unsigned links[SLOTS]) {
     bool whole = true;
@@ -101,7 +111,9 @@ void model_settled(struct model *model, const unsigned links[SLOTS]) {
     }
 }
 
-void model_backup(struct model *model, unsigned slot) {
-    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++)
-        fact->backed_up = (fact->backed_up & ~BIT(slot)) | (fact->seen & BIT(slot));
+void model_backup(struct model *model, unsigned slot, bool outbox) {
+    for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
+        const bool waits = outbox && fact->topic < OBJECTS && fact->on && fact->seen == BIT(slot);
+        fact->backed_up = (fact->backed_up & ~BIT(slot)) | (waits ? 0 : fact->seen & BIT(slot));
+    }
 }

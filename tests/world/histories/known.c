@@ -457,6 +457,68 @@ const struct known known_histories[] = {
      "restore b1; publish b1 o2 green a revoked", CURED},
     {"a restored admin passes an object to a member that joined seconds after it",
      "group a1 hidden; admit a1 b; settle; publish b1 o0 amber group plain; backup a1; settle; admit a2 d; lose a1", CURED},
+    {"a correction does not follow a share to an unpinned reader",
+     "publish a1 o0 green b plain; settle; share b1 o0 c; settle; unpin b1 c; correct a1 o0; settle", CURED},
+    {"`passed-on`: a restored admin takes a copy for new",
+     "group b1 hidden; admit b1 a; settle; backup b1; publish a1 o0 green group plain; days 1; admit b1 c; revoke a1; "
+     "lose b1", CURED},
+    {"`passed-on`: the admin takes a part that stays for new",
+     "group b1 hidden; admit b1 a; settle; publish a1 o0 green d plain; resend a1 o0 group newest; days 1; admit b1 c; "
+     "settle; withdraw a1 o0", CURED},
+    {"`passed-on`: a member's unchanged object goes no further",
+     "group a1 hidden; admit a1 b; settle; publish b1 o0 green group plain; settle; admit a1 c; settle; "
+     "resend b1 o0 group newest", CURED},
+    {"the backup's outbox brings back a weaker label, and what has expired",
+     "stop c1; start c1; publish c1 o01 green ab plain; backup c1; settle; publish c1 o0 amber a tied; "
+     "publish c1 o1 green ab expiring; lose c1", CURED},
+    {"an own share outlives the copy that it was made of",
+     "publish a1 o0 green b plain; settle; share b1 o0 c; settle; share c1 o0 d; settle; erase b1 o0 first; "
+     "correct a1 o0", CURED},
+    {"a sharer's erasure uncovers an older version",
+     "publish a1 o0 green bc plain; settle; share b1 o0 d; publish a1 o0 green bc value; settle; share c1 o0 d; settle; "
+     "erase c1 o0 newest", CURED},
+    {"`unpinned`: a share that waits is dropped",
+     "publish a1 o0 green b plain; settle; stop b1; start b1; share b1 o0 c; unpin b1 c", CURED},
+    {"--again lets an older version return too",
+     "publish a1 o0 green b plain; publish a1 o0 green b value; recall a1 o0 id; resend a1 o0 b again; "
+     "resend a1 o0 b first", CURED},
+    {"`only-node`: --again is forgotten",
+     "publish c1 o0 green ab plain; backup c1; recall c1 o0 id; resend c1 o0 a again; lose c1; restore c1", CURED},
+    {"a hidden group's history has a form that a stricter one has replaced",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; "
+     "publish b1 o0 red a tied; settle; admit a1 d", CURED},
+    {"a missed share is not made up once there is a later version",
+     "publish a1 o0 green b plain; settle; share b1 o0 d; publish a1 o0 green b value; settle; stop d1; share b1 o0 d; "
+     "publish a1 o0 green b value; days 26; days 26; days 26", CURED},
+    {"`only-node`: a reader's erasure takes the last payload",
+     "backup c1; publish c1 o01 red b plain; settle; erase b1 o0 newest; lose c1", CURED},
+    {"model: a value from another node is a new version",
+     "publish a1 o01 green b list; settle; erase b1 o0 first; settle; resend a2 o0 bc newest; resend a2 o1 c newest; "
+     "recall a1 o1 value", CURED},
+    {"model: the earlier form of a tie is still history",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o01 amber group plain; settle; "
+     "publish b1 o01 green c tied; settle; correct b1 o1; admit a1 d", CURED},
+    {"model: the backup's outbox counts as published later",
+     "stop c1; start c1; publish c1 o01 green ab plain; backup c1; settle; recall c1 o0 id; recall c1 o1 id; lose c1", CURED},
+    {"model: shares cross a correction and --again",
+     "publish a1 o01 green b plain; settle; publish a1 o0 green b value; correct a1 o0; share b1 o0 c; settle; "
+     "recall a1 o1 id; resend a1 o1 c again; share b1 o1 d", CURED},
+    {"model: a sibling has not heard of --again",
+     "publish a1 o0 green b plain; recall a1 o0 id; settle; resend a1 o0 d again; resend a2 o0 c newest", CURED},
+    {"model: a tie's correction comes in two ways",
+     "publish a1 o0 amber bc plain; publish a1 o0 green b tied; settle; share b1 o0 c; settle; correct a1 o0", CURED},
+    {"model: the admin has erased what goes to the group",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 green a plain; settle; erase a1 o0 first; "
+     "settle; resend b1 o0 group newest", CURED},
+    {"a sibling that has an object from a replacement does not know its readers",
+     "group a1 hidden-history; admit a1 c; settle; publish a2 o12 red group plain; "
+     "publish a2 o1 amber+strict bcd plain; settle; resend a1 o2 b newest; correct a1 o2", CURED},
+    {"a retired node's object that came in a replacement is no history",
+     "group a1 history; admit a1 d; settle; stop a1; publish a2 o012 amber group plain; admit a2 b; settle; recall a2 o0 id; "
+     "revoke a2; recall a1 o1 id; admit a1 c", CURED},
+    {"driver: a node is lost before it has caught up",
+     "group a1 plain; admit a1 b; publish a1 o1 red group plain; recall a1 o1 id; resend a1 o1 bcd again; wait 15; "
+     "add b2 copy; backup b2; lose b2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

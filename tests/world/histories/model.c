@@ -56,6 +56,7 @@ static enum exemption group_doubt(const struct model *model, unsigned slot) {
 
 static void address(struct model *model, unsigned slot, size_t fact, struct version *version, unsigned to, enum exemption doubt) {
     unsigned author = agency_of(slot), way = to == TO_GROUP ? WAY_GROUP : to == TO_ALL ? WAY_ALL : WAY_NAMED;
+    const struct version before = *version;
     model->facts[fact].far = to == TO_GROUP && relayed(model, author);
     EACH_AGENCY (agency) {
         enum belief pinned = model_belief(model, slot, TOPIC_PIN(author, agency)), named = HAS(to, agency) ? SURELY_ON : SURELY_OFF;
@@ -70,6 +71,8 @@ static void address(struct model *model, unsigned slot, size_t fact, struct vers
         if (!exemption && to == TO_GROUP && pinned != SURELY_ON) exemption = EXEMPT_UNPINNED;
         if (!exemption && !direct && agency != author && version->how == HOW_TIED && version->label < version[-1].label)
             exemption = EXEMPT_SAME_DATE;
+        const struct claim *admin = &before.claims[model->group.admin];
+        if (!exemption && !direct && agency != author && (admin->erased || (admin->ways & WAY_GROUP))) exemption = EXEMPT_PASSED_ON;
         if (!exemption && named == EITHER) exemption = EXEMPT_RACE;
         send(model, fact, &version->claims[agency], way, exemption);
     }
@@ -127,6 +130,11 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
     struct version *version = &object->versions[index], before = *version;
     bool knows = informed(model, BIT(slot), object), current = version == newest(object);
     enum exemption doubt = !sure ? EXEMPT_UNANSWERED : !current ? EXEMPT_RACE : version->claims[object->author].may_end;
+    if (!doubt && version->again && !knows) doubt = EXEMPT_RACE;
+    /* A value's date is that of its reading, unless this node has published it in this form. */
+    const bool dated_anew =
+        version->how == HOW_LIST && (slot != version->slot || to == TO_GROUP || (before.claims[object->author].ways & WAY_GROUP) ||
+                                     model_was(model, TOPIC_CHAIN(object->author)));
     const size_t fact = model_fact(model, slot, number, true);
     address(model, slot, fact, version, to, doubt);
     if (to == TO_GROUP && !(before.claims[object->author].ways & WAY_GROUP)) version->claims[object->author].sent = fact;
@@ -139,6 +147,7 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
         if (knows && !current && !before.claims[agency].ways && claim->ways) end(claim, END_REPLACED, EXEMPT_NONE);
         if (claim->ended == END_CLOSED && to != TO_GROUP) reopen(claim, EXEMPT_TWO_AUDIENCES);
         bool erased_there = claim->ended == END_ERASED && agency != object->author;
+        if (erased_there && dated_anew) reopen(claim, EXEMPT_NOT_SHOWN);
         if (!knows && claim->ended && claim->ways && !erased_there) reopen(claim, EXEMPT_RACE);
     }
     close_over(model, object);
@@ -147,6 +156,7 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
 void model_again(struct model *model, unsigned slot, unsigned number, unsigned to, bool sure) {
     struct object *object = &model->objects[number];
     struct version *version = newest(object), fresh = {.label = version->label, .slot = slot};
+    fresh.claims[model->group.admin].erased = version->claims[model->group.admin].erased;
     version->fact = model_fact(model, slot, number, true);
     version->recalled = false;
     version->again = true;
@@ -194,6 +204,12 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
     close_over(model, object);
 }
 
+/* The later of two versions with one date, if this is it or a correction of it; otherwise null. */
+static const struct version *tie_of(const struct version *version) {
+    while (version->corrects) version--;
+    return version->how == HOW_TIED ? version : NULL;
+}
+
 /* Offers an object's history. An older version goes only from a node that has not heard of the newer one. */
 static void offer(struct model *model, size_t fact, struct object *object, unsigned whom, unsigned way, enum exemption doubt) {
     unsigned senders = slots_of(object->author) | (way == WAY_GROUP ? slots_of(model->group.admin) : 0);
@@ -201,6 +217,11 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
     EACH_VERSION (version, object) {
         const struct claim *own = &version->claims[object->author];
         bool current = version == newest(object);
+        /* A tie leaves the earlier form to its audience, unless it is stricter. Each form is corrected. */
+        const struct version *tie = tie_of(newest(object));
+        if (tie && (tie[-1].claims[object->author].ways & way) &&
+            (version > tie || (version == tie - 1 && tie->label < version->label)))
+            send(model, fact, &version->claims[whom], way, EXEMPT_SAME_DATE);
         if (!(own->ways & way) || (!current && all_know)) continue;
         enum exemption exemption = !current           ? EXEMPT_RACE
                                    : own->ways != way ? EXEMPT_TWO_AUDIENCES
@@ -234,8 +255,9 @@ void model_share(struct model *model, unsigned slot, unsigned number, unsigned i
     for (struct version *version = &object->versions[index]; version <= newest(object); version++) {
         const struct claim *source = &version->claims[agency_of(slot)];
         struct claim *claim = &version->claims[whom];
-        if (version != &object->versions[index] && !version->corrects) break;
+        if (version != &object->versions[index] && !version->corrects) continue;
         bool plain = sure && version == newest(object) && version == &object->versions[index] && !source->ended && !source->may_end;
+        plain &= !version->again || seen(model, version->fact, slot);
         claim->via = agency_of(slot);
         const bool tied = version->how == HOW_TIED && version[-1].claims[whom].ways;
         send(model, fact, claim, WAY_SHARE, tied ? EXEMPT_SAME_DATE : plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
@@ -253,7 +275,7 @@ void model_recall(struct model *model, unsigned slot, unsigned number, bool sure
     bool known = false;
     for (unsigned index = object->count; index-- > 0;) {
         struct version *version = &object->versions[index];
-        known = known || seen(model, version->fact, slot);
+        known = known || (version->how == HOW_LIST ? informed(model, BIT(slot), object) : seen(model, version->fact, slot));
         version->recalled |= known && sure;
         enum exemption exemption = !sure ? EXEMPT_UNANSWERED : known ? EXEMPT_NONE : EXEMPT_RACE;
         EACH_AGENCY (agency) end(&version->claims[agency], END_RECALLED, exemption);
@@ -276,7 +298,7 @@ void model_erase(struct model *model, unsigned slot, unsigned number, unsigned v
             bool through = (claim->ways & WAY_SHARE) ||
                            (eraser == model->group.admin && (version->claims[eraser].ways & WAY_GROUP) && model->group.hidden);
             if (agency == eraser && !claim->erased) claim->erased = fact;
-            if (agency == eraser && version->how == HOW_LIST && !informed(model, BIT(slot), object))
+            if ((agency == eraser || eraser == object->author) && version->how == HOW_LIST && !informed(model, BIT(slot), object))
                 end(claim, END_ERASED, EXEMPT_RACE); /* the value of another list is a later version */
             else if (agency == eraser || eraser == object->author)
                 end(claim, END_ERASED, sure && index <= shown ? EXEMPT_NONE : EXEMPT_NOT_SHOWN);
@@ -330,6 +352,14 @@ void model_member(struct model *model, unsigned slot, unsigned whom, bool on) {
         if (!on) cross(model, object, whom);
         close_over(model, object);
     }
+}
+
+void model_sealed_anew(struct model *model, struct version *version) {
+    const unsigned author = agency_of(version->slot);
+    if (!relayed(model, author) || !(version->claims[author].ways & WAY_GROUP)) return;
+    EACH_AGENCY (agency)
+        if (!version->claims[agency].ways && model_was(model, TOPIC_MEMBER(agency)))
+            send(model, version->fact, &version->claims[agency], WAY_GROUP, EXEMPT_PASSED_ON);
 }
 
 void model_close(struct model *model, unsigned slot) {
@@ -395,12 +425,18 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
             bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
             bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
-            /* Its payload has expired, or may have gone with a recall after an earlier restore. */
-            const bool gone =
-                own && only && !version->recalled &&
-                (version->modified_ms + PAYLOAD_MS < now_ms || (version->unaddressed && block_touched(model, version)));
+            /* Its payload has expired, or may have gone with a reader's erasure, or with a recall after an earlier restore. */
+            const bool gone = own && only && !version->recalled &&
+                              (version->modified_ms + PAYLOAD_MS < now_ms ||
+                               ((version->unaddressed || version->label >= STRICT) && block_touched(model, version)));
             EACH_AGENCY (reader) version->claims[reader].orphan |= gone && missing && reader != agency;
             lost |= gone;
+            EACH_AGENCY (reader)
+                if (own && only && version->again && !seen(model, version->fact, slot))
+                    version->claims[reader].may_end = EXEMPT_ONLY_NODE;
+            if (missing && agency == model->group.admin &&
+                (model_was(model, TOPIC_CHAIN(object->author)) || version->modified_ms + PAYLOAD_MS < now_ms))
+                model_sealed_anew(model, version);
             version->unaddressed |= own && only && !informed_by_backup(model, slot, object);
             if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);
@@ -418,11 +454,13 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
 
 /* --- the answer --- */
 
-unsigned model_label(const struct version *version, unsigned agency) {
-    if (version->claims[agency].ways == WAY_SHARE) agency = version->claims[agency].via;
-    while (version->corrects && version[-1].corrects) version--;
-    const bool first_form = version->corrects && version[-1].how == HOW_TIED && !version[-1].claims[agency].ways;
-    return first_form ? version[-2].label : version->label;
+unsigned model_labels(const struct version *version, unsigned agency) {
+    const struct version *tie = version->corrects ? tie_of(version) : NULL;
+    if (!tie) return BIT(version->label);
+    const struct claim *claim = &tie->claims[agency];
+    const unsigned ways = version->claims[agency].ways;
+    if (claim->owed && !(ways & WAY_SHARE)) return BIT(tie->label);
+    return BIT(tie[-1].label) | (claim->ways || ways != WAY_NAMED ? BIT(tie->label) : 0);
 }
 
 /* The newest version that the node must get hides all older ones for good, whatever becomes of it. */

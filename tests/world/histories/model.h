@@ -133,9 +133,11 @@ bool model_may_bar(const struct model *model, const struct version *version, uns
 bool model_was_barred(const struct model *model, unsigned by, unsigned whom, unsigned label);
 /* From now on `by` keeps this label and stricter ones from `whom`. What has not arrived need not arrive. */
 void model_bar(struct model *model, unsigned by, unsigned whom, unsigned label);
+void model_unpin(struct model *model, unsigned by, unsigned whom); /* a share that waits is dropped */
 /* Each slot has told all that it knows to the slots in links[slot]. */
 void model_settled(struct model *model, const unsigned links[SLOTS]);
-void model_backup(struct model *model, unsigned slot);
+/* `outbox`: objects wait there, which count as published after the backup. */
+void model_backup(struct model *model, unsigned slot, bool outbox);
 
 /* --- what was done (model.c). `sure` is false if the command failed midway. --- */
 void model_publish(struct model *model, unsigned slot, unsigned object, const struct version *version, unsigned to, bool sure);
@@ -147,12 +149,14 @@ void model_erase(struct model *model, unsigned slot, unsigned object, unsigned v
 void model_share(struct model *model, unsigned slot, unsigned object, unsigned version, unsigned whom, bool sure);
 void model_again_to(struct model *model, unsigned slot, unsigned whom, bool sure);
 void model_member(struct model *model, unsigned slot, unsigned whom, bool on);
+/* The admin of a hidden group takes a copy for a new object. */
+void model_sealed_anew(struct model *model, struct version *version);
 void model_close(struct model *model, unsigned slot);
 void model_add(struct model *model, unsigned slot, unsigned from, bool copy);
 void model_restore(struct model *model, unsigned slot, uint64_t now_ms);
 
-/* The label under which an agency has the version: each form of the one before is corrected under its own. */
-unsigned model_label(const struct version *version, unsigned agency);
+/* The labels under which an agency may have the version: each form of the one before is corrected under its own. */
+unsigned model_labels(const struct version *version, unsigned agency);
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned object, uint64_t now_ms);
 
 #endif

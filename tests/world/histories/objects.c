@@ -144,6 +144,15 @@ static bool recall_forgotten(const struct run *run, unsigned slot, const struct 
            !HAS(run->model.facts[version->fact].backed_up, slot) && mesh_said(run, "\"recalled\":0");
 }
 
+/* Likewise for an erasure or expiry, and for older versions. The model does not follow their return. */
+static bool end_forgotten(const struct object *object, const struct version *version) {
+    const struct version *last = &object->versions[object->count - 1];
+    if (!version->unaddressed || (version == last && version->recalled)) return false;
+    for (; version <= last; version++)
+        if (version->until_ms || version->claims[object->author].ended || version->claims[object->author].may_end) return true;
+    return false;
+}
+
 bool step_resend(struct run *run, const struct step *step) {
     const struct object *object = object_for(run, step, true);
     char file[1024] = "", again[64] = "";
@@ -152,6 +161,7 @@ bool step_resend(struct run *run, const struct step *step) {
     const struct version *version = &object->versions[index];
     /* A file with the date of a later version would be the latest of the two. */
     if (version->corrects || version->until_ms || (index + 1 < object->count && version[1].how == HOW_TIED)) return false;
+    if (end_forgotten(object, version)) return false;
     if (step->how == HOW_AGAIN) {
         if (!version->recalled || !informed(run, step->slot, number) || !run->ids[number][0]) return false;
         (void)snprintf(again, sizeof again, "--again %s", run->ids[number]);

@@ -53,6 +53,7 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
     const size_t fact = model_fact(model, slot, TOPIC_OBJECT(number), false);
     for (struct version *version = object->versions; version < object->versions + object->count; version++) {
         unsigned keepers = 0;
+        model_sealed_anew(model, version);
         for (unsigned agency = 0; agency < AGENCIES; agency++) {
             struct claim *claim = &version->claims[agency];
             const bool loses = (HAS(whole->to, agency) || (whole->to & OPEN)) && !HAS(others.maybe, agency);
