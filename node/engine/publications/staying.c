@@ -68,6 +68,7 @@ static enum err claims_gather(struct weighing *weighing, struct recalled_publica
 static enum err shown_gather(struct weighing *weighing, struct held_versions held, const struct principal *principal) {
     struct engine *engine = weighing->engine;
     struct buf copy = {0};
+    size_t current = 0;
     enum err err = (weighing->shown = calloc(held.count + 1, sizeof *weighing->shown)) ? held.err : ERR_MEMORY;
     for (size_t i = held.count; i-- > 0 && err == OK;) {
         struct page_head head;
@@ -79,6 +80,7 @@ static enum err shown_gather(struct weighing *weighing, struct held_versions hel
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
         const uint32_t version = part_version(&item);
         while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
+        if (held.list[i].current) current = same;
         if (same < weighing->shown_count) continue;
         struct shown *shown = &weighing->shown[weighing->shown_count++];
         *shown = (struct shown){.held = &held.list[i], .version = version};
@@ -89,6 +91,11 @@ static enum err shown_gather(struct weighing *weighing, struct held_versions hel
         if (err == OK) holders_of(engine, held, item.modified_ms, &item, &shown->holders);
     }
     buf_free(&copy);
+    if (current > 0) { /* versions with one date may have arrived in any order */
+        const struct shown first = weighing->shown[current];
+        memmove(weighing->shown + 1, weighing->shown, current * sizeof first);
+        weighing->shown[0] = first;
+    }
     return err;
 }
 
@@ -181,7 +188,8 @@ static struct stay *stay_of(struct weighing *weighing, const struct shown *shown
     if (!grown) return NULL;
     out->list = grown;
     struct stay *stay = &grown[out->count++];
-    *stay = (struct stay){.cursor = shown->held->cursor, .everybody = for_everybody(weighing, shown)};
+    *stay = (struct stay){
+        .rank = (size_t)(shown - weighing->shown), .cursor = shown->held->cursor, .everybody = for_everybody(weighing, shown)};
     for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++) {
         if (!keeps(weighing, claim, shown)) continue;
         if (stay->grouped || !publication_grouped(&claim->head)) continue;
@@ -213,7 +221,7 @@ static bool also_sent(const struct weighing *weighing, const struct shown *shown
 /* Of two versions with one date the later counts, so they are sealed again in their order. */
 static int stay_compare(const void *a, const void *b) {
     const struct stay *x = a, *y = b;
-    return x->cursor < y->cursor ? -1 : x->cursor > y->cursor;
+    return x->rank > y->rank ? -1 : x->rank < y->rank;
 }
 
 static enum err stays_find(struct weighing *weighing) {
@@ -228,6 +236,9 @@ static enum err stays_find(struct weighing *weighing) {
             if (!stay || stay->agencies.failed || stay->withheld.failed) return ERR_MEMORY;
         }
     }
+    /* The agency itself keeps the current version, even if none of its readers may have it now. */
+    for (size_t i = 0; i < weighing->claim_count && weighing->out->count > 0; i++)
+        if (keeps(weighing, &weighing->claims[i], weighing->shown) && !stay_of(weighing, weighing->shown)) return ERR_MEMORY;
     if (weighing->out->count > 1) qsort(weighing->out->list, weighing->out->count, sizeof(struct stay), stay_compare);
     return OK;
 }

@@ -16,6 +16,7 @@ enum fate {
 
 /* One version, and the agencies that keep it. */
 struct stay {
+    size_t rank; /* 0: the current version */
     uint64_t cursor;
     struct buf agencies; /* whole ids, without this agency's */
     bool everybody, grouped;
