@@ -16,7 +16,6 @@
 
 /* "replay/NODE": the head, in the backup, of the log of each other node of this agency, including the lost node. */
 #define MARK_BYTES_MAX 4096
-#define PLACED_MAX     4096 /* blocks after the backup that replace an older block */
 
 /* The node must be up to date for this long, because a peer reports many logs in several messages. */
 #define REPLAY_SETTLE_MS 2000
@@ -64,29 +63,30 @@ void recovery_opened(struct engine *engine) {
 /* --- the outbox of the backup --- */
 
 struct behind {
-    uint64_t end;                /* of the log in the backup */
-    uint64_t placed[PLACED_MAX]; /* blocks after `end` that replace older blocks */
-    size_t placed_count;
-    bool recalled; /* a block that this node never held was recalled */
+    struct engine *engine;
+    const uint8_t *node_id;
+    uint64_t end; /* of the log in the backup */
 };
 
-static bool behind_visit(void *context, uint64_t seq, bool verified, struct bytes bytes) {
-    struct behind *behind = context;
-    struct entry entry;
-    struct recall recall;
-    (void)verified;
-    if (entry_parse(&entry, bytes) != OK || entry.type != ENTRY_RECALL || recall_read(&recall, seq, entry.body) != OK) return true;
-    bool older = recall.block <= behind->end;
-    for (size_t i = 0; i < behind->placed_count && !older; i++) older = behind->placed[i] == recall.block;
-    behind->recalled = !older || behind->placed_count == PLACED_MAX;
-    if (older && recall.replacement != 0 && !behind->recalled) behind->placed[behind->placed_count++] = recall.replacement;
-    return !behind->recalled;
+static enum err behind_look(void *context, const char *key, struct bytes value) {
+    const struct behind *behind = context;
+    struct recall_row row;
+    (void)key;
+    if (recall_row_read(&row, value) != OK || row.recall.block <= behind->end) return OK;
+    return recall_first_block(behind->engine, behind->node_id, row.recall.block, NULL) > behind->end ? ERR_EXISTS : OK;
 }
 
+/* Was something recalled that the node published after `end`, by itself or in its name? */
 static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint64_t end) {
-    struct behind behind;
-    behind = (struct behind){.end = end};
-    return store_entries(engine->store, node_id, end + 1, behind_visit, &behind) != OK || behind.recalled;
+    char prefix[RECALL_META_BYTES];
+    const struct buf *waiting = &recalls_of(engine)->lost_blocks;
+    for (size_t at = 0; at < waiting->size; at += NODE_ID_BYTES + 8)
+        if (memcmp(waiting->data + at, node_id, NODE_ID_BYTES) == 0 &&
+            recall_first_block(engine, node_id, get_be64(waiting->data + at + NODE_ID_BYTES), NULL) > end)
+            return true;
+    recall_meta_name(prefix, META_RECALL, node_id, 0);
+    strrchr(prefix, '/')[1] = '\0';
+    return meta_load(engine->store, prefix, behind_look, &(struct behind){engine, node_id, end}) != OK;
 }
 
 static bool all_read(struct engine *engine, const struct held_version *version, struct bytes agencies) {
@@ -101,7 +101,7 @@ static bool all_read(struct engine *engine, const struct held_version *version, 
 /* Has the waiting item gone out since the backup? A second time, it would outrank whatever came after it. */
 static bool was_sent(void *context, const struct item *item, const struct outbox_record *record) {
     struct engine *engine = context;
-    const struct held_versions held = list_set(record->list) ? (struct held_versions){0} : held_versions(engine, item->id);
+    const struct held_versions held = held_versions(engine, item->id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         char name[STORE_META_KEY_BYTES_MAX + 1];
         uint64_t end;
