@@ -127,7 +127,7 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     struct end end = end_before(engine, name, &last->version);
     const uint64_t now_ms = end.at_ms;
     if (cause == TOMBSTONE_RECALL)
-        end.at_ms = last->version.passed_on ? last->version.written_ms : ending_of(engine)->recall_written_ms;
+        end.at_ms = last->version.passed_on ? last->version.written_ms + 1 : ending_of(engine)->recall_written_ms;
     if (!standing_in_force(ends_of(engine, name), &end)) return;
     if (author_is_ours(engine, name.author) && memcmp(last->node_id, engine->node_id, NODE_ID_BYTES) == 0) {
         end.kind = END_RECALLED;

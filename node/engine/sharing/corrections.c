@@ -143,7 +143,7 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
     buf_free(&readers);
 }
 
-/* A later version may have come while an own share waited to be written. */
+/* While an own share waited to be written, later versions may have come, or its source may have gone. */
 static void arrival_look(struct engine *engine, struct store_batch *batch, struct correction_row row) {
     const struct held_versions held = held_versions(engine, row.id);
     const struct held_version *share = held.list;
@@ -152,10 +152,22 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
         version_look(engine, batch, row, false);
         return;
     }
-    const struct held_version *current = held_current(held, share->author);
-    if (!current || current->version.modified_ms <= share->version.modified_ms || current->cursor > row.cursor) return;
-    row.cursor = current->cursor;
-    version_look(engine, batch, row, true);
+    const struct held_version own = *share;
+    struct buf later = {0};
+    bool sourced = memcmp(own.node_id, engine->node_id, NODE_ID_BYTES) != 0;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        if (memcmp(each->author, own.author, AGENCY_ID_BYTES) != 0 || memcmp(each->node_id, own.node_id, NODE_ID_BYTES) == 0)
+            continue;
+        sourced |= each->version.modified_ms == own.version.modified_ms;
+        if (each->version.modified_ms > own.version.modified_ms && each->cursor < own.cursor) buf_put_u64(&later, each->cursor);
+    }
+    if (later.failed) engine_fail(engine, "out of memory for a correction");
+    for (size_t at = 0; at < later.size; at += 8) {
+        row.cursor = get_be64(later.data + at);
+        version_look(engine, batch, row, true);
+    }
+    buf_free(&later);
+    if (!sourced) reshare_take_back(engine, batch, own.author, row.id, own.version.modified_ms + 1, NULL);
 }
 
 /* --- passing corrections on --- */
