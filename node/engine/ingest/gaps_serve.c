@@ -10,6 +10,7 @@
 #include "node/engine/sharing/makeup.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/memory/copied.h"
+#include "node/engine/recall/recalls.h"
 
 #include <string.h>
 
@@ -74,15 +75,18 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
 static void originals_serve(void *context, const struct copied_run *run) {
     struct serving *serving = context;
     struct engine *engine = serving->engine;
-    struct recall others = {0};
+    struct recall copied = {.block = run->seq}, others = {0};
     if (!spans_has(&serving->copies, run->copy)) return;
-    if (!recall_place_find(engine, run->node_id, run->seq, &serving->place)) {
-        if (!gossip_recalled(engine->gossip, run->node_id, run->seq) && run->copy > serving->uncopied)
+    for (uint32_t i = 0; i < 8 * run->map.size; i++)
+        if (run->map.data[i / 8] >> i % 8 & 1) recall_mark(&copied, i);
+    if (!withdraw_today(engine, run->node_id, &copied)) return;
+    if (!recall_place_find(engine, run->node_id, copied.block, &serving->place)) {
+        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && run->copy > serving->uncopied)
             serving->uncopied = run->copy;
         return;
     }
     for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
-        if (i / 8 >= run->map.size || !(run->map.data[i / 8] >> i % 8 & 1)) recall_mark(&others, i);
+        if (!recall_marked(&copied, i)) recall_mark(&others, i);
     recall_remains_owe(engine, serving->batch, &serving->place, &others, serving->agency->id, 0);
 }
 

@@ -78,12 +78,9 @@ static struct item_place first_place(const struct engine *engine, const struct h
 
 enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
                         struct buf *places) {
-    struct item_place place = {.seq = version->seq, .index = version->version.index};
+    struct item_place place = first_place(engine, version);
     struct buf all = {0};
-    memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
-    const struct item_place first = first_place(engine, version);
     enum err err = copied_to(engine, &place, &all);
-    if (err == OK && first.seq != place.seq) err = copied_to(engine, &first, &all);
     /* A copy leads to its original, and that to the copies for partners. */
     for (size_t at = 0, direct = all.size; err == OK && at < direct; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);

@@ -99,7 +99,6 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
     return *held < place->items;
 }
 
-/* A replacement's RECALL is the next entry. */
 /* The inverse of recall_index_behind. */
 static uint32_t index_before(const struct recall *recall, uint32_t behind) {
     uint32_t index = 0;
@@ -107,6 +106,7 @@ static uint32_t index_before(const struct recall *recall, uint32_t behind) {
     return index;
 }
 
+/* A replacement's RECALL is the next entry. */
 uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                             uint32_t *index) {
     struct buf bytes = {0};

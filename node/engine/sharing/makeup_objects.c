@@ -321,7 +321,9 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
     const bool sealed = !returned->node_id || can_open(engine, node_id, seq, returned->node_id);
-    if (!sent_to_agency(engine, readers, returned->agency_id) || (sealed && publisher_fetchable(engine, body->expires_ms))) return;
+    if ((!own && !sent_to_agency(engine, readers, returned->agency_id)) ||
+        (sealed && publisher_fetchable(engine, body->expires_ms)))
+        return;
     if (!recall_place_find(engine, node_id, seq, &returned->place) || (own && owed_is_copy(engine, returned->place.cursor))) return;
     /* A node that was left out of a replacement may be a reader of the first block, which is gone. */
     const bool anew = sealed || !returned->place.own;
