@@ -1,6 +1,5 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "tests/world/histories/run.h"
-#include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
@@ -224,7 +223,7 @@ bool step_backup(struct run *run, const struct step *step) {
     if (!HAS(mesh_running(run), step->slot) || disk_harmed(run, step->slot)) return false;
     if (place->backups > 0 && step->kind == STEP_BACKUP) return false;
     mesh_start(run, step->slot);
-    const bool outbox = outbox_of(mesh_node(run, step->slot)->engine)->items > 0;
+    const bool outbox = mesh_outbox(run, step->slot);
     mesh_must(run, step->slot, "backup %s/%s.%u", run->world->dir, slot_names[step->slot], ++place->backups);
     model_backup(&run->model, step->slot, outbox);
     return true;
@@ -266,7 +265,10 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
-    if (only) run->forgetful |= BIT(agency);
+    bool witnessed = false; /* an added node lacks the earlier objects */
+    for (unsigned other = 0; other < SLOTS; other++)
+        witnessed |= other != slot && HAS(run->model.living & slots_of(agency), other) && !run->places[other].empty;
+    if (!witnessed) run->forgetful |= BIT(agency);
     if (only) guards_restored(run, slot);
     if (only) lists_restored(run, slot);
     for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);

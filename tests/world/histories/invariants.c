@@ -75,8 +75,10 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
         return;
     }
     const struct claim *claim = &object->versions[now].claims[agency_of(slot)];
+    /* `same-date`: the forms that stay after the recall of a publication go out one after the other. */
+    const bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
     bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end;
-    if ((now < highest && pinned) || returns)
+    if ((now < highest && pinned && !resealed) || returns)
         run_fault(run, FAULT_GOES_BACK, "%s shows o%uv%d after %s v%d", slot_names[slot], number, now,
                   place->withdrew[number] ? "withdrawing" : "showing", highest);
     if (now > highest) place->highest[number] = now;
@@ -141,7 +143,10 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
         if (!known || !place->shown.versions[number]) continue;
         const struct claim *claim = &object->versions[newest_in(&place->shown, number)].claims[agency_of(reader)];
-        if (claim->ended && !(claim->ways & WAY_SHARE) &&
+        const bool behind_unpinned =
+            unpinned_listed && run->model.group.hidden && (claim->ways & WAY_GROUP) &&
+            model_belief(&run->model, slot, TOPIC_PIN(object->author, run->model.group.admin)) != SURELY_ON;
+        if (claim->ended && !(claim->ways & WAY_SHARE) && !behind_unpinned &&
             model_informed(&run->model, BIT(slot), TOPIC_OBJECT(number), object->author))
             run_fault(run, FAULT_EARLY, "%s says so of o%u, while %s has it", slot_names[slot], number, slot_names[reader]);
     }

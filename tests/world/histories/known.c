@@ -519,6 +519,63 @@ const struct known known_histories[] = {
     {"driver: a node is lost before it has caught up",
      "group a1 plain; admit a1 b; publish a1 o1 red group plain; recall a1 o1 id; resend a1 o1 bcd again; wait 15; "
      "add b2 copy; backup b2; lose b2", CURED},
+    {"a retired node's copy of a replaced item is not recalled",
+     "group a1 history; admit a1 b; admit a1 c; settle; backup a2; publish a2 o01 amber group plain; settle; "
+     "recall a2 o0 id; lose a2; restore a2; settle; stop a1; admit a2 d; settle; revoke a2; recall a1 o1 id", CURED},
+    {"the backup's outbox publishes an old edition",
+     "stop a1; start a1; edition a1 o01 b first; backup a1; settle; edition a1 o1 b first; settle; lose a1", CURED},
+    {"the backup's outbox brings back what was recalled in a lost node's name",
+     "stop c1; start c1; publish c1 o0 green all plain; backup c1; lose c1; restore c1; recall c1 o0 id; lose c1", CURED},
+    {"a restored sibling gets no block whose readers are unknown",
+     "backup b1; publish b1 o01 amber c plain; lose b1; restore b1; add b2 copy; recall b2 o0 id; lose b1", CURED},
+    {"`only-node`: an added node lacks what came before it",
+     "backup b1; publish b1 o0 amber c plain; add b2 empty; days 76; lose b1", CURED},
+    {"`only-node`: a lost copy",
+     "publish b1 o0 amber c plain; backup b1; resend b1 o0 d newest; days 76; lose b1; restore b1; recall b1 o0 id", CURED},
+    {"`only-node`: a lost edition",
+     "edition a1 o01 b first; backup a1; revoke a2; edition a1 o1 b first; days 76; lose a1", CURED},
+    {"the parts that stay are sealed again in the order of their arrival",
+     "group a1 history; admit a1 d; settle; publish a2 o02 green group plain; settle; publish a1 o2 green bc plain; "
+     "publish a1 o2 amber d tied; settle; withdraw a2 o0", CURED},
+    {"`same-date`: a tie waits in the outbox while a publication is recalled",
+     "publish b1 o2 amber all plain; settle; stop b1; start b1; publish b1 o2 green acd tied; withdraw b1 o2", CURED},
+    {"`same-date`: a sibling's tie crosses the recall of a publication",
+     "group a1 hidden; admit a1 b; settle; publish a1 o46 amber+strict cd plain; "
+     "publish a2 o6 amber+strict group value; settle; publish a2 o6 green b tied; withdraw a1 o4", CURED},
+    {"the author goes back to a weaker label, since the stricter has no reader left",
+     "publish a1 o0 green b plain; resend a1 o0 c newest; publish a1 o0 amber d tied; settle; unpin a1 d; "
+     "withdraw a1 o0", CURED},
+    {"a share's source is recalled while the share waits",
+     "publish a1 o0 green b plain; settle; share b1 o0 c; settle; stop c1; erase b1 o0 newest; settle; start c1; "
+     "share c1 o0 d; settle; correct a1 o0", CURED},
+    {"a correction and a later version overtake a share",
+     "publish a1 o0 green b plain; settle; stop b1; correct a1 o0; publish a1 o0 green b value; start b1; "
+     "share b1 o0 c", CURED},
+    {"driver: --again in the millisecond of the recall",
+     "publish a1 o0 green b plain; settle; stop a2; recall a1 o0 id; resend a1 o0 c again", CURED},
+    {"model: a revocation for a barred reader recalls",
+     "agree a1 c; publish a1 o0 red b plain; settle; publish a1 o0 red b revoked; resend a2 o0 c newest", CURED},
+    {"model: a member's narrowing crosses its leaving",
+     "group b1 hidden-history; admit b1 a; admit b1 c; settle; publish a1 o0 green group plain; settle; remove b1 c; "
+     "settle; publish a1 o0 green group value; leave a1", CURED},
+    {"model: a removed member gets the correction of its own form",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o0 amber b plain; publish a1 o0 green group tied; "
+     "settle; remove a1 b; settle; correct a1 o0", CURED},
+    {"model: a new member gets the correction of the group's form",
+     "group b1 hidden; admit b1 a; settle; publish a1 o0 amber group plain; publish a1 o0 green d tied; settle; "
+     "admit b1 c; settle; correct a1 o0", CURED},
+    {"model: history waits during a suspension",
+     "group a1 history; admit a1 c; suspend a1 b; settle; admit a2 b; publish a1 o3 amber group plain; resume a2 b", CURED},
+    {"a member goes back to a version of the same millisecond",
+     "group b1 hidden-history; admit b1 c; admit b1 a; settle; publish a1 o6 red group plain; correct a1 o6; "
+     "publish a2 o6 green group plain; settle; stop a1; recall a2 o6 id; settle", CURED},
+    {"model: a recall does not wait for the members behind an unpinned admin",
+     "group a1 hidden-history; admit a1 b; admit a1 d; settle; publish b1 o5 amber group value; settle; unpin b1 a; "
+     "recall b1 o5 id; stop d1; settle", CURED},
+    {"`same-date`: the forms that stay arrive one after the other",
+     "group a1 plain; admit a1 b; publish a2 o1 amber all plain; publish a1 o3 green group plain; settle; "
+     "publish a2 o1 green group plain; resend a2 o3 group newest; publish a2 o3 amber+strict c tied; settle; "
+     "withdraw a2 o3; withdraw a2 o1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -79,6 +79,7 @@ void lists_restored(struct run *run, unsigned slot) {
     if (agency_of(slot) != AUTHOR || acts == 0) return;
     if (run->lists.each[LISTS - 1].slots) run->lists.each[LISTS - 1].lingering = BIT(OBJECTS) - 1;
     run->lists.raced |= acts > 1;
+    run->lists.lost = true;
 }
 
 static bool is_for(const struct listed *list, unsigned slot) { return agency_of(slot) == AUTHOR || HAS(list->to, agency_of(slot)); }
@@ -100,6 +101,7 @@ static void nodes_compare(struct run *run, unsigned whole) {
         for (size_t number = 0; number < LISTS; number++) {
             const struct listed *list = &lists->each[number];
             if (is_for(list, slot)) may |= list->values | (HAS(whole, number) ? 0 : list->lingering);
+            if (is_for(list, slot) && lists->lost && run->world->now_ms > PAYLOAD_MS) may = BIT(OBJECTS) - 1;
             if (is_for(list, slot) && HAS(whole, number)) must |= list->values & ~lists->recalled;
         }
         const unsigned reader = agency_of(slot);

@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/base/folder.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/publish/outbox.h"
 
 #include <assert.h>
 #include <stdarg.h>
@@ -47,6 +48,8 @@ unsigned mesh_links(const struct run *run, unsigned slot) {
             slots |= BIT(other);
     return slots;
 }
+
+bool mesh_outbox(const struct run *run, unsigned slot) { return outbox_of(mesh_node(run, slot)->engine)->items > 0; }
 
 void mesh_start(struct run *run, unsigned slot) {
     if (!mesh_node(run, slot)->engine) {

@@ -54,6 +54,17 @@ static enum exemption group_doubt(const struct model *model, unsigned slot) {
     return open ? EXEMPT_NONE : EXEMPT_RACE;
 }
 
+/* May the node have yet to send a new member the history? That waits during a suspension. */
+static bool history_waits(const struct model *model, unsigned slot, unsigned agency) {
+    bool waits = false;
+    for (const struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
+        if (fact->topic == TOPIC_MEMBER(agency)) waits = true;
+        if (fact->topic == TOPIC_SUSPENDED(agency_of(slot), agency)) waits = false;
+    }
+    waits &= model_belief(model, slot, TOPIC_SUSPENDED(agency_of(slot), agency)) != SURELY_OFF;
+    return model->group.history && (waits || model_belief(model, slot, TOPIC_MEMBER(agency)) == EITHER);
+}
+
 static void address(struct model *model, unsigned slot, size_t fact, struct version *version, unsigned to, enum exemption doubt) {
     unsigned author = agency_of(slot), way = to == TO_GROUP ? WAY_GROUP : to == TO_ALL ? WAY_ALL : WAY_NAMED;
     const struct version before = *version;
@@ -65,7 +76,8 @@ static void address(struct model *model, unsigned slot, size_t fact, struct vers
         if (to == TO_GROUP) named = member_for(model, slot, agency);
         if (agency == author) named = SURELY_ON;
         bool direct = !model->facts[fact].far || agency == model->group.admin;
-        if (named == SURELY_OFF || (direct && model_barred(model, slot, agency, version->label) == SURELY_ON)) continue;
+        const bool later = to == TO_GROUP && history_waits(model, slot, agency);
+        if (named == SURELY_OFF || (direct && !later && model_barred(model, slot, agency, version->label) == SURELY_ON)) continue;
         if (!exemption && model_may_bar(model, version, agency, way)) exemption = EXEMPT_BARRED;
         if (!exemption && to == TO_GROUP) exemption = group_doubt(model, slot);
         if (!exemption && to == TO_GROUP && pinned != SURELY_ON) exemption = EXEMPT_UNPINNED;
@@ -173,6 +185,12 @@ void model_again(struct model *model, unsigned slot, unsigned number, unsigned t
     close_over(model, object);
 }
 
+/* The later of two versions with one date, if this is it or a correction of it; otherwise null. */
+static const struct version *tie_of(const struct version *version) {
+    while (version->corrects) version--;
+    return version->how == HOW_TIED ? version : NULL;
+}
+
 /* A correction goes to those that got the wrong version; whoever cannot get it loses that version. */
 void model_correct(struct model *model, unsigned slot, unsigned number, const struct version *draft, bool sure) {
     struct object *object = &model->objects[number];
@@ -199,15 +217,12 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         if (old->ways) version->claims[agency].slots &= old->slots;
         if (!ways && wrong->how == HOW_TIED && wrong[-1].claims[agency].ways)
             send(model, version->fact, &version->claims[agency], wrong[-1].claims[agency].ways, EXEMPT_SAME_DATE);
+        if (tie_of(wrong) && (tie_of(wrong)[-1].claims[object->author].ways & WAY_GROUP) &&
+            member_for(model, slot, agency) != SURELY_OFF && !ways)
+            send(model, version->fact, &version->claims[agency], WAY_GROUP, EXEMPT_SAME_DATE);
         end(old, END_CORRECTED, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     }
     close_over(model, object);
-}
-
-/* The later of two versions with one date, if this is it or a correction of it; otherwise null. */
-static const struct version *tie_of(const struct version *version) {
-    while (version->corrects) version--;
-    return version->how == HOW_TIED ? version : NULL;
 }
 
 /* Offers an object's history. An older version goes only from a node that has not heard of the newer one. */
@@ -322,6 +337,14 @@ static void cross(const struct model *model, struct object *object, unsigned rem
             claim->slots &= model->facts[claim->sent].seen;
             claim->unsure = EXEMPT_REMOVAL;
         }
+    /* Only the admin knows whom a member's new version leaves out. */
+    if (object->count < 2 || object->author != removed || !relayed(model, removed) ||
+        informed(model, slots_of(model->group.admin), object))
+        return;
+    EACH_VERSION (version, object)
+        EACH_AGENCY (agency)
+            if (version->claims[agency].ended == END_NARROWED && (version->claims[agency].ways & WAY_GROUP))
+                reopen(&version->claims[agency], EXEMPT_REMOVAL);
 }
 
 /* A new member gets the history, if the group has one, and perhaps what is on its way. */
@@ -411,6 +434,13 @@ static bool block_touched(struct model *model, const struct version *version) {
     return false;
 }
 
+/* Its payload has expired, or may have gone with a reader's erasure, or with a recall after an earlier restore. */
+static bool payload_gone(struct model *model, const struct version *version, uint64_t now_ms) {
+    if (version->recalled) return false;
+    return version->modified_ms + PAYLOAD_MS < now_ms ||
+           ((version->unaddressed || version->label >= STRICT) && block_touched(model, version));
+}
+
 /* A restored node recovers all that somebody else can give it. */
 void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     unsigned agency = agency_of(slot);
@@ -425,11 +455,10 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             bool missing = !seen(model, claim->sent, slot), own = agency == object->author;
             bool removed = (claim->ways & WAY_GROUP) && (model->group.removed & (BIT(agency) | BIT(object->author)));
             bool lost = own && !version->recalled && !survives(model, version), passed = claim->ways & WAY_SHARE;
-            /* Its payload has expired, or may have gone with a reader's erasure, or with a recall after an earlier restore. */
-            const bool gone = own && only && !version->recalled &&
-                              (version->modified_ms + PAYLOAD_MS < now_ms ||
-                               ((version->unaddressed || version->label >= STRICT) && block_touched(model, version)));
-            EACH_AGENCY (reader) version->claims[reader].orphan |= gone && missing && reader != agency;
+            const bool gone = own && !(claim->slots & model->living & slots_of(agency)) && payload_gone(model, version, now_ms);
+            EACH_AGENCY (reader)
+                version->claims[reader].orphan |=
+                    gone && reader != agency && (missing || !seen(model, version->claims[reader].sent, slot));
             lost |= gone;
             EACH_AGENCY (reader)
                 if (own && only && version->again && !seen(model, version->fact, slot))
@@ -459,7 +488,7 @@ unsigned model_labels(const struct version *version, unsigned agency) {
     if (!tie) return BIT(version->label);
     const struct claim *claim = &tie->claims[agency];
     const unsigned ways = version->claims[agency].ways;
-    if (claim->owed && !(ways & WAY_SHARE)) return BIT(tie->label);
+    if (claim->owed && version->claims[agency].owed && !(ways & WAY_SHARE)) return BIT(tie->label);
     return BIT(tie[-1].label) | (claim->ways || ways != WAY_NAMED ? BIT(tie->label) : 0);
 }
 
@@ -485,7 +514,8 @@ struct allowed model_allowed(const struct model *model, unsigned slot, unsigned 
         if (!why && claim->may_end) allowed.exemption = claim->may_end;
         if (!why && allowed.nothing && !allowed.exemption)
             allowed.exemption = claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : EXEMPT_RACE;
-        hidden = must;
+        if (version->outranked) allowed.exemption = EXEMPT_SAME_DATE;
+        hidden = must && !version->outranked;
     }
     if (__builtin_popcount(allowed.versions) + allowed.nothing < 2) allowed.exemption = EXEMPT_NONE;
     return allowed;

@@ -75,6 +75,7 @@ struct version {
     uint64_t modified_ms, until_ms; /* until_ms: 0 if it does not end by date */
     enum how how;
     bool corrects, recalled, again;
+    bool outranked;   /* a tie that the recall of a publication has crossed: the earlier form may count */
     bool unaddressed; /* whom it was meant for was lost with an only node */
     size_t fact;
     struct claim claims[AGENCIES];

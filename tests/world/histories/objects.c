@@ -164,6 +164,8 @@ bool step_resend(struct run *run, const struct step *step) {
     if (end_forgotten(object, version)) return false;
     if (step->how == HOW_AGAIN) {
         if (!version->recalled || !informed(run, step->slot, number) || !run->ids[number][0]) return false;
+        world_run(run->world, 3); /* a recall takes no virtual time, but it does take real time */
+        if (!HAS(mesh_running(run), step->slot)) return true;
         (void)snprintf(again, sizeof again, "--again %s", run->ids[number]);
     }
     file_add(run, file, sizeof file, number, index, version);
@@ -174,6 +176,9 @@ bool step_resend(struct run *run, const struct step *step) {
     for (unsigned agency = 0; forgotten && agency < AGENCIES; agency++)
         run->model.objects[number].versions[index].claims[agency].may_end = EXEMPT_ONLY_NODE;
     if (!again[0] && !forgotten) model_resend(&run->model, step->slot, number, index, step->to, result == DONE);
+    /* A revocation that may not go out recalls the object, if it has not been stored here before. */
+    if (version->how == HOW_REVOKED && !mesh_said(run, "\"publication\":") && !mesh_said(run, "\"accepted\":0"))
+        model_recall(&run->model, step->slot, number, false);
     publication_note(run, step, BIT(number), index, result == DONE);
     return true;
 }

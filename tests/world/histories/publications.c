@@ -42,7 +42,8 @@ static struct others others_of(const struct model *model, const struct whole *re
     return others;
 }
 
-static void part_recall(struct model *model, unsigned slot, const struct whole *whole, unsigned number, enum exemption doubt) {
+static void part_recall(struct model *model, unsigned slot, const struct whole *whole, unsigned number, enum exemption doubt,
+                        bool outbox) {
     struct object *object = &model->objects[number];
     const struct others others = others_of(model, whole, number);
     if (!doubt && !model_informed(model, BIT(slot), TOPIC_OBJECT(number), object->author)) doubt = EXEMPT_RACE;
@@ -53,6 +54,8 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
     const size_t fact = model_fact(model, slot, TOPIC_OBJECT(number), false);
     for (struct version *version = object->versions; version < object->versions + object->count; version++) {
         unsigned keepers = 0;
+        const unsigned seen = model->facts[version->fact].seen;
+        version->outranked |= version->how == HOW_TIED && (!HAS(seen, slot) || (outbox && seen == BIT(slot)));
         model_sealed_anew(model, version);
         for (unsigned agency = 0; agency < AGENCIES; agency++) {
             struct claim *claim = &version->claims[agency];
@@ -86,6 +89,7 @@ bool step_withdraw(struct run *run, const struct step *step) {
     const bool knows = model_informed(model, BIT(step->slot), TOPIC_WHOLES, whole->agency);
     for (unsigned object = 0; object < OBJECTS; object++)
         if (whole->versions[object]) residue_note(run, object);
+    const bool outbox = mesh_outbox(run, step->slot);
     const int code = mesh_ask(run, step->slot, "publication recall %s --reason mistake", whole->id);
     const bool restored = strstr(world_blamed(run->world), "restored from a backup"); /* it says why, and for how long */
     if (code != 0 && code <= 3 && knows && !restored && !run->repeated && !disk_harmed(run, step->slot))
@@ -95,7 +99,7 @@ bool step_withdraw(struct run *run, const struct step *step) {
         if (!whole->versions[object]) continue;
         struct version *last = &model->objects[object].versions[model->objects[object].count - 1];
         const bool expired = !last->recalled && last->until_ms && last->until_ms <= world_now_ms(run->world);
-        part_recall(model, step->slot, whole, object, doubt);
+        part_recall(model, step->slot, whole, object, doubt, outbox);
         last->recalled &= !expired; /* nothing was left to recall */
     }
     whole->recalled = !doubt;

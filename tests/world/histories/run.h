@@ -42,6 +42,7 @@ struct place {
 
 #define LISTS 3
 struct lists_model {
+    bool lost; /* editions were lost with an only node */
     struct listed {
         unsigned to;        /* agencies; none: the list is kept */
         unsigned values;    /* of the last edition */
@@ -93,7 +94,8 @@ static inline struct world_node *mesh_node(const struct run *run, unsigned slot)
 }
 unsigned mesh_running(const struct run *run); /* a set of slots */
 unsigned mesh_links(const struct run *run, unsigned slot);
-void mesh_place(struct run *run, unsigned slot); /* gives the slot a new, empty directory */
+void mesh_place(struct run *run, unsigned slot);        /* gives the slot a new, empty directory */
+bool mesh_outbox(const struct run *run, unsigned slot); /* do objects wait at this running node? */
 void mesh_start(struct run *run, unsigned slot);
 /* Runs a command, and returns its exit code. If the node crashes meanwhile, it is started and the command is repeated. */
 int mesh_ask(struct run *run, unsigned slot, const char *format, ...) __attribute__((format(printf, 3, 4)));
