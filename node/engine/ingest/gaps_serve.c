@@ -22,7 +22,8 @@ struct serving {
     const struct agency_node *retired;
     struct recall_place place;
     struct buf page;
-    struct spans copies; /* the blocks for the lost node that hold copies */
+    struct spans unread; /* the blocks for the lost node that are not stored here; their items may stand in others */
+    struct spans lacked; /* those of them that are originals, and of which no copy was found */
     enum gap gap;
     uint64_t uncopied; /* the last block for the lost node that this node cannot copy */
 };
@@ -50,6 +51,13 @@ static enum content content_of(struct serving *serving, uint64_t seq) {
     return CONTENT_NOTHING;
 }
 
+static void unread_note(struct serving *serving, uint64_t seq, bool over) {
+    const uint8_t *node_id = serving->retired->id;
+    if (spans_add(&serving->unread, seq, seq + 1) != OK) serving->gap = GAP_UNKNOWN;
+    if (over || copied_block(serving->engine, node_id, seq)) return;
+    if (spans_add(&serving->lacked, seq, seq + 1) != OK) serving->gap = GAP_UNKNOWN;
+}
+
 static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
     struct serving *serving = context;
     struct engine *engine = serving->engine;
@@ -61,9 +69,11 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
         gossip_sister_block(engine->gossip, node_id, seq, bytes_of(serving->heir, NODE_ID_BYTES)) != OK)
         engine_fail(engine, "out of memory for a restored reader");
     const enum content content = content_of(serving, seq);
-    if (content == CONTENT_UNREAD && reads && copied_block(engine, node_id, seq) && spans_add(&serving->copies, seq, seq + 1) == OK)
-        return;
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
+    if (content == CONTENT_UNREAD && reads) {
+        unread_note(serving, recall_first_block(engine, node_id, seq, NULL), over);
+        return;
+    }
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
     if (reads && content == CONTENT_OBJECTS)
@@ -71,20 +81,22 @@ static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, con
     if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
 }
 
-/* Only its maker stores a copy, so the original is queued. */
+/* Queues the items from where this node has them: the original of a partner's copy, or its own copy of an original. */
 static void originals_serve(void *context, const struct copied_run *run) {
     struct serving *serving = context;
     struct engine *engine = serving->engine;
     struct recall copied = {.block = run->seq}, others = {0};
-    if (!spans_has(&serving->copies, run->copy)) return;
+    if (!spans_has(&serving->unread, run->copy)) return;
     for (uint32_t i = 0; i < 8 * run->map.size; i++)
         if (run->map.data[i / 8] >> i % 8 & 1) recall_mark(&copied, i);
     if (!withdraw_today(engine, run->node_id, &copied)) return;
     if (!recall_place_find(engine, run->node_id, copied.block, &serving->place)) {
-        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && run->copy > serving->uncopied)
+        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && run->copy > serving->uncopied &&
+            copied_block(engine, serving->retired->id, run->copy))
             serving->uncopied = run->copy;
         return;
     }
+    if (spans_remove(&serving->lacked, run->copy, run->copy + 1) != OK) serving->gap = GAP_UNKNOWN;
     for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
         if (!recall_marked(&copied, i)) recall_mark(&others, i);
     recall_remains_owe(engine, serving->batch, &serving->place, &others, serving->agency->id, 0);
@@ -133,9 +145,11 @@ void gaps_serve(struct engine *engine, struct store_batch *batch, const uint8_t 
         serving.uncopied = 0;
         serving.gap = GAP_NONE;
         if (!makeup_blocks(engine, serving.retired, since_ms, block_serve, &serving)) serving.gap = GAP_UNKNOWN;
-        if (serving.copies.count > 0 && copied_by(engine, serving.retired->id, originals_serve, &serving) != OK)
+        if (serving.unread.count > 0 && copied_by(engine, serving.retired->id, originals_serve, &serving) != OK)
             serving.gap = GAP_UNKNOWN;
-        spans_free(&serving.copies);
+        if (serving.lacked.count > 0) serving.gap = GAP_UNKNOWN; /* they may have only statements, or replaced versions */
+        spans_free(&serving.unread);
+        spans_free(&serving.lacked);
         memcpy(rows + told.rows.size, serving.retired->id, NODE_ID_BYTES);
         rows[told.rows.size + NODE_ID_BYTES] = (uint8_t)serving.gap;
         put_be64(rows + told.rows.size + GAP_ROW_BYTES, serving.uncopied);

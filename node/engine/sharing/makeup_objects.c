@@ -14,6 +14,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/sharing/reshare.h"
+#include "node/engine/memory/siblings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -340,7 +341,9 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
     if (node_id && group_pass_missed(engine, batch, agency->id, since_ms) != OK) whole = false;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
-        if ((self || node->revoked) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
+        /* A lost node is revoked only after its restore. */
+        const bool lost = node->revoked || (agency == own && !sibling_linked(engine, node->id));
+        if ((self || lost) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
     }
     if (!whole || returned.failed)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",

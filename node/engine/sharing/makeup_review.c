@@ -16,6 +16,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/inherited.h"
+#include "node/engine/memory/copied.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -71,16 +72,17 @@ void makeup_arrived(struct engine *engine, struct store_batch *batch, const stru
 }
 
 /* A block that is not here yet is reviewed when it arrives. */
-void makeup_addressed(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+static void block_again(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t seq) {
     uint64_t cursor;
     uint32_t items;
-    if (fact->key.size != NODE_ID_BYTES + 8) return;
-    struct recall_row row;
-    for (uint64_t seq = get_be64(fact->key.data + NODE_ID_BYTES); !store_block(engine->store, fact->key.data, seq, &cursor, &items);
-         seq = row.recall.replacement)
-        if (recall_row_get(engine, fact->key.data, seq, &row) != OK || row.recall.replacement <= seq) return;
+    for (struct recall_row row; !store_block(engine->store, node_id, seq, &cursor, &items); seq = row.recall.replacement)
+        if (recall_row_get(engine, node_id, seq, &row) != OK || row.recall.replacement <= seq) return;
     spans_put(engine, &makeup_of(engine)->unreviewed, cursor, cursor + items);
     if (cursor < makeup_of(engine)->reviewed) reviewed_keep(engine, batch, cursor);
+}
+
+void makeup_addressed(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    if (fact->key.size == NODE_ID_BYTES + 8) block_again(engine, batch, fact->key.data, get_be64(fact->key.data + NODE_ID_BYTES));
 }
 
 void makeup_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
@@ -103,6 +105,11 @@ static bool block_adopt(void *context, const struct memory_fact *fact) {
     return true;
 }
 
+static void copy_adopt(void *context, const struct copied_run *run) {
+    const struct adopting *adopting = context;
+    block_again(adopting->engine, adopting->batch, run->node_id, run->seq);
+}
+
 void makeup_retired(struct engine *engine) {
     struct makeup *makeup = makeup_of(engine);
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -115,6 +122,7 @@ void makeup_retired(struct engine *engine) {
     for (size_t i = 0; err == OK && i < own->node_count; i++) {
         if ((retired & ~makeup->retired) >> i & 1)
             err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
+        if (err == OK && (retired & ~makeup->retired) >> i & 1) err = copied_by(engine, own->nodes[i].id, copy_adopt, &adopting);
         if (err == OK && own->nodes[i].revoked) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
     }
     if (err == OK) err = left_again(engine, adopting.batch);
@@ -132,6 +140,7 @@ struct reviewing {
     struct page_head head;
     struct buf page;     /* a copy, because other pages are read meanwhile */
     struct buf withheld; /* the exclusion list of the page's block */
+    bool addressed;      /* otherwise it may hold copies for this node */
     uint8_t group_id[HASH_BYTES];
     struct span run; /* consecutive objects of that group, yet to be filed */
 };
@@ -146,12 +155,29 @@ static void run_file(struct reviewing *reviewing) {
     reviewing->run = (struct span){0};
 }
 
+/* Is the item a copy of one that was withheld from no member? */
+static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
+    struct engine *engine = reviewing->engine;
+    struct item_place place = item_place_of(&reviewing->head, cursor);
+    struct buf places = {0};
+    place.seq = recall_first_block(engine, place.node_id, place.seq, &place.index);
+    bool open = false;
+    if (copied_to(engine, &place, &places) != OK) buf_clear(&places);
+    for (size_t at = 0; at < places.size && !open; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        const struct addressed *original = address_of(engine, place.node_id, place.seq);
+        open = original->has_address && original->address.withheld.size == 0;
+    }
+    buf_free(&places);
+    return open;
+}
+
 static void item_file(struct reviewing *reviewing, const struct item *item, uint64_t cursor) {
     const uint8_t *group_id = group_of(item);
     const struct group_known *known = group_id ? groups_find(reviewing->engine, group_id) : NULL;
     /* A member of a hidden group does not know whether it has a history, and may become its admin. */
     if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return;
-    if (owed_has(reviewing->engine, group_id, cursor)) return;
+    if (owed_has(reviewing->engine, group_id, cursor) || !(reviewing->addressed || copies_open(reviewing, cursor))) return;
     if (reviewing->run.until != cursor || memcmp(reviewing->group_id, group_id, HASH_BYTES) != 0) {
         run_file(reviewing);
         memcpy(reviewing->group_id, group_id, HASH_BYTES);
@@ -196,7 +222,8 @@ static enum err page_review(struct reviewing *reviewing) {
     const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
     const struct addressed *block = address_of(engine, head->node_id, first);
     const bool judges = block->has_address && (first != head->seq || any_effect(&block->address, head));
-    bool files = block->has_address && address_retired(engine, head->node_id);
+    bool files = address_retired(engine, head->node_id);
+    reviewing->addressed = block->has_address || !files;
     buf_clear(&reviewing->withheld);
     buf_put(&reviewing->withheld, block->address.withheld);
     if (files) makeup_page_adopt(engine, reviewing->batch, head, &block->address);

@@ -185,6 +185,7 @@ static void check_siblings(struct run *run, unsigned slot, unsigned other) {
         for (unsigned index = 0; index < object->count; index++) {
             const struct claim *claim = &object->versions[index].claims[agency_of(slot)];
             comparable &= !claim->ways || (HAS(claim->slots, slot) && HAS(claim->slots, other));
+            comparable &= !claim->orphan;
             /* `removal`: from a node that had not heard of it, an object may reach only some of the removed member's nodes. */
             comparable &= claim->ways != WAY_GROUP || claim->owed || !HAS(run->model.group.removed, agency_of(slot));
         }
@@ -216,7 +217,8 @@ static bool passed_on(const struct run *run, unsigned slot) {
 /* After the restore of an only node, two things cannot be had: the payloads that it alone held, and the certainty that it had sent
    nothing to a node that is restored later. `verify` has to say so. */
 static bool is_forgotten(const struct run *run, unsigned slot, unsigned whom, const char *reason, const char *end) {
-    if (behind(reason, end, "may lack objects that a retired node")) return HAS(run->forgetful, whom) && run->places[slot].restored;
+    if (behind(reason, end, "may lack objects that a retired node"))
+        return (HAS(run->forgetful, whom) || run->world->now_ms > PAYLOAD_MS) && run->places[slot].restored;
     if (behind(reason, end, "lacks objects that a retired node")) return run->places[slot].restored && passed_on(run, slot);
     if (behind(reason, end, "were removed there") || behind(reason, end, "were removed here")) return true; /* no difference */
     if (!behind(reason, end, "in transit") && !behind(reason, end, "still requested")) return false;
@@ -239,7 +241,7 @@ static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     world_run(run->world, SECOND); /* a checkpoint may have been on its way */
     if (mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
     const char *reasons = strstr(world_said(run->world), "\"reasons\"");
-    if (run->forgetful && all_forgotten(run, slot, whom, reasons)) {
+    if ((run->forgetful || run->world->now_ms > PAYLOAD_MS) && all_forgotten(run, slot, whom, reasons)) {
         run->outcome->exempt[EXEMPT_ONLY_NODE]++;
         return;
     }

@@ -576,6 +576,21 @@ const struct known known_histories[] = {
      "group a1 plain; admit a1 b; publish a2 o1 amber all plain; publish a1 o3 green group plain; settle; "
      "publish a2 o1 green group plain; resend a2 o3 group newest; publish a2 o3 amber+strict c tied; settle; "
      "withdraw a2 o3; withdraw a2 o1", CURED},
+    {"a node that is restored after 75 days lacks its own objects, which its sibling has",
+     "backup a1; publish a1 o0 green bcd plain; lose a1; days 76", CURED},
+    {"a sibling that was away does not know what a retired node has sent",
+     "group a1 history; admit a1 c; backup c1; stop a2; days 76; revoke a1; lose c1", CURED},
+    {"a sibling that has only copies serves no restored reader",
+     "backup a1; backup b1; publish a1 o1 red bc plain; correct a1 o1; stop a2; days 76; lose a1; restore a1; lose b1", CURED},
+    {"a sibling that has only copies has no history",
+     "group a1 history; admit a1 b; admit a1 c; settle; stop a2; publish a1 o0 amber group plain; days 76; start a2; "
+     "settle; revoke a1; admit a2 d", CURED},
+    {"`only-node`: a reader's nodes differ about a lost object",
+     "group b1 history; admit b1 a; backup b1; publish b1 o3 green group plain; stop a1; days 76; lose b1; restore b1; "
+     "recall b1 o3 id", CURED},
+    {"model: a new member refuses the share of a removed one's object",
+     "group a1 history; admit a1 b; settle; publish b1 o4 green group plain; settle; remove a2 b; admit a2 c; settle; "
+     "share a1 o4 c", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

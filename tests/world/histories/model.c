@@ -273,6 +273,7 @@ void model_share(struct model *model, unsigned slot, unsigned number, unsigned i
         if (version != &object->versions[index] && !version->corrects) continue;
         bool plain = sure && version == newest(object) && version == &object->versions[index] && !source->ended && !source->may_end;
         plain &= !version->again || seen(model, version->fact, slot);
+        plain &= !(source->ways & WAY_GROUP) || !HAS(model->group.removed, object->author);
         claim->via = agency_of(slot);
         const bool tied = version->how == HOW_TIED && version[-1].claims[whom].ways;
         send(model, fact, claim, WAY_SHARE, tied ? EXEMPT_SAME_DATE : plain ? EXEMPT_NONE : EXEMPT_PASSED_ON);
