@@ -91,9 +91,8 @@ static void originals_serve(void *context, const struct copied_run *run) {
         if (run->map.data[i / 8] >> i % 8 & 1) recall_mark(&copied, i);
     if (!withdraw_today(engine, run->node_id, &copied)) return;
     if (!recall_place_find(engine, run->node_id, copied.block, &serving->place)) {
-        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && run->copy > serving->uncopied &&
-            copied_block(engine, serving->retired->id, run->copy))
-            serving->uncopied = run->copy;
+        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && copied_block(engine, serving->retired->id, run->copy))
+            serving->gap = GAP_UNKNOWN;
         return;
     }
     if (spans_remove(&serving->lacked, run->copy, run->copy + 1) != OK) serving->gap = GAP_UNKNOWN;

@@ -207,9 +207,11 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     uint64_t times[2];
     times_read(times, value);
     struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[0]};
-    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED))) ||
-        !(owing.giving.batch = store_batch_new(engine->store)))
-        return true;
+    struct gossip_log_view log;
+    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED)))) return true;
+    /* Copies are owed only once, so they wait while the node's agency is not pinned. It repeats its claim then. */
+    if (times[1] != 0 && !gossip_log_find(engine->gossip, node_id, &log)) return true;
+    if (!(owing.giving.batch = store_batch_new(engine->store))) return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
     if (owing.giving.err == OK && times[1] != 0) gaps_copy(engine, owing.giving.batch, node_id, times[1]);
     if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;

@@ -12,6 +12,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/identity/newnode.h"
+#include "node/engine/memory/sent.h"
 
 #include <string.h>
 
@@ -100,10 +101,12 @@ static void lapsed_compare(struct engine *engine, struct store_batch *batch, con
         const struct agency_node *node = agency_node_find(agency, row);
         size_t still = 0;
         while (still < size && memcmp(now + still, row, NODE_ID_BYTES) != 0) still += LAPSED_BYTES;
-        if (still < size)
-            memcpy(now + still, row, LAPSED_BYTES);
-        else if (node && !node->revoked)
-            makeup_returned(engine, batch, agency, row, get_be64(row + NODE_ID_BYTES));
+        if (still < size) memcpy(now + still, row, LAPSED_BYTES);
+        if (still < size || !node || node->revoked) continue;
+        uint64_t since_ms = get_be64(row + NODE_ID_BYTES);
+        if (sent_heir_since(engine, row, &since_ms) != OK) /* it may have left while it recovered */
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
+        makeup_returned(engine, batch, agency, row, since_ms);
     }
 }
 

@@ -325,7 +325,9 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
     if ((!own && !sent_to_agency(engine, readers, returned->agency_id)) ||
         (sealed && publisher_fetchable(engine, body->expires_ms)))
         return;
-    if (!recall_place_find(engine, node_id, seq, &returned->place) || (own && owed_is_copy(engine, returned->place.cursor))) return;
+    if (!recall_place_find(engine, node_id, seq, &returned->place) ||
+        (own && !sealed && owed_is_copy(engine, returned->place.cursor)))
+        return;
     /* A node that was left out of a replacement may be a reader of the first block, which is gone. */
     const bool anew = sealed || !returned->place.own;
     recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_ANEW : 0);

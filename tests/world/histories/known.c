@@ -591,6 +591,20 @@ const struct known known_histories[] = {
     {"model: a new member refuses the share of a removed one's object",
      "group a1 history; admit a1 b; settle; publish b1 o4 green group plain; settle; remove a2 b; admit a2 c; settle; "
      "share a1 o4 c", CURED},
+    {"`only-node`: author and reader have both lost an object",
+     "group b1 history; admit b1 a; settle; backup a2; backup b1; publish a1 o0 green group plain; revoke a1; lose a2; "
+     "days 76; restore a2; lose b1", CURED},
+    {"a restored reader is unpinned before its copies are made",
+     "backup c1; publish b1 o0 green ac plain; lose c1; stop b1; days 76; restore c1; start b1; settle; unpin b1 c", CURED},
+    {"a restored reader leaves for 75 days before it has fetched all",
+     "group a1 history; admit a1 c; settle; backup c1; publish a1 o0 red group plain; lose c1; restore c1; stop c1; "
+     "days 76", CURED},
+    {"a restored only node has missed an expiry, and copies the older version 75 days later",
+     "backup b1; publish b1 o1 amber a plain; publish b1 o1 amber acd expiring; lose b1; restore b1; days 76", OPEN},
+    {"a sibling's copy expires while it is away",
+     "revoke a1; edition a2 o0 bc first; add a3 empty; stop a3; days 76", CURED},
+    {"`only-node`: a member joins while the node is lost",
+     "group b1 history; admit b1 a; settle; backup a1; publish a1 o0 amber group plain; revoke a2; lose a1; admit b1 d", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -242,7 +242,9 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
                                    : own->ways != way ? EXEMPT_TWO_AUDIENCES
                                    : own->unsure      ? own->unsure
                                                       : own->may_end;
-        if (version->unaddressed && !(way == WAY_GROUP && relayed(model, object->author))) exemption = EXEMPT_ONLY_NODE;
+        const bool forgotten = !((model->living | model->facts[own->sent].backed_up) & slots_of(object->author));
+        if ((version->unaddressed || forgotten) && !(way == WAY_GROUP && relayed(model, object->author)))
+            exemption = EXEMPT_ONLY_NODE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
         if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);
@@ -460,7 +462,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             EACH_AGENCY (reader)
                 version->claims[reader].orphan |=
                     gone && reader != agency && (missing || !seen(model, version->claims[reader].sent, slot));
-            lost |= gone;
+            lost |= gone || claim->orphan;
             EACH_AGENCY (reader)
                 if (own && only && version->again && !seen(model, version->fact, slot))
                     version->claims[reader].may_end = EXEMPT_ONLY_NODE;
