@@ -170,12 +170,12 @@ static int end(void **state) {
 }
 
 int main(void) {
-    static struct known rows[KNOWN_MAX];
-    static struct CMUnitTest tests[KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
+    static struct known rows[2 * KNOWN_MAX];
+    static struct CMUnitTest tests[2 * KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
     if (getenv("HISTORY_SEEDS") || getenv("HISTORY")) return campaign(getenv("HISTORY_SEEDS"), getenv("HISTORY"));
-    for (size_t i = 0; i < known_count; i++) {
-        rows[i] = known_histories[i];
+    for (size_t i = 0; i < known_count + allowed_count; i++) {
+        rows[i] = i < known_count ? known_histories[i] : allowed_histories[i - known_count];
         tests[2 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
     }
-    return _cmocka_run_group_tests("histories", tests, 2 + known_count, begin, end);
+    return _cmocka_run_group_tests("histories", tests, 2 + known_count + allowed_count, begin, end);
 }

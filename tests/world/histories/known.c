@@ -417,8 +417,6 @@ const struct known known_histories[] = {
     {"a restored node of a hidden group's admin passes an old object to a new member",
      "group a1 hidden; admit a1 b; settle; backup a2; publish b1 o0 amber group plain; days 1; admit a1 d; settle; "
      "lose a2; restore a2", CURED},
-    {"`only-node`: readers keep what their author has lost after 75 days",
-     "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", CURED},
     {"two acts wait for a second person",
      "two-persons b1; publish b1 o12 green a plain; crash b1 6; erase b1 o1 first; erase b1 o2 newest", CURED},
     {"a member leaves while the admin is off",
@@ -452,22 +450,10 @@ const struct known known_histories[] = {
      "recall a1 o1 id; settle", CURED},
     {"a second-hand reader's last receipt is lost while it has unpinned the author",
      "publish b1 o0 green ac plain; settle; share c1 o0 a; settle; unpin a2 b; stop a1; settle; recall b1 o0 id", CURED},
-    {"`only-node`: a second restore from one backup loses the rest of a partly recalled block",
-     "backup b1; publish b1 o12 amber acd plain; lose b1; restore b1; publish b1 o1 green all retained; lose b1; "
-     "restore b1; publish b1 o2 green a revoked", CURED},
     {"a restored admin passes an object to a member that joined seconds after it",
      "group a1 hidden; admit a1 b; settle; publish b1 o0 amber group plain; backup a1; settle; admit a2 d; lose a1", CURED},
     {"a correction does not follow a share to an unpinned reader",
      "publish a1 o0 green b plain; settle; share b1 o0 c; settle; unpin b1 c; correct a1 o0; settle", CURED},
-    {"`passed-on`: a restored admin takes a copy for new",
-     "group b1 hidden; admit b1 a; settle; backup b1; publish a1 o0 green group plain; days 1; admit b1 c; revoke a1; "
-     "lose b1", CURED},
-    {"`passed-on`: the admin takes a part that stays for new",
-     "group b1 hidden; admit b1 a; settle; publish a1 o0 green d plain; resend a1 o0 group newest; days 1; admit b1 c; "
-     "settle; withdraw a1 o0", CURED},
-    {"`passed-on`: a member's unchanged object goes no further",
-     "group a1 hidden; admit a1 b; settle; publish b1 o0 green group plain; settle; admit a1 c; settle; "
-     "resend b1 o0 group newest", CURED},
     {"the backup's outbox brings back a weaker label, and what has expired",
      "stop c1; start c1; publish c1 o01 green ab plain; backup c1; settle; publish c1 o0 amber a tied; "
      "publish c1 o1 green ab expiring; lose c1", CURED},
@@ -477,48 +463,21 @@ const struct known known_histories[] = {
     {"a sharer's erasure uncovers an older version",
      "publish a1 o0 green bc plain; settle; share b1 o0 d; publish a1 o0 green bc value; settle; share c1 o0 d; settle; "
      "erase c1 o0 newest", CURED},
-    {"`unpinned`: a share that waits is dropped",
-     "publish a1 o0 green b plain; settle; stop b1; start b1; share b1 o0 c; unpin b1 c", CURED},
     {"--again lets an older version return too",
      "publish a1 o0 green b plain; publish a1 o0 green b value; recall a1 o0 id; resend a1 o0 b again; "
      "resend a1 o0 b first", CURED},
-    {"`only-node`: --again is forgotten",
-     "publish c1 o0 green ab plain; backup c1; recall c1 o0 id; resend c1 o0 a again; lose c1; restore c1", CURED},
     {"a hidden group's history has a form that a stricter one has replaced",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; "
      "publish b1 o0 red a tied; settle; admit a1 d", CURED},
     {"a missed share is not made up once there is a later version",
      "publish a1 o0 green b plain; settle; share b1 o0 d; publish a1 o0 green b value; settle; stop d1; share b1 o0 d; "
      "publish a1 o0 green b value; days 26; days 26; days 26", CURED},
-    {"`only-node`: a reader's erasure takes the last payload",
-     "backup c1; publish c1 o01 red b plain; settle; erase b1 o0 newest; lose c1", CURED},
-    {"model: a value from another node is a new version",
-     "publish a1 o01 green b list; settle; erase b1 o0 first; settle; resend a2 o0 bc newest; resend a2 o1 c newest; "
-     "recall a1 o1 value", CURED},
-    {"model: the earlier form of a tie is still history",
-     "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o01 amber group plain; settle; "
-     "publish b1 o01 green c tied; settle; correct b1 o1; admit a1 d", CURED},
-    {"model: the backup's outbox counts as published later",
-     "stop c1; start c1; publish c1 o01 green ab plain; backup c1; settle; recall c1 o0 id; recall c1 o1 id; lose c1", CURED},
-    {"model: shares cross a correction and --again",
-     "publish a1 o01 green b plain; settle; publish a1 o0 green b value; correct a1 o0; share b1 o0 c; settle; "
-     "recall a1 o1 id; resend a1 o1 c again; share b1 o1 d", CURED},
-    {"model: a sibling has not heard of --again",
-     "publish a1 o0 green b plain; recall a1 o0 id; settle; resend a1 o0 d again; resend a2 o0 c newest", CURED},
-    {"model: a tie's correction comes in two ways",
-     "publish a1 o0 amber bc plain; publish a1 o0 green b tied; settle; share b1 o0 c; settle; correct a1 o0", CURED},
-    {"model: the admin has erased what goes to the group",
-     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 green a plain; settle; erase a1 o0 first; "
-     "settle; resend b1 o0 group newest", CURED},
     {"a sibling that has an object from a replacement does not know its readers",
      "group a1 hidden-history; admit a1 c; settle; publish a2 o12 red group plain; "
      "publish a2 o1 amber+strict bcd plain; settle; resend a1 o2 b newest; correct a1 o2", CURED},
     {"a retired node's object that came in a replacement is no history",
      "group a1 history; admit a1 d; settle; stop a1; publish a2 o012 amber group plain; admit a2 b; settle; recall a2 o0 id; "
      "revoke a2; recall a1 o1 id; admit a1 c", CURED},
-    {"driver: a node is lost before it has caught up",
-     "group a1 plain; admit a1 b; publish a1 o1 red group plain; recall a1 o1 id; resend a1 o1 bcd again; wait 15; "
-     "add b2 copy; backup b2; lose b2", CURED},
     {"a retired node's copy of a replaced item is not recalled",
      "group a1 history; admit a1 b; admit a1 c; settle; backup a2; publish a2 o01 amber group plain; settle; "
      "recall a2 o0 id; lose a2; restore a2; settle; stop a1; admit a2 d; settle; revoke a2; recall a1 o1 id", CURED},
@@ -528,20 +487,9 @@ const struct known known_histories[] = {
      "stop c1; start c1; publish c1 o0 green all plain; backup c1; lose c1; restore c1; recall c1 o0 id; lose c1", CURED},
     {"a restored sibling gets no block whose readers are unknown",
      "backup b1; publish b1 o01 amber c plain; lose b1; restore b1; add b2 copy; recall b2 o0 id; lose b1", CURED},
-    {"`only-node`: an added node lacks what came before it",
-     "backup b1; publish b1 o0 amber c plain; add b2 empty; days 76; lose b1", CURED},
-    {"`only-node`: a lost copy",
-     "publish b1 o0 amber c plain; backup b1; resend b1 o0 d newest; days 76; lose b1; restore b1; recall b1 o0 id", CURED},
-    {"`only-node`: a lost edition",
-     "edition a1 o01 b first; backup a1; revoke a2; edition a1 o1 b first; days 76; lose a1", CURED},
     {"the parts that stay are sealed again in the order of their arrival",
      "group a1 history; admit a1 d; settle; publish a2 o02 green group plain; settle; publish a1 o2 green bc plain; "
      "publish a1 o2 amber d tied; settle; withdraw a2 o0", CURED},
-    {"`same-date`: a tie waits in the outbox while a publication is recalled",
-     "publish b1 o2 amber all plain; settle; stop b1; start b1; publish b1 o2 green acd tied; withdraw b1 o2", CURED},
-    {"`same-date`: a sibling's tie crosses the recall of a publication",
-     "group a1 hidden; admit a1 b; settle; publish a1 o46 amber+strict cd plain; "
-     "publish a2 o6 amber+strict group value; settle; publish a2 o6 green b tied; withdraw a1 o4", CURED},
     {"the author goes back to a weaker label, since the stricter has no reader left",
      "publish a1 o0 green b plain; resend a1 o0 c newest; publish a1 o0 amber d tied; settle; unpin a1 d; "
      "withdraw a1 o0", CURED},
@@ -551,31 +499,9 @@ const struct known known_histories[] = {
     {"a correction and a later version overtake a share",
      "publish a1 o0 green b plain; settle; stop b1; correct a1 o0; publish a1 o0 green b value; start b1; "
      "share b1 o0 c", CURED},
-    {"driver: --again in the millisecond of the recall",
-     "publish a1 o0 green b plain; settle; stop a2; recall a1 o0 id; resend a1 o0 c again", CURED},
-    {"model: a revocation for a barred reader recalls",
-     "agree a1 c; publish a1 o0 red b plain; settle; publish a1 o0 red b revoked; resend a2 o0 c newest", CURED},
-    {"model: a member's narrowing crosses its leaving",
-     "group b1 hidden-history; admit b1 a; admit b1 c; settle; publish a1 o0 green group plain; settle; remove b1 c; "
-     "settle; publish a1 o0 green group value; leave a1", CURED},
-    {"model: a removed member gets the correction of its own form",
-     "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o0 amber b plain; publish a1 o0 green group tied; "
-     "settle; remove a1 b; settle; correct a1 o0", CURED},
-    {"model: a new member gets the correction of the group's form",
-     "group b1 hidden; admit b1 a; settle; publish a1 o0 amber group plain; publish a1 o0 green d tied; settle; "
-     "admit b1 c; settle; correct a1 o0", CURED},
-    {"model: history waits during a suspension",
-     "group a1 history; admit a1 c; suspend a1 b; settle; admit a2 b; publish a1 o3 amber group plain; resume a2 b", CURED},
     {"a member goes back to a version of the same millisecond",
      "group b1 hidden-history; admit b1 c; admit b1 a; settle; publish a1 o6 red group plain; correct a1 o6; "
      "publish a2 o6 green group plain; settle; stop a1; recall a2 o6 id; settle", CURED},
-    {"model: a recall does not wait for the members behind an unpinned admin",
-     "group a1 hidden-history; admit a1 b; admit a1 d; settle; publish b1 o5 amber group value; settle; unpin b1 a; "
-     "recall b1 o5 id; stop d1; settle", CURED},
-    {"`same-date`: the forms that stay arrive one after the other",
-     "group a1 plain; admit a1 b; publish a2 o1 amber all plain; publish a1 o3 green group plain; settle; "
-     "publish a2 o1 green group plain; resend a2 o3 group newest; publish a2 o3 amber+strict c tied; settle; "
-     "withdraw a2 o3; withdraw a2 o1", CURED},
     {"a node that is restored after 75 days lacks its own objects, which its sibling has",
      "backup a1; publish a1 o0 green bcd plain; lose a1; days 76", CURED},
     {"a sibling that was away does not know what a retired node has sent",
@@ -585,15 +511,6 @@ const struct known known_histories[] = {
     {"a sibling that has only copies has no history",
      "group a1 history; admit a1 b; admit a1 c; settle; stop a2; publish a1 o0 amber group plain; days 76; start a2; "
      "settle; revoke a1; admit a2 d", CURED},
-    {"`only-node`: a reader's nodes differ about a lost object",
-     "group b1 history; admit b1 a; backup b1; publish b1 o3 green group plain; stop a1; days 76; lose b1; restore b1; "
-     "recall b1 o3 id", CURED},
-    {"model: a new member refuses the share of a removed one's object",
-     "group a1 history; admit a1 b; settle; publish b1 o4 green group plain; settle; remove a2 b; admit a2 c; settle; "
-     "share a1 o4 c", CURED},
-    {"`only-node`: author and reader have both lost an object",
-     "group b1 history; admit b1 a; settle; backup a2; backup b1; publish a1 o0 green group plain; revoke a1; lose a2; "
-     "days 76; restore a2; lose b1", CURED},
     {"a restored reader is unpinned before its copies are made",
      "backup c1; publish b1 o0 green ac plain; lose c1; stop b1; days 76; restore c1; start b1; settle; unpin b1 c", CURED},
     {"a restored reader leaves for 75 days before it has fetched all",
@@ -603,8 +520,6 @@ const struct known known_histories[] = {
      "backup b1; publish b1 o1 amber a plain; publish b1 o1 amber acd expiring; lose b1; restore b1; days 76", OPEN},
     {"a sibling's copy expires while it is away",
      "revoke a1; edition a2 o0 bc first; add a3 empty; stop a3; days 76", CURED},
-    {"`only-node`: a member joins while the node is lost",
-     "group b1 history; admit b1 a; settle; backup a1; publish a1 o0 amber group plain; revoke a2; lose a1; admit b1 d", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -5,15 +5,15 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define KNOWN_MAX 300
+#define KNOWN_MAX 300 /* in each table */
 
 struct known {
     const char *name, *steps;
     bool open; /* it still goes wrong: the test skips it, and fails once it is right */
 };
 
-extern const struct known known_histories[];
+extern const struct known known_histories[], allowed_histories[];
 extern const unsigned known_seeds[];
-extern const size_t known_count, known_seed_count;
+extern const size_t known_count, allowed_count, known_seed_count;
 
 #endif

@@ -1,0 +1,94 @@
+/* Histories that needed no cure: their outcome is a stated limit, or the model or the driver was wrong. */
+#include "tests/world/histories/known.h"
+
+/* clang-format off */
+const struct known allowed_histories[] = {
+    {"`only-node`: readers keep what their author has lost after 75 days",
+     "backup b1; publish b1 o0 green ad plain; days 76; lose b1; restore b1; erase b1 o0 newest", false},
+    {"`only-node`: a second restore from one backup loses the rest of a partly recalled block",
+     "backup b1; publish b1 o12 amber acd plain; lose b1; restore b1; publish b1 o1 green all retained; lose b1; "
+     "restore b1; publish b1 o2 green a revoked", false},
+    {"`passed-on`: a restored admin takes a copy for new",
+     "group b1 hidden; admit b1 a; settle; backup b1; publish a1 o0 green group plain; days 1; admit b1 c; revoke a1; "
+     "lose b1", false},
+    {"`passed-on`: the admin takes a part that stays for new",
+     "group b1 hidden; admit b1 a; settle; publish a1 o0 green d plain; resend a1 o0 group newest; days 1; admit b1 c; "
+     "settle; withdraw a1 o0", false},
+    {"`passed-on`: a member's unchanged object goes no further",
+     "group a1 hidden; admit a1 b; settle; publish b1 o0 green group plain; settle; admit a1 c; settle; "
+     "resend b1 o0 group newest", false},
+    {"`unpinned`: a share that waits is dropped",
+     "publish a1 o0 green b plain; settle; stop b1; start b1; share b1 o0 c; unpin b1 c", false},
+    {"`only-node`: --again is forgotten",
+     "publish c1 o0 green ab plain; backup c1; recall c1 o0 id; resend c1 o0 a again; lose c1; restore c1", false},
+    {"`only-node`: a reader's erasure takes the last payload",
+     "backup c1; publish c1 o01 red b plain; settle; erase b1 o0 newest; lose c1", false},
+    {"model: a value from another node is a new version",
+     "publish a1 o01 green b list; settle; erase b1 o0 first; settle; resend a2 o0 bc newest; resend a2 o1 c newest; "
+     "recall a1 o1 value", false},
+    {"model: the earlier form of a tie is still history",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o01 amber group plain; settle; "
+     "publish b1 o01 green c tied; settle; correct b1 o1; admit a1 d", false},
+    {"model: the backup's outbox counts as published later",
+     "stop c1; start c1; publish c1 o01 green ab plain; backup c1; settle; recall c1 o0 id; recall c1 o1 id; lose c1", false},
+    {"model: shares cross a correction and --again",
+     "publish a1 o01 green b plain; settle; publish a1 o0 green b value; correct a1 o0; share b1 o0 c; settle; "
+     "recall a1 o1 id; resend a1 o1 c again; share b1 o1 d", false},
+    {"model: a sibling has not heard of --again",
+     "publish a1 o0 green b plain; recall a1 o0 id; settle; resend a1 o0 d again; resend a2 o0 c newest", false},
+    {"model: a tie's correction comes in two ways",
+     "publish a1 o0 amber bc plain; publish a1 o0 green b tied; settle; share b1 o0 c; settle; correct a1 o0", false},
+    {"model: the admin has erased what goes to the group",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 green a plain; settle; erase a1 o0 first; "
+     "settle; resend b1 o0 group newest", false},
+    {"driver: a node is lost before it has caught up",
+     "group a1 plain; admit a1 b; publish a1 o1 red group plain; recall a1 o1 id; resend a1 o1 bcd again; wait 15; "
+     "add b2 copy; backup b2; lose b2", false},
+    {"`only-node`: an added node lacks what came before it",
+     "backup b1; publish b1 o0 amber c plain; add b2 empty; days 76; lose b1", false},
+    {"`only-node`: a lost copy",
+     "publish b1 o0 amber c plain; backup b1; resend b1 o0 d newest; days 76; lose b1; restore b1; recall b1 o0 id", false},
+    {"`only-node`: a lost edition",
+     "edition a1 o01 b first; backup a1; revoke a2; edition a1 o1 b first; days 76; lose a1", false},
+    {"`same-date`: a tie waits in the outbox while a publication is recalled",
+     "publish b1 o2 amber all plain; settle; stop b1; start b1; publish b1 o2 green acd tied; withdraw b1 o2", false},
+    {"`same-date`: a sibling's tie crosses the recall of a publication",
+     "group a1 hidden; admit a1 b; settle; publish a1 o46 amber+strict cd plain; "
+     "publish a2 o6 amber+strict group value; settle; publish a2 o6 green b tied; withdraw a1 o4", false},
+    {"driver: --again in the millisecond of the recall",
+     "publish a1 o0 green b plain; settle; stop a2; recall a1 o0 id; resend a1 o0 c again", false},
+    {"model: a revocation for a barred reader recalls",
+     "agree a1 c; publish a1 o0 red b plain; settle; publish a1 o0 red b revoked; resend a2 o0 c newest", false},
+    {"model: a member's narrowing crosses its leaving",
+     "group b1 hidden-history; admit b1 a; admit b1 c; settle; publish a1 o0 green group plain; settle; remove b1 c; "
+     "settle; publish a1 o0 green group value; leave a1", false},
+    {"model: a removed member gets the correction of its own form",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o0 amber b plain; publish a1 o0 green group tied; "
+     "settle; remove a1 b; settle; correct a1 o0", false},
+    {"model: a new member gets the correction of the group's form",
+     "group b1 hidden; admit b1 a; settle; publish a1 o0 amber group plain; publish a1 o0 green d tied; settle; "
+     "admit b1 c; settle; correct a1 o0", false},
+    {"model: history waits during a suspension",
+     "group a1 history; admit a1 c; suspend a1 b; settle; admit a2 b; publish a1 o3 amber group plain; resume a2 b", false},
+    {"model: a recall does not wait for the members behind an unpinned admin",
+     "group a1 hidden-history; admit a1 b; admit a1 d; settle; publish b1 o5 amber group value; settle; unpin b1 a; "
+     "recall b1 o5 id; stop d1; settle", false},
+    {"`same-date`: the forms that stay arrive one after the other",
+     "group a1 plain; admit a1 b; publish a2 o1 amber all plain; publish a1 o3 green group plain; settle; "
+     "publish a2 o1 green group plain; resend a2 o3 group newest; publish a2 o3 amber+strict c tied; settle; "
+     "withdraw a2 o3; withdraw a2 o1", false},
+    {"`only-node`: a reader's nodes differ about a lost object",
+     "group b1 history; admit b1 a; backup b1; publish b1 o3 green group plain; stop a1; days 76; lose b1; restore b1; "
+     "recall b1 o3 id", false},
+    {"model: a new member refuses the share of a removed one's object",
+     "group a1 history; admit a1 b; settle; publish b1 o4 green group plain; settle; remove a2 b; admit a2 c; settle; "
+     "share a1 o4 c", false},
+    {"`only-node`: author and reader have both lost an object",
+     "group b1 history; admit b1 a; settle; backup a2; backup b1; publish a1 o0 green group plain; revoke a1; lose a2; "
+     "days 76; restore a2; lose b1", false},
+    {"`only-node`: a member joins while the node is lost",
+     "group b1 history; admit b1 a; settle; backup a1; publish a1 o0 amber group plain; revoke a2; lose a1; admit b1 d", false},
+};
+/* clang-format on */
+const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;
+_Static_assert(sizeof allowed_histories / sizeof *allowed_histories <= KNOWN_MAX, "raise KNOWN_MAX");
