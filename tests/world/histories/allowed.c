@@ -88,6 +88,15 @@ const struct known allowed_histories[] = {
      "days 76; restore a2; lose b1", false},
     {"`only-node`: a member joins while the node is lost",
      "group b1 history; admit b1 a; settle; backup a1; publish a1 o0 amber group plain; revoke a2; lose a1; admit b1 d", false},
+    {"driver: a recall after a publication that an unreadable node has refused",
+     "publish a1 o0 amber+strict cd value; wait 35; unreadable a2 pages; publish a2 o0 green bd value; mend a2; "
+     "recall a2 o0 id; settle; resend a1 o0 all newest", false},
+    {"driver: history after a publication that an unreadable node has refused",
+     "group b1 history; admit b1 c; publish b1 o3 amber group plain; settle; unreadable b1 pages; "
+     "publish b1 o3 green all value; admit b1 a", false},
+    {"`race`: a sibling sends history before it has heard of a tie",
+     "group b1 history; admit b1 a; settle; publish a2 o0 red group plain; settle; publish a1 o0 amber group tied; "
+     "admit b1 c", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -245,6 +245,7 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
         const bool forgotten = !((model->living | model->facts[own->sent].backed_up) & slots_of(object->author));
         if ((version->unaddressed || forgotten) && !(way == WAY_GROUP && relayed(model, object->author)))
             exemption = EXEMPT_ONLY_NODE;
+        if (version->how == HOW_TIED && !all_know) exemption = EXEMPT_RACE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
         if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);

@@ -68,7 +68,8 @@ static enum result send(struct run *run, const struct step *step, const char *fi
                  retained ? "--retain-until" : "", retained ? stamp(until, version->until_ms) : "", more);
     if (code == 0) return DONE;
     bool nothing = mesh_said(run, "\"accepted\":0") || !mesh_said(run, "\"accepted\":");
-    return code <= 3 && nothing && !run->repeated ? REFUSED : UNKNOWN;
+    const bool answered = code <= 3 || (disk_harmed(run, step->slot) && HAS(mesh_running(run), step->slot));
+    return answered && nothing && !run->repeated ? REFUSED : UNKNOWN;
 }
 
 static bool informed(const struct run *run, unsigned slot, unsigned object) {
