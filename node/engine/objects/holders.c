@@ -67,13 +67,10 @@ static bool is_stored(struct held_versions held, const struct item_place *place)
     return false;
 }
 
-/* This node may have another node's item only from a replacement. The agency's facts name its first place. */
 static struct item_place first_place(const struct engine *engine, const struct held_version *version) {
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
-    if (memcmp(place.node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        place.seq = recall_first_block(engine, place.node_id, place.seq, &place.index);
-    return place;
+    return recall_first_place(engine, place);
 }
 
 enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,

@@ -125,6 +125,12 @@ uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[s
     return seq;
 }
 
+struct item_place recall_first_place(const struct engine *engine, struct item_place place) {
+    if (memcmp(place.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+        place.seq = recall_first_block(engine, place.node_id, place.seq, &place.index);
+    return place;
+}
+
 void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                         const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
     const uint32_t items = place->own ? place->items : place->map_count + 1;

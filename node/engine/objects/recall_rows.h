@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
+#include "node/engine/memory/copied.h"
 
 struct engine;
 
@@ -72,6 +73,8 @@ bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGEN
    item there, and may be null. */
 uint64_t recall_first_block(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                             uint32_t *index);
+/* This node may have another node's item only from a replacement. The agency's facts name its first place. */
+struct item_place recall_first_place(const struct engine *engine, struct item_place place);
 /* Follows an item through the replacements of its block. False: it was recalled from the place that is returned. */
 bool recall_item_follow(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *seq, uint32_t *index);
 /* Did the author recall item `index` of this block? Also follows the item into later blocks, in which it was republished after

@@ -276,9 +276,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     enum err err = store_page_at(engine->store, cursor, &page);
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
     if (object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
-    struct item_place original = item_place_of(&page.head, cursor);
-    if (memcmp(original.node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        original.seq = recall_first_block(engine, original.node_id, original.seq, &original.index);
+    const struct item_place original = recall_first_place(engine, item_place_of(&page.head, cursor));
     err = list_choose(engine, &page.head);
     if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;

@@ -150,7 +150,9 @@ static void run_file(struct reviewing *reviewing) {
     const struct bytes withheld = bytes_of_buf(&reviewing->withheld);
     if (reviewing->run.from == reviewing->run.until) return;
     owed_add(engine, reviewing->batch, reviewing->group_id, OWED_SET, withheld, &reviewing->run, 1);
-    if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+    /* A block of an earlier release has no address, and an upgrade must not send it to anybody. */
+    const struct page_head *head = &reviewing->head;
+    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) != 0 || address_of(engine, head->node_id, head->seq)->has_address)
         makeup_history_adopt(engine, reviewing->batch, reviewing->group_id, &reviewing->head, withheld, reviewing->run);
     reviewing->run = (struct span){0};
 }
@@ -158,9 +160,8 @@ static void run_file(struct reviewing *reviewing) {
 /* Is the item a copy of one that was withheld from no member? */
 static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
     struct engine *engine = reviewing->engine;
-    struct item_place place = item_place_of(&reviewing->head, cursor);
+    struct item_place place = recall_first_place(engine, item_place_of(&reviewing->head, cursor));
     struct buf places = {0};
-    place.seq = recall_first_block(engine, place.node_id, place.seq, &place.index);
     bool open = false;
     if (copied_to(engine, &place, &places) != OK) buf_clear(&places);
     for (size_t at = 0; at < places.size && !open; at += sizeof place) {
