@@ -6,6 +6,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/engine/objects/standing.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -49,6 +50,8 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
                                 .reason = cause == RECALL_BY_ERASURE ? bytes_of_text("it was erased") : reason};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
+    /* A node may take weeks to recall what has left a list (left.h). */
+    if (cause == RECALL_BY_EXPIRY && bytes_equal_text(reason, RECALL_REASON_LEFT)) item.since_ms += END_LEFT_KEPT_MS;
     memcpy(item.node_id, place->node_id, NODE_ID_BYTES);
     name_of(name, awaited_of(engine)->next);
     if (awaited_item_write(&value, &item) != OK) engine_fail(engine, "out of memory for a recall");

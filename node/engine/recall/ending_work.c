@@ -16,6 +16,7 @@
 #include "node/store/keys.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/ownlog/owed.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -57,17 +58,27 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
 
 enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 
+/* Is it a copy that this node sealed before it heard that the original had left its list? Its readers take it for a return. */
+static bool is_late_copy(struct engine *engine, const struct held_versions *all, struct ends ends,
+                         const struct held_version *copy) {
+    const struct end *end = standing_removal(ends, &(struct version){.modified_ms = copy->version.modified_ms}, false);
+    if (!end || end->kind != END_LEFT || !owed_is_copy(engine, copy->cursor)) return false;
+    return all->err == OK && !held_current(*all, copy->author);
+}
+
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
-   left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. Sets *err if
+   left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. Sets all->err if
    that is not known. */
-static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held, enum err *err) {
+static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held,
+                         struct held_versions *all) {
     if (job->cursor != 0) return held->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
     if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
     const bool by_author = is_here(engine, held->version.node_id);
     const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
     const struct end *end = standing_removal(ends, &held->version, by_author);
-    if (ends.err != OK) *err = ends.err;
-    if (!end || (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq))) return FATE_STAYS;
+    if (ends.err != OK) all->err = ends.err;
+    if (!end) return is_late_copy(engine, all, ends, held) ? FATE_GOES : FATE_STAYS;
+    if (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq)) return FATE_STAYS;
     const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
     return listed && !lost_recall_of(engine, held->node_id) ? FATE_HIDDEN : FATE_GOES;
 }
@@ -168,8 +179,9 @@ static enum err copies_await(struct step *step, const struct ending_job *job, st
     if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
     for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
-        if (fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id)) continue;
-        recalled_item_ended(engine, step->batch, &place, &item);
+        const bool tells = fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id); /* instead of a recall (left.h) */
+        if (tells && sibling_linked(engine, place.node_id)) continue;
+        if (!tells) recalled_item_ended(engine, step->batch, &place, &item);
         awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
     }
     buf_free(&places);
@@ -190,7 +202,7 @@ static bool others_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = is_repeat(step, &job) ? (struct held_versions){0} : held_versions(step->engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        const enum fate fate = fate_of(step->engine, &job, each, &held.err);
+        const enum fate fate = fate_of(step->engine, &job, each, &held);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
         if (fate != FATE_STAYS && copies_await(step, &job, held, each, fate) != OK) held.err = ERR_CORRUPT;
@@ -255,7 +267,7 @@ static bool own_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     struct held_versions held = held_versions(engine, job.id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        if (fate_of(engine, &job, each, &held.err) != FATE_GOES) continue;
+        if (fate_of(engine, &job, each, &held) != FATE_GOES) continue;
         const enum err err = recall_task_add(engine, &ending_of(engine)->task, each->cursor);
         if (err != OK && err != ERR_DENIED) held.err = err;
     }

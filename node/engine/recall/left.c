@@ -290,6 +290,7 @@ static void rows_look(struct engine *engine) {
     if (store_meta_each(engine->store, prefix, row_look, engine) != OK)
         engine_tell(engine, LOG_STORE_DAMAGED, NULL, "the objects that have left their lists cannot be read");
     left->look_ms = engine_monotonic_ms(engine) + LOOK_MS;
+    left->recipients_changes = engine->recipients_changes;
     left->task.active = left->task.item_count > 0;
     left->task.cause = RECALL_BY_EXPIRY;
     if (left->task.active) buf_put_text(&left->task.reason, RECALL_REASON_LEFT);
@@ -299,7 +300,8 @@ void left_work(struct engine *engine) {
     struct left *left = left_of(engine);
     /* Wait until all that has left is hidden, so that no block is sealed twice. */
     const bool quiet = ending_of(engine)->removed == ending_of(engine)->next && !withdraw_waits(engine);
-    if (!left->task.active && quiet && left->look_ms <= engine_monotonic_ms(engine)) rows_look(engine);
+    const bool due = left->look_ms <= engine_monotonic_ms(engine) || left->recipients_changes != engine->recipients_changes;
+    if (!left->task.active && quiet && due) rows_look(engine);
     if (!left->task.active) return;
     recall_task_go_on(engine, &left->task);
     if (!recall_task_done(engine, &left->task) || withdraw_waits(engine)) return;

@@ -20,7 +20,8 @@ struct left_row {
 SCHEMA_FOR(left_row);
 
 struct left {
-    uint64_t look_ms; /* monotonic time of the next look for blocks to recall */
+    uint64_t look_ms;            /* monotonic time of the next look for blocks to recall */
+    uint64_t recipients_changes; /* at the last look: what still waited for a reader is dropped when that is unpinned */
     struct recall_task task;
     uint64_t unknown; /* ends that partners have told of objects which are not here */
 };
