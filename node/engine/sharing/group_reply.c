@@ -62,6 +62,7 @@ static enum err removal_sign(struct engine *engine, struct store_batch *batch, s
     size_t at;
     if (!change) return ERR_MEMORY;
     change->kind = GROUP_REMOVE;
+    change->automatic = true;
     change->count = 1;
     memcpy(change->ids[0], agency_id, AGENCY_ID_BYTES);
     enum err err = group_change_sign(engine, batch, known, change, at_ms, &at, &in_force);

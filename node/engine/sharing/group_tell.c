@@ -394,6 +394,15 @@ static bool another(const struct group *group, const struct group_mark *before) 
            before->contested_ms != group->contested_ms || before->closed != group->roster.closed;
 }
 
+/* Does another node bring the roster of which this one has only seen the standings, or a later one? */
+static bool is_missed_version(const struct engine *engine, const struct group_known *known, const struct statement_seen *seen,
+                              struct bytes version) {
+    struct roster heard;
+    if (known->lost_version == 0 || known->group->roster.version < known->lost_version) return false;
+    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return false;
+    return roster_decode(&heard, version) == OK && heard.version >= known->lost_version;
+}
+
 /* `told`: another node of this agency has already notified the members. */
 static enum err version_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                              struct bytes first, struct bytes version, bool told) {
@@ -409,9 +418,13 @@ static enum err version_hear(struct engine *engine, struct store_batch *batch, c
     struct group_mark mark = {.contested = group->contested_count, .contested_ms = group->contested_ms, .closed = before->closed};
     memcpy(mark.hash, group->hash, HASH_BYTES);
     enum err err = group_take(group, seen->agency_id, version);
+    if ((err == OK || err == ERR_EXISTS) && is_missed_version(engine, known, seen, version)) {
+        known->lost_version = 0;
+        group_again(engine, known);
+        err = OK;
+    }
     if (err == OK) {
         if (told) memcpy(known->told, group->hash, HASH_BYTES);
-        if (another(group, &mark) && group->roster.version >= known->lost_version) known->lost_version = 0;
         err = closing_repeat(engine, batch, known);
         if (another(group, &mark)) group_changed(engine, batch, known, before);
         if (err == OK) err = group_keep(batch, known);
