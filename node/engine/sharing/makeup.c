@@ -13,6 +13,7 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/identity/newnode.h"
 #include "node/engine/memory/sent.h"
+#include "node/engine/ownlog/announced.h"
 
 #include <string.h>
 
@@ -60,7 +61,10 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index,
     memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
     if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
     for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
-    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
+    uint64_t retired = 0;
+    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) retired += own->nodes[i].revoked;
+    /* A recall in a lost node's name goes to an agency only once all its nodes have said that they understand it. */
+    reader.terms += announced_agency(engine, agency, FEATURE_GIVES_BACK) ? retired : retired << 32;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         if (node->revoked || is_sealed_to(&audience, node->id) || gossip_node_waits(engine->gossip, node->id)) continue;
         const struct prekey *prekey = gossip_prekey(engine->gossip, node->id); /* null: its log has not come yet */
