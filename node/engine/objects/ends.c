@@ -387,7 +387,8 @@ struct end ends_now(struct engine *engine, struct object_name name, enum end_kin
 }
 
 void ends_lift(struct engine *engine, struct store_batch *batch, struct object_name name) {
-    const uint64_t at_ms = after_all(engine, ends_of(engine, name));
+    /* An end that another node makes at this very moment is dated later, and prevails. */
+    const uint64_t at_ms = after_all(engine, ends_of(engine, name)) - 1;
     const struct end again = {.kind = END_AGAIN, .written_ms = engine_wall_ms(engine), .at_ms = at_ms};
     ends_share(engine, batch, name, &again, bytes_of(NULL, 0));
 }

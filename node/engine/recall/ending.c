@@ -197,7 +197,8 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, held, found);
     const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
-    const bool awaits = expires && held.count == 0 && !passed_on && older_may_come(engine, object);
+    const bool theirs = !author_is_ours(engine, object->head->agency_id);
+    const bool awaits = (expires || theirs) && held.count == 0 && !passed_on && older_may_come(engine, object);
     if (held.err == OK && ending->uncovered.size == before && !awaits) return;
     ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
     struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};
@@ -236,8 +237,9 @@ void ending_notice(struct engine *engine, struct store_batch *batch, const struc
     for (uint32_t i = 0; i < notice->ids.count; i++) {
         const struct object_name name = {head->agency_id, pack_read_str(&ids)};
         uint64_t cursor;
-        if (store_find_id(engine->store, name.id, &cursor, 1) == 0) continue;
-        ending_of(engine)->fence_due |= has_implied(ends_of(engine, name));
+        const bool stored = store_find_id(engine->store, name.id, &cursor, 1) > 0, implied = has_implied(ends_of(engine, name));
+        if (!stored && !implied) continue;
+        ending_of(engine)->fence_due |= stored && implied;
         ends_add(engine, batch, name, &alone);
     }
 }

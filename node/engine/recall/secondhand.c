@@ -8,6 +8,7 @@
 #include "node/engine/objects/object.h"
 #include "node/formats/table/generate.h"
 #include "node/engine/runtime/list_rows.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -36,14 +37,22 @@ void secondhand_arrived(struct engine *engine, struct store_batch *batch, const 
         meta_numbers_put(batch, key, &object->cursor, 1);
 }
 
+static void failure_tell(struct engine *engine, enum err err) {
+    if (err != OK)
+        engine_tell(engine, LOG_RECALL_FAILED, NULL,
+                    "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
+}
+
 /* A forged share must not end anything. */
 static void older_end(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
     struct object_view view;
     struct item original;
     uint8_t id[ITEM_ID_BYTES_MAX]; /* other pages are read */
     const char *why;
-    if (store_item(engine->store, cursor, &view.head, &view.item, &view.encoded) != OK) return;
-    if (object_share_check(engine, &view, &original, &why) != OK) return;
+    const struct read_mark reads = store_read_mark(engine->store);
+    const bool found = store_item(engine->store, cursor, &view.head, &view.item, &view.encoded) == OK;
+    failure_tell(engine, store_read_since(engine->store, reads));
+    if (!found || object_share_check(engine, &view, &original, &why) != OK) return;
     struct held_version last = {.version = object_version(engine, &view.head, cursor, &original, &view.facts)};
     memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
     if (original.modified_ms == 0 || generate_made(last.author, &original)) return;
@@ -87,7 +96,5 @@ void secondhand_recalled(struct engine *engine, struct store_batch *batch, const
     char prefix[RECALL_META_BYTES];
     recall_meta_name(prefix, META_SECONDHAND, node_id, recall->block);
     const enum err err = meta_load(engine->store, prefix, row_follow, &(struct following){engine, batch, node_id, recall});
-    if (err != OK)
-        engine_tell(engine, LOG_RECALL_FAILED, NULL,
-                    "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
+    failure_tell(engine, err);
 }

@@ -292,8 +292,12 @@ bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_
     return true;
 }
 
+/* Modules follow an item from block to block, so a recall also waits for that of the block which its own has replaced. */
 static bool is_readable(struct engine *engine, const struct recall_waiting *waiting) {
     struct recall_row row;
+    for (const struct recall_waiting *each = recalls_of(engine)->waiting; each < waiting; each++)
+        if (each->again_ms != 0 && each->replacement == waiting->block && !memcmp(each->node_id, waiting->node_id, NODE_ID_BYTES))
+            return false;
     const enum err err = recall_row_get(engine, waiting->node_id, waiting->block, &row);
     return err == OK ? withdraw_readable(engine, waiting->node_id, &row.recall) : err == ERR_NOT_FOUND;
 }

@@ -520,6 +520,34 @@ const struct known known_histories[] = {
      "backup b1; publish b1 o1 amber a plain; publish b1 o1 amber acd expiring; lose b1; restore b1; days 76", OPEN},
     {"a sibling's copy expires while it is away",
      "revoke a1; edition a2 o0 bc first; add a3 empty; stop a3; days 76", CURED},
+    {"a recall overtakes that of the replaced block at an unreadable admin",
+     "group b1 hidden; admit b1 a; admit b1 c; settle; publish c1 o012 amber+strict group plain; settle; "
+     "unreadable b1 pages; publish c1 o2 green all plain; wait 35; recall c1 o0 id", CURED},
+    {"a lost node's copy of a value that leaves its list",
+     "edition a2 o02 c first; agree a2 d; backup a2; edition a1 o2 d first; lose a2; restore a2; lose a2; "
+     "edition a1 o1 b first", CURED},
+    {"a copy crosses its value's leaving",
+     "edition a1 o23 bcd newest; settle; stop a2; days 76; start a2; edition a2 o2 bcd newest; edition a1 o23 d newest", CURED},
+    {"a reader is unpinned while the word of a leaving waits",
+     "edition a2 o13 bc newest; settle; stop c1; days 76; settle; edition a2 o3 bcd newest; unpin a1 c", CURED},
+    {"a correction crosses the history that a sibling sends",
+     "group a1 hidden-history; admit a1 c; settle; publish a2 o1 red group plain; settle; admit a1 b; correct a1 o1", CURED},
+    {"both nodes of a hidden group's admin sign a leaving",
+     "group a1 hidden-history; admit a1 b; publish c1 o0 amber+strict ad plain; settle; stop a1; admit a2 c; settle; "
+     "leave c1; settle; publish a2 o3 amber group list; start a1; settle; admit a2 c", CURED},
+    {"a form that crossed a removal replaces no other",
+     "group b1 plain; admit b1 a; publish a2 o24 green b plain; settle; remove b1 a; resend a1 o2 group newest; settle; "
+     "recall a2 o4 value; settle; resend a1 o2 all newest; wait 35", CURED},
+    {"a recall crosses --again",
+     "group a1 history; admit a1 b; publish a2 o0 amber all plain; settle; recall a1 o0 filter; settle; "
+     "resend a2 o0 group again; publish a1 o0 green group plain; recall a1 o0 filter", CURED},
+    {"an older version comes after the recall of a later one",
+     "publish a1 o0 red bc value; resend a2 o0 bd newest; crash a2 0; publish a1 o0 green bd plain; settle; start a2; "
+     "crash c1 12; publish a1 o0 amber d plain; unpin a2 d; wait 1500", CURED},
+    {"a new node announces its features after a lost node's recall",
+     "group a1 hidden; settle; publish c1 o0 green d plain; settle; publish b1 o2 amber all plain; backup b1; "
+     "backup a2; edition a1 o2 bc first; poll; settle; lose b1; restore b1; settle; lose a2; wait 250; restore a2; "
+     "publish b1 o2 red cd value; add a3 empty; admit a3 b", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
