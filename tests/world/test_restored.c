@@ -171,6 +171,30 @@ static void test_sister_has_it(void **state) {
     world_close(world);
 }
 
+/* The lost node never sent its outbox. That a sibling has recalled something since says nothing about it. */
+static void test_outbox_outlasts_a_siblings_recall(void **state) {
+    struct world *world = *state = world_open(2, 196);
+    size_t sister = world_join(world, "--from %s", world_dir(world, B));
+    world_start(world, sister);
+    world_run(world, MINUTE);
+    world_stop(world, B);
+    world_cut(world, B, A);
+    world_cut(world, B, sister);
+    world_start(world, B);
+    world_publish(world, B, "waiting.example", "amber", "a");
+    assert_non_null(strstr(world_must(world, B, "status --json"), "\"outbox\":1"));
+    const char *path = backed_up(world);
+    world_crash(world, B);
+    world_publish(world, sister, "mistake.example", "amber", "a");
+    world_run(world, MINUTE);
+    world_must(world, sister, "recall mistake.example --reason mistake");
+    world_start(world, restored(world, path, sister));
+    world_run(world, 10 * MINUTE);
+    assert_true(world_finds(world, A, "waiting.example"));
+    assert_false(world_finds(world, A, "mistake.example"));
+    world_close(world);
+}
+
 static void say_to_a(struct world *world, size_t by, const char *type, struct buf *text) {
     const struct engine *a = world->nodes[A].engine;
     const struct statement statement = {.type = type,
@@ -426,6 +450,7 @@ int main(void) {
                                        world_test(test_no_heir),
                                        world_test(test_own_come_back),
                                        world_test(test_sister_has_it),
+                                       world_test(test_outbox_outlasts_a_siblings_recall),
                                        world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),
                                        world_test(test_recalls_for_the_lost),

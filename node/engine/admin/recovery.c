@@ -9,6 +9,8 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/recall/inherited.h"
+#include "node/engine/recall/successors.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -98,6 +100,13 @@ static bool all_read(struct engine *engine, const struct held_version *version, 
     return true;
 }
 
+static bool is_stricter(struct engine *engine, const struct item *item, uint64_t cursor) {
+    struct page_head head;
+    struct item stored;
+    struct bytes encoded;
+    return store_item(engine->store, cursor, &head, &stored, &encoded) != OK || successors_restricts(&stored, item);
+}
+
 /* Has the waiting item gone out since the backup? A second time, it would outrank whatever came after it. */
 static bool was_sent(void *context, const struct item *item, const struct outbox_record *record) {
     struct engine *engine = context;
@@ -109,10 +118,18 @@ static bool was_sent(void *context, const struct item *item, const struct outbox
             continue;
         end_name(name, each->node_id);
         if (each->grouped == record->group_set && meta_numbers(engine->store, name, &end, 1) == OK && each->seq > end &&
-            all_read(engine, each, record->agencies))
+            all_read(engine, each, record->agencies) && !is_stricter(engine, item, each->cursor))
             return true;
     }
     return false;
+}
+
+/* Is it the lost node, or perhaps an earlier restore of the same backup, whose log is empty there? A sibling has its own outbox. */
+static bool may_have_had_outbox(const struct engine *engine, const uint8_t *node_id, uint64_t end) {
+    const uint8_t *former = memory_sync_of(engine)->former;
+    const bool restarted = memcmp(former, engine->node_id, NODE_ID_BYTES) == 0;
+    if (!restarted && memcmp(node_id, former, NODE_ID_BYTES) == 0) return true;
+    return (restarted || end == 0) && inherited_from(engine, node_id);
 }
 
 /* Publications are sent in the order of their arrival. So if the lost node recalled an object that it published after the backup,
@@ -128,12 +145,10 @@ static void outbox_settle(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     bool recalled = false;
     for (size_t i = 0; i < own->node_count; i++) {
-        const bool other = memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) != 0;
-        struct buf end = {0};
+        uint64_t end;
         end_name(name, own->nodes[i].id);
-        if (waits && other && !recalled && store_meta(engine->store, name, &end) == OK && end.size == 8)
-            recalled = recalled_behind(engine, own->nodes[i].id, get_be64(end.data));
-        buf_free(&end);
+        if (waits && !recalled && meta_numbers(engine->store, name, &end, 1) == OK)
+            recalled = may_have_had_outbox(engine, own->nodes[i].id, end) && recalled_behind(engine, own->nodes[i].id, end);
         if (batch) store_batch_meta_delete(batch, name);
     }
     if (recalled) {
