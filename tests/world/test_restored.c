@@ -195,6 +195,34 @@ static void test_outbox_outlasts_a_siblings_recall(void **state) {
     world_close(world);
 }
 
+/* A restored admin does not know the members of its hidden group, and so neither does a node that is added from it. */
+static void test_unconfirmed_roster_stays_here(void **state) {
+    struct world *world = *state = world_open(3, 197);
+    world_must(world, B, "group create ring --hidden");
+    world_must(world, B, "group add ring a c");
+    world_run(world, MINUTE);
+    const char *path = backed_up(world);
+    days(world, 10);
+    world_must(world, B, "group remove ring c");
+    world_run(world, MINUTE);
+    const size_t node = lost_since(world, path, A);
+    world_run(world, 10 * MINUTE);
+    assert_non_null(strstr(world_must(world, node, "group show ring"), "unconfirmed"));
+    const size_t added = world_join(world, "--from %s", world_dir(world, node));
+    world_start(world, added);
+    world_run(world, MINUTE);
+    assert_int_not_equal(world_ask(world, added, "publish %s --tlp amber --to group:ring", world_file(world, "v", "x.example\n")),
+                         0);
+    world_must(world, node, "group remove ring c");
+    world_must(world, node, "group confirm ring");
+    world_run(world, MINUTE);
+    world_publish(world, added, "later.example", "amber", "group:ring");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, A, "later.example"));
+    assert_false(world_holds(world, C, "later.example"));
+    world_close(world);
+}
+
 static void say_to_a(struct world *world, size_t by, const char *type, struct buf *text) {
     const struct engine *a = world->nodes[A].engine;
     const struct statement statement = {.type = type,
@@ -450,6 +478,7 @@ int main(void) {
                                        world_test(test_no_heir),
                                        world_test(test_own_come_back),
                                        world_test(test_sister_has_it),
+                                       world_test(test_unconfirmed_roster_stays_here),
                                        world_test(test_outbox_outlasts_a_siblings_recall),
                                        world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),

@@ -63,7 +63,8 @@ struct group_known {
     /* This agency alone leads the hidden group, and has told its members of this version of the roster, which this node lacks: it
        was lost with its node. Nothing goes to the group until the version arrives or a person confirms the members. 0: not so. */
     uint64_t lost_version;
-    uint64_t removed_ms; /* this agency has just learned that it was removed at this time; 0: not so */
+    uint8_t lost_by[NODE_ID_BYTES]; /* the node that told them; not stored */
+    uint64_t removed_ms;            /* this agency has just learned that it was removed at this time; 0: not so */
 };
 
 /* A group's data besides its member list. Stored under "secret/group-more/" and 16 bytes of the id, unless it is all empty. */

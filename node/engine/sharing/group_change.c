@@ -126,8 +126,7 @@ static enum err version_make(const struct group_known *known, const struct group
     struct roster next;
     if (proposed(group, change, out)) return OK;
     group_next(group, &next, now_ms);
-    /* Members ignore a lower number. But only a person can tell that the later roster is lost, and not on its way from a sibling. */
-    if (next.version <= known->lost_version && !change->automatic) next.version = known->lost_version + 1;
+    if (next.version <= known->lost_version) next.version = known->lost_version + 1; /* members ignore a lower number */
     enum err err = group_change_apply(group, &next, change, at);
     return err == OK ? roster_encode(out, &next) : err;
 }

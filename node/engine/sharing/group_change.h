@@ -17,7 +17,6 @@ struct store_batch;
 
 enum group_change_kind { GROUP_SAME, GROUP_ADD, GROUP_REMOVE, GROUP_CLOSE };
 struct group_change {
-    bool automatic; /* no person of this agency has asked for it */
     enum group_change_kind kind;
     uint8_t ids[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
     size_t count;

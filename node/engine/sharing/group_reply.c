@@ -7,6 +7,8 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/recall/inherited.h"
+#include "node/engine/memory/siblings.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -62,7 +64,6 @@ static enum err removal_sign(struct engine *engine, struct store_batch *batch, s
     size_t at;
     if (!change) return ERR_MEMORY;
     change->kind = GROUP_REMOVE;
-    change->automatic = true;
     change->count = 1;
     memcpy(change->ids[0], agency_id, AGENCY_ID_BYTES);
     enum err err = group_change_sign(engine, batch, known, change, at_ms, &at, &in_force);
@@ -114,6 +115,9 @@ static enum err leave_take(struct engine *engine, struct store_batch *batch, str
     uint64_t now_ms = engine_wall_ms(engine);
     agreed_drop(known, agency_id);
     if (!group_led(engine, known) || !row || group_place(known->group, agency_id) != ROSTER_MEMBER || row->since_ms > at_ms)
+        return OK;
+    /* A sibling that has a later roster signs. If it is revoked first, the member says again that it has left. */
+    if (known->lost_version != 0 && sibling_index(engine, known->lost_by) != SIZE_MAX && !inherited_from(engine, known->lost_by))
         return OK;
     return removal_sign(engine, batch, known, agency_id, at_ms > now_ms + AHEAD_MS ? now_ms : at_ms);
 }

@@ -394,15 +394,6 @@ static bool another(const struct group *group, const struct group_mark *before) 
            before->contested_ms != group->contested_ms || before->closed != group->roster.closed;
 }
 
-/* Does another node bring the roster of which this one has only seen the standings, or a later one? */
-static bool is_missed_version(const struct engine *engine, const struct group_known *known, const struct statement_seen *seen,
-                              struct bytes version) {
-    struct roster heard;
-    if (known->lost_version == 0 || known->group->roster.version < known->lost_version) return false;
-    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return false;
-    return roster_decode(&heard, version) == OK && heard.version >= known->lost_version;
-}
-
 /* `told`: another node of this agency has already notified the members. */
 static enum err version_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen,
                              struct bytes first, struct bytes version, bool told) {
@@ -418,13 +409,9 @@ static enum err version_hear(struct engine *engine, struct store_batch *batch, c
     struct group_mark mark = {.contested = group->contested_count, .contested_ms = group->contested_ms, .closed = before->closed};
     memcpy(mark.hash, group->hash, HASH_BYTES);
     enum err err = group_take(group, seen->agency_id, version);
-    if ((err == OK || err == ERR_EXISTS) && is_missed_version(engine, known, seen, version)) {
-        known->lost_version = 0;
-        group_again(engine, known);
-        err = OK;
-    }
     if (err == OK) {
         if (told) memcpy(known->told, group->hash, HASH_BYTES);
+        if (another(group, &mark) && group->roster.version >= known->lost_version) known->lost_version = 0;
         err = closing_repeat(engine, batch, known);
         if (another(group, &mark)) group_changed(engine, batch, known, before);
         if (err == OK) err = group_keep(batch, known);
@@ -468,6 +455,7 @@ static enum err own_standing_hear(struct engine *engine, struct store_batch *bat
     if (err != OK || !known->group || !known->group->roster.hidden) return err;
     if (standing->version <= known->group->roster.version) return OK;
     if (standing->version > known->lost_version) known->lost_version = standing->version;
+    memcpy(known->lost_by, seen->node_id, NODE_ID_BYTES);
     group_again(engine, known);
     const enum err kept = group_keep(batch, known);
     return kept == OK ? end_hear(engine, batch, seen, known, standing) : kept;
@@ -530,6 +518,7 @@ void group_copies(const struct engine *engine, const struct copy_visitor *visito
         const struct group_known *known = groups_of(engine)->list[i];
         const struct group *group = known->group;
         struct buf saved = {0};
+        if (group_unconfirmed(known, engine_wall_ms(engine))) continue; /* a sibling would take its members for the present ones */
         if (group) copy_tell(visitor, false, group->roster.originator, bytes_of(NULL, 0), bytes_of_buf(&group->first));
         /* For all other groups the versions are enough. */
         if ((!group || known->membership.standing.closed) && membership_save(&saved, &known->membership) == OK)
