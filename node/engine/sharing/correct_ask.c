@@ -27,6 +27,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/formats/stix/restated.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -119,6 +120,15 @@ static const char *refusal_for(struct engine *engine, const struct publication *
     return verdict.allow ? NULL : verdict.reason;
 }
 
+/* Is the version owed to the agency as a group's history? Another node may still be about to send it. */
+static bool is_newcomer(const struct engine *engine, const struct holders *holders, const uint8_t *agency_id) {
+    const struct held_version *version = holders->shown;
+    const struct group_known *known = version->grouped ? groups_find(engine, version->group_id) : NULL;
+    if (!known || !known->group || known->group->roster.history != ROSTER_HISTORY_ALL || !holders->addressed) return false;
+    const struct roster_member *member = roster_member(&known->group->roster, agency_id);
+    return member && member->since_ms >= version->version.written_ms && exclusion_lets(bytes_of_buf(&holders->withheld), agency_id);
+}
+
 /* Makes the holders of the corrected version the recipients, as far as they may have the correction. */
 static enum err readers_add(struct engine *engine, struct publication *publication, const struct holders *holders,
                             const struct item *item) {
@@ -131,7 +141,7 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
     publication->named = !publication->everybody;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        if (holders_agency(holders, id) && !refusal_for(engine, publication, id, item))
+        if ((holders_agency(holders, id) || is_newcomer(engine, holders, id)) && !refusal_for(engine, publication, id, item))
             err = recipients_add(engine, publication, i, NULL);
     }
     recipients_close(engine, publication);
@@ -223,15 +233,16 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
     correcting->recalls = earlier_elsewhere(engine, held, before->modified_ms) || holders.unknown;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
-        if (!holders_agency(&holders, agency->id)) continue;
-        const bool gets = gets_correction(correcting, agency->id), older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
+        const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
+        if (!holds && !gets) continue;
+        const bool older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
         const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item);
         if (!gets && !note) note = "it has the object with another label or other marks";
         if (!note) note = older ? "it may run an older release, which opens no matter and passes no correction on" : "";
         correcting->recalls |= !gets || older;
         document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", gets ? "correction" : "recall"),
                      KEY("note", note));
-        pinned++;
+        pinned += holds;
     }
     /* A recall also reaches an agency that is no longer pinned. */
     correcting->recalls |= holders.stranger || pinned < holders.agencies.size / 8;

@@ -150,9 +150,7 @@ static void run_file(struct reviewing *reviewing) {
     const struct bytes withheld = bytes_of_buf(&reviewing->withheld);
     if (reviewing->run.from == reviewing->run.until) return;
     owed_add(engine, reviewing->batch, reviewing->group_id, OWED_SET, withheld, &reviewing->run, 1);
-    /* A block of an earlier release has no address, and an upgrade must not send it to anybody. */
-    const struct page_head *head = &reviewing->head;
-    if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) != 0 || address_of(engine, head->node_id, head->seq)->has_address)
+    if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
         makeup_history_adopt(engine, reviewing->batch, reviewing->group_id, &reviewing->head, withheld, reviewing->run);
     reviewing->run = (struct span){0};
 }
