@@ -6,15 +6,16 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
-#include "node/engine/objects/standing.h"
+#include "node/engine/memory/siblings.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define LATE_MS (10ull * 60 * 1000) /* a node that has not recalled after this long is reported */
-#define LOOK_MS 10000
+#define LATE_MS      (10ull * 60 * 1000) /* a node that has not recalled after this long is reported */
+#define LOOK_MS      10000
+#define UNTIL_LINKED INT64_MAX /* as `since_ms`: see awaited_leaving */
 
 SCHEMA(awaited_item, IS(1), FIXED(node_id), UINT(seq), UINT(index, 0, BLOCK_ITEMS_MAX - 1), UINT(id_mark), UINT(since_ms),
        UINT(expires_ms), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE), RECORD(source, secrecy),
@@ -37,12 +38,12 @@ static void row_put(struct engine *engine, uint64_t number, const struct awaited
     awaited->next = number + 1;
 }
 
-void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
-                 enum recall_cause cause, struct bytes reason) {
+static void item_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
+                     enum recall_cause cause, struct bytes reason, uint64_t since_ms) {
     struct awaited_item item = {.seq = place->seq,
                                 .index = place->index,
                                 .id_mark = recalled_mark(engine, batch, object->id),
-                                .since_ms = engine_wall_ms(engine),
+                                .since_ms = since_ms,
                                 .expires_ms = recalled_needed_until(object),
                                 .cause = cause,
                                 .source = secrecy_of_item(engine, object, engine->agency_id, NULL),
@@ -50,14 +51,22 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
                                 .reason = cause == RECALL_BY_ERASURE ? bytes_of_text("it was erased") : reason};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0};
-    /* A node may take weeks to recall what has left a list (left.h). */
-    if (cause == RECALL_BY_EXPIRY && bytes_equal_text(reason, RECALL_REASON_LEFT)) item.since_ms += END_LEFT_KEPT_MS;
     memcpy(item.node_id, place->node_id, NODE_ID_BYTES);
     name_of(name, awaited_of(engine)->next);
     if (awaited_item_write(&value, &item) != OK) engine_fail(engine, "out of memory for a recall");
     store_batch_meta(batch, name, bytes_of_buf(&value));
     row_put(engine, awaited_of(engine)->next, &item);
     buf_free(&value);
+}
+
+void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
+                 enum recall_cause cause, struct bytes reason) {
+    item_add(engine, batch, place, object, cause, reason, engine_wall_ms(engine));
+}
+
+void awaited_leaving(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object) {
+    if (!sibling_linked(engine, place->node_id))
+        item_add(engine, batch, place, object, RECALL_BY_EXPIRY, bytes_of_text(RECALL_REASON_LEFT), UNTIL_LINKED);
 }
 
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
@@ -68,6 +77,7 @@ void awaited_recalled(struct engine *engine, struct store_batch *batch, const ui
 
 static bool is_open(struct engine *engine, const struct awaited_item *item) {
     struct recall recall = {.block = item->seq};
+    if (item->since_ms == UNTIL_LINKED && !lost_recall_of(engine, item->node_id)) return !sibling_linked(engine, item->node_id);
     recall_mark(&recall, item->index);
     return item->expires_ms > engine_wall_ms(engine) && withdraw_today(engine, item->node_id, &recall);
 }

@@ -179,9 +179,11 @@ static enum err copies_await(struct step *step, const struct ending_job *job, st
     if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
     for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
-        const bool tells = fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id); /* instead of a recall (left.h) */
-        if (tells && sibling_linked(engine, place.node_id)) continue;
-        if (!tells) recalled_item_ended(engine, step->batch, &place, &item);
+        if (fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id)) {
+            awaited_leaving(engine, step->batch, &place, &item);
+            continue;
+        }
+        recalled_item_ended(engine, step->batch, &place, &item);
         awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
     }
     buf_free(&places);
