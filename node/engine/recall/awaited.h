@@ -38,7 +38,7 @@ enum err awaited_load(struct engine *engine) MUST_USE;
 void awaited_free(struct engine *engine);
 void awaited_add(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object,
                  enum recall_cause cause, struct bytes reason);
-/* For an item that has left its list. Its node tells the readers without a recall (left.h), so it is awaited only while unlinked. */
+/* For an item that has left its list. Its node tells the readers without a recall (left.h), and is awaited while unlinked. */
 void awaited_leaving(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object);
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void awaited_work(struct engine *engine);
