@@ -22,6 +22,8 @@
 #include "node/engine/objects/object.h"
 #include "gossip/statements/inquiry.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/sharing/inquiry_row.h"
+#include "node/formats/text/uuid.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -255,6 +257,28 @@ static bool statement_erase(void *context, const struct item *item) {
     return true;
 }
 
+/* A request to an agency that was unpinned meanwhile stands only in its row, from which it would be sent later. */
+static void unsent_erase(struct erasing *erasing) {
+    struct engine *engine = erasing->engine;
+    char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS] = INQUIRY_TYPE "--";
+    struct inquiry_row row;
+    struct buf text = {0};
+    uint64_t cursor;
+    for (size_t i = 0; erasing->err == OK && (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (row.head.of_us || row.received_ms != 0) continue;
+        if (erasing->asked.before_ms > 0 && row.inquiry.asked_ms > erasing->asked.before_ms) continue;
+        uuid_text(id + strlen(INQUIRY_TYPE "--"), row.inquiry.id);
+        const struct object_name name = {engine->agency_id, bytes_of_text(id)};
+        if (store_find_id(engine->store, name.id, &cursor, 1) > 0 || ends_of(engine, name).count > 0) continue;
+        buf_clear(&text);
+        erasing->err = inquiry_write(&text, &row.inquiry);
+        const struct item item = {
+            .type = bytes_of_text(INQUIRY_TYPE), .id = name.id, .modified_ms = engine_wall_ms(engine), .text = bytes_of_buf(&text)};
+        if (erasing->err == OK) erasing->waited += statement_erase(erasing, &item);
+    }
+    buf_free(&text);
+}
+
 /* --- status documents of posts to the web process --- */
 
 static void statuses_erase(struct erasing *erasing) {
@@ -352,6 +376,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     if (erasing.err == OK) own_count(&erasing);
     if (erasing.err == OK) erasing.err = outbox_take_back(engine, erasing.batch, waiting_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, erasing.batch, statement_erase, &erasing, &erasing.waited);
+    if (erasing.err == OK) unsent_erase(&erasing);
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
