@@ -16,6 +16,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/publish/outbox.h"
 #include "node/store/read_failures.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -80,16 +81,24 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     }
 }
 
+/* Was the item accepted for a group that has ended while it waited? A moment earlier it would have ended with the group. */
+static bool outlived_group(struct engine *engine, const struct publication *publication) {
+    const bool waited = publication == &outbox_of(engine)->round.publication && publication->group_set;
+    const struct group_known *known = waited ? groups_find(engine, publication->group_id) : NULL;
+    return known && group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER;
+}
+
 /* Taking back always passes. Is the item, which the policy refuses, a version by which this agency revokes or ends an object? */
 static bool takes_back(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
-    if ((flags & CONTROL_ITEM_GENERATED) || !(item->revoked || lifetime_over(item, engine_wall_ms(engine)))) return false;
+    const bool ends = item->revoked || lifetime_over(item, engine_wall_ms(engine));
+    if ((flags & CONTROL_ITEM_GENERATED) || !(ends || outlived_group(engine, publication))) return false;
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
     const struct held_versions held = versions_none(engine, item->id) ? (struct held_versions){0} : held_versions(engine, item->id);
     const struct held_version *current = held_current(held, author);
     if (held.err != OK) return false;
     /* An outbox that flows is waited for (route.h). Only a login is sure to see what is in it. */
-    if (!current) return !sender_limited(&publication->user) && !outbox_flows(engine) && outbox_has(engine, item->id);
+    if (!current) return ends && !sender_limited(&publication->user) && !outbox_flows(engine) && outbox_has(engine, item->id);
     if (current->version.modified_ms >= item->modified_ms + item->revoked) return false;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         struct page_head head;

@@ -17,6 +17,7 @@
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/inherited.h"
 #include "node/engine/memory/copied.h"
+#include "node/engine/objects/ends.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -185,6 +186,14 @@ static void item_file(struct reviewing *reviewing, const struct item *item, uint
     reviewing->run.until = cursor + 1;
 }
 
+/* What stays of a recalled publication is sealed anew. It ends no other version, but a later one may have overtaken it. */
+static bool may_have_stayed(struct engine *engine, const struct item *item) {
+    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, item->id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind == END_DROPPED) return true;
+    return false;
+}
+
 /* `files`: this node serves the page's objects. `judges`: they may end other versions. */
 static enum err items_review(struct reviewing *reviewing, bool files, bool judges) {
     struct engine *engine = reviewing->engine;
@@ -200,7 +209,7 @@ static enum err items_review(struct reviewing *reviewing, bool files, bool judge
     for (uint64_t cursor = reviewing->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (encoded.size == 0 || item_decode(&item, encoded) != OK || statement_is(item.type)) continue;
         if (files) item_file(reviewing, &item, cursor);
-        if (judges && !narrow_judge(engine, reviewing->batch, &item))
+        if ((judges || may_have_stayed(engine, &item)) && !narrow_judge(engine, reviewing->batch, &item))
             spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
     }
     run_file(reviewing);
@@ -220,7 +229,8 @@ static enum err page_review(struct reviewing *reviewing) {
     if (revocation_hides(engine, head->node_id, head->seq)) return OK;
     const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
     const struct addressed *block = address_of(engine, head->node_id, first);
-    const bool judges = block->has_address && (first != head->seq || any_effect(&block->address, head));
+    const bool addressed = block->has_address;
+    const bool judges = addressed && (first != head->seq || any_effect(&block->address, head));
     bool files = address_retired(engine, head->node_id);
     reviewing->addressed = block->has_address || !files;
     buf_clear(&reviewing->withheld);
@@ -231,7 +241,7 @@ static enum err page_review(struct reviewing *reviewing) {
         files = !exclusion_copy(bytes_of_buf(&reviewing->withheld));
     }
     files = files && groups_of(engine)->count > 0;
-    return files || judges ? items_review(reviewing, files, judges) : OK;
+    return files || judges || (addressed && end_table_of(engine)->count > 0) ? items_review(reviewing, files, judges) : OK;
 }
 
 /* --- the round --- */

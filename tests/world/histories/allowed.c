@@ -97,6 +97,10 @@ const struct known allowed_histories[] = {
     {"`race`: a sibling sends history before it has heard of a tie",
      "group b1 history; admit b1 a; settle; publish a2 o0 red group plain; settle; publish a1 o0 amber group tied; "
      "admit b1 c", false},
+    {"model: a member leaves while the admin's node is lost",
+     "group b1 history; admit b1 a; admit b1 d; backup b1; lose b1; leave d1; settle; publish a1 o5 amber group plain", false},
+    {"`only-node`: a correction is lost after 75 days",
+     "publish c1 o0 amber+strict abd plain; backup c1; correct c1 o0; lose c1; days 76", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

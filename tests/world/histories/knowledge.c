@@ -106,6 +106,8 @@ void model_settled(struct model *model, const unsigned links[SLOTS]) {
         if (HAS(model->living, slot) && (links[slot] | BIT(slot)) != model->living) whole = false;
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         unsigned tellers = fact->seen & slots_of(fact->agency);
+        const bool leaving = fact->far && fact->topic == TOPIC_MEMBER(fact->agency);
+        if (leaving && !(model->living & slots_of(model->group.admin))) continue;
         for (unsigned slot = 0; slot < SLOTS; slot++)
             if (HAS(whole ? model->living : fact->far ? 0 : tellers, slot)) fact->seen |= links[slot] & fact->audience;
     }

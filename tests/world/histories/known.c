@@ -548,6 +548,19 @@ const struct known known_histories[] = {
      "group a1 hidden; settle; publish c1 o0 green d plain; settle; publish b1 o2 amber all plain; backup b1; "
      "backup a2; edition a1 o2 bc first; poll; settle; lose b1; restore b1; settle; lose a2; wait 250; restore a2; "
      "publish b1 o2 red cd value; add a3 empty; admit a3 b", CURED},
+    {"an erasure meets a request whose agency was unpinned",
+     "publish a1 o1 red c plain; stop a2; start a2; request a2 o1 d; unpin a2 d; settle; erase a2 o1 first", CURED},
+    {"a narrower version waits in the outbox while its group ends",
+     "group a1 history; settle; admit a2 b; publish b1 o0 green all plain; settle; add b2 copy; "
+     "publish b2 o0 red group retained; close a1", CURED},
+    {"a later version overtakes what stays of a group's publication",
+     "group b1 hidden-history; admit b1 d; publish b1 o13 green group plain; publish b1 o1 amber group value; stop b1; "
+     "start b1; publish b1 o1 green c value; withdraw b1 o3", CURED},
+    {"a later version overtakes what stays of a publication",
+     "publish b1 o01 green cd plain; publish b1 o0 green a plain; unreadable b1 pages; mend b1; crash b1 10; settle; "
+     "start b1; resend b1 o1 d newest; publish b1 o1 amber c value; withdraw b1 o1", CURED},
+    {"a restored only node misses an expiry, and copies the older version for a restored reader",
+     "publish b1 o2 red a plain; backup b1; publish b1 o2 amber all expiring; lose b1; restore b1; backup a2; lose a2", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

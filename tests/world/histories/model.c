@@ -481,6 +481,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             claim->slots &= ~BIT(slot);
             claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : barred ? EXEMPT_BARRED : EXEMPT_PASSED_ON;
             if (own) model->facts[version->fact].audience &= ~BIT(slot);
+            if (gone && version->corrects && version[-1].claims[agency].ended == END_CORRECTED)
+                reopen(&version[-1].claims[agency], EXEMPT_ONLY_NODE);
         }
     model->living |= BIT(slot);
 }
