@@ -77,6 +77,7 @@ static void test_older_version_of_an_absent_node(void **state) {
     publish(world, A, 2, "two.example", "--tlp green --to b");
     world_crash(world, second);
     world_must(world, A, "recall " ID " --reason mistake");
+    assert_non_null(strstr(world_blamed(world), "another node of this agency is not linked"));
     world_run(world, MINUTE);
     assert_true(world_holds(world, B, "one.example"));
     assert_false(world_finds(world, B, "one.example") || world_finds(world, A, "one.example"));

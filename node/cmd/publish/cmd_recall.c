@@ -235,6 +235,10 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
         sums[1] += document_number(bytes_of_buf(&document), "objects");
         sums[2] += document_number(bytes_of_buf(&document), "versions");
     }
+    if (outcome == OUTCOME_SUCCESS && document_flag(bytes_of_buf(&document), "unlinked"))
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: another node of this agency is not linked. Readers keep the recalled objects that it published until "
+                     "it is back, or revoked with `comity node revoke`. `comity peers` shows the links");
     buf_clear(&document);
     document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]),
                  KEY_IF(rest.parts > 0, KEY("parts_remaining", rest.parts)),

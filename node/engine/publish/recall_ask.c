@@ -19,6 +19,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/recall/awaited.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -365,11 +366,12 @@ static void targets_end(struct recalling *recalling) {
     asked->versions = counted.versions;
 }
 
-static enum err answer(struct client *client, uint64_t tag, bool dry) {
+static enum err answer(const struct engine *engine, struct client *client, uint64_t tag, bool dry) {
     const struct recall_asked *asked = recall_asked_of(client);
     struct buf body = {0};
+    const bool unlinked = !dry && client->principal.role == BY_LOGIN && awaited_unlinked(engine);
     document_map(&body, KEY("blocks", asked->blocks), KEY("dry_run", dry), KEY("objects", asked->objects),
-                 KEY("versions", asked->versions));
+                 KEY_IF(unlinked, KEY("unlinked", unlinked)), KEY("versions", asked->versions));
     return server_document(client, tag, &body);
 }
 
@@ -377,7 +379,7 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
     const struct ending_wait wait = recall_asked_of(client)->wait;
     const enum err err = ending_done(engine, wait);
     const char *why = wait.own ? publisher_barred(engine) : NULL;
-    if (err == OK) return answer(client, client->tag, false);
+    if (err == OK) return answer(engine, client, client->tag, false);
     if (err != ERR_BUSY)
         return server_refuse(client, err, "some objects are hidden, but could not be recalled yet: `comity status` says why");
     return why ? server_refuse(client, ERR_DENIED, "the recall stopped: %s", why) : OK;
@@ -427,7 +429,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
         store_commit(engine->store, recalling.batch, 0);
         engine_settle(engine); /* the outbox reads its records again */
     }
-    if (err != OK || ask->dry_run) return err != OK ? err : answer(client, frame->tag, true);
+    if (err != OK || ask->dry_run) return err != OK ? err : answer(engine, client, frame->tag, true);
     server_later(client, frame->tag, recall_ask_go_on);
     act_record(engine, client, ask);
     return recall_ask_go_on(engine, client);

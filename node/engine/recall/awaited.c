@@ -137,6 +137,16 @@ void awaited_work(struct engine *engine) {
     awaited->count = kept;
 }
 
+bool awaited_unlinked(const struct engine *engine) {
+    const struct awaited *awaited = awaited_of(engine);
+    for (size_t i = 0; i < awaited->count; i++) {
+        const struct awaited_item *item = &awaited->rows[i].item;
+        if (item->since_ms != UNTIL_LINKED && !lost_recall_of(engine, item->node_id) && !sibling_linked(engine, item->node_id))
+            return true;
+    }
+    return false;
+}
+
 /* One matter for each node that is late, however many objects it has to recall. */
 void awaited_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -157,7 +167,7 @@ void awaited_matters(struct engine *engine, const struct matter_visitor *visitor
         matter_id(&matter, MATTER_DELIVERY, "recall-%s", hex);
         matter_cause(&matter, "sibling.recall",
                      "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have its "
-                     "copies; it does so when it runs and is linked",
+                     "copies; it does so when it runs and is linked. If it is lost, revoke it",
                      hex, (unsigned long long)count, count == 1 ? "" : "s");
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);

@@ -214,7 +214,7 @@ export const sentences = {
     "Aktualisieren Sie ihn und veröffentlichen Sie diese Dateien erneut",
   "sibling.recall":
     "Der eigene Knoten {1} hat Objekte ({2}) noch nicht zurückgerufen, die ein anderer zurückrief: Partner haben vielleicht " +
-    "noch Kopien. Er holt es nach, sobald er verbunden ist",
+    "noch Kopien. Er holt es nach, sobald er verbunden ist. Ist er verloren, widerrufen Sie ihn",
   "sibling.standings":
     "Auf dem Knoten {1} dieser Behörde läuft eine frühere Version, die ausgesetzte Partner und Drittstaaten wie Mitglieder " +
     "behandelt. Aktualisieren oder stoppen Sie ihn",
