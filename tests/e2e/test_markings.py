@@ -57,7 +57,7 @@ def one_question_for_a_marking(place):
     check_equal(done.code, REFUSED, "without an answer the objects are refused", str(done))
     check(done.text.count("is not understood") == 1 and "30 objects" in done.text, "once for the marking, with their number",
           done.text)
-    check("--marking 'House: it'\\''s yellow=TLP:AMBER'" in done.text,
+    check("--marking 'House: it'\\''s yellow=LABEL'" in done.text,
           "the refusal names the option that answers, as a shell takes it", done.text)
     told = a(*words, "--json").value
     check_equal([(each["marking"], each["objects"], each["sources"]) for each in told["markings"]],

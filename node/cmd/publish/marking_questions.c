@@ -90,7 +90,8 @@ void marking_questions_text(const struct marking_questions *questions, struct bu
         what_put(out, question);
         buf_put_text(out, " is not understood. Say what it means: --marking '");
         name_quoted(out, question->name);
-        buf_put_text(out, "=TLP:AMBER', or =none if it restricts nobody; --remember saves the answer [marking.unknown]\n");
+        buf_put_text(out, "=LABEL' with the label that it stands for, such as TLP:RED, or =none if it restricts nobody; "
+                          "--remember saves the answer [marking.unknown]\n");
     }
     if (questions->left_out > 0)
         buf_put_format(out, "... and %" PRIu64 " more with other markings that are not understood\n", questions->left_out);
