@@ -64,6 +64,21 @@ static void test_narrowing_keeps_the_newest(void **state) {
     world_close(world);
 }
 
+static void test_open_recalls_name_an_absent_node(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 2);
+    const size_t second = sibling(world, A);
+    publish(world, second, 1, "one.example", "--tlp green --to b");
+    world_crash(world, second);
+    world_must(world, A, "recall " ID " --reason mistake");
+    world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, A, "recall status --json"), "\"complete\":false"));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, A, "recall status --json"), "\"complete\":true"));
+    world_close(world);
+}
+
 /* Meanwhile the reader holds the older version, but does not show it. If the node never returns, its sibling recalls for it. */
 static void test_older_version_of_an_absent_node(void **state) {
     (void)state;
@@ -473,6 +488,7 @@ static void test_a_recall_outlasts_a_read_error(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
+        world_test(test_open_recalls_name_an_absent_node),
         world_test(test_narrowing_keeps_the_newest),
         world_test(test_older_version_of_an_absent_node),
         world_test(test_a_sibling_knows_the_recall),

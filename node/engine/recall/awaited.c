@@ -137,6 +137,16 @@ void awaited_work(struct engine *engine) {
     awaited->count = kept;
 }
 
+bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct awaited *awaited = awaited_of(engine);
+    for (size_t i = 0; i < awaited->count; i++) {
+        const struct awaited_item *item = &awaited->rows[i].item;
+        if (item->since_ms != UNTIL_LINKED && memcmp(item->node_id, node_id, NODE_ID_BYTES) == 0 && is_open(engine, item))
+            return true;
+    }
+    return false;
+}
+
 bool awaited_unlinked(const struct engine *engine) {
     const struct awaited *awaited = awaited_of(engine);
     for (size_t i = 0; i < awaited->count; i++) {

@@ -11,6 +11,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/recall/awaited.h"
 
 #include <string.h>
 
@@ -64,12 +65,15 @@ static void lagging_put(struct status *status, unsigned lags) {
     for (size_t i = 0; i < count; i++) own_node_put(status, nodes[i], NOT_KNOWN);
 }
 
-/* The oldest recalled blocks that some reader has not erased. */
+/* The oldest recalled blocks that some reader has not erased, and the own nodes that have yet to recall theirs. */
 static enum err unfinished_put(struct status *status) {
     const struct recalls *recalls = recalls_of(status->engine);
     enum err err = OK;
     for (size_t i = 0; err == OK && i < recalls->due_count && status->row_count < UNFINISHED_ROWS_MAX; i++)
         if (recalls->due[i].waiting > 0) err = block_put(status, recalls->due[i].block, recalls->due[i].noted_ms);
+    const struct agency *own = gossip_agency(status->engine->gossip, 0);
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (awaited_from(status->engine, node->id)) own_node_put(status, node->id, "not reached");
     lagging_put(status, MEMORY_OLDER | MEMORY_ARRIVING);
     return err;
 }
