@@ -189,10 +189,24 @@ static void test_own_records(void **state) {
     world_close(world);
 }
 
+static void test_a_new_number_is_no_text(void **state) {
+    struct world *world = *state = world_open(2, 77);
+    world_publish(world, A, "unsure.example", "green", "b");
+    world_refused(world, A, "in JSON", "correct unsure.example --set confidence=low --reason unsure");
+    world_must(world, A, "correct unsure.example --set confidence=30 --reason unsure");
+    world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, B, "feed --json"), "\"confidence\":30"));
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_follows_the_object),  world_test(test_taken_back),
-                                       world_test(test_new_version),         world_test(test_recalled_instead),
-                                       world_test(test_without_permissions), world_test(test_own_records)};
+    const struct CMUnitTest tests[] = {world_test(test_a_new_number_is_no_text),
+                                       world_test(test_follows_the_object),
+                                       world_test(test_taken_back),
+                                       world_test(test_new_version),
+                                       world_test(test_recalled_instead),
+                                       world_test(test_without_permissions),
+                                       world_test(test_own_records)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

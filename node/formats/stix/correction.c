@@ -90,14 +90,21 @@ static const char *changes_read(struct change out[static CHANGES_MAX], const str
     return NULL;
 }
 
+/* Optional numbers, flags and lists of STIX 2.1's domain and relationship objects. */
+static const char *const NO_TEXT[] = {"confidence",        "count",   "latitude",      "longitude",           "precision",
+                                      "revoked",           "summary", "aliases",       "external_references", "indicator_types",
+                                      "kill_chain_phases", "labels",  "malware_types", "report_types",        "roles",
+                                      "sectors",           NULL};
+
 /* Appends one changed property. The new value is taken as a string, unless the existing property is no string, or the property is
-   new and the value begins with '['; then it is parsed as JSON. Returns null, or what is wrong. */
+   new and is in NO_TEXT or its value begins with '['; then it is parsed as JSON. Returns null, or what is wrong. */
 static const char *change_put(struct buf *out, struct jsontree *tree, uint32_t base, struct change change) {
     struct jsonwalk_fault fault;
     const uint32_t held = jsontree_member(tree, base, change.key);
     uint32_t parsed;
     if (change.value.size == 0) return held ? NULL : "a property that is to be removed is not there";
-    const bool text = held ? jsontree_at(tree, held)->kind == JSONTREE_STRING : change.value.data[0] != '[';
+    const bool text =
+        held ? jsontree_at(tree, held)->kind == JSONTREE_STRING : change.value.data[0] != '[' && !among(NO_TEXT, change.key);
     if (!text && jsontree_add(tree, change.value, &parsed, &fault) != OK)
         return "a property that is not text needs its value in JSON, such as [\"one\", \"two\"] or 70";
     key_put(out, change.key);
