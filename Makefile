@@ -217,7 +217,7 @@ $(B)/tests/sim/scale: $(call objects,$(SCALE_SOURCES) tests/sim/identity.c) $(ST
 # Allocations go through tests/sim/memory.c, so that they can fail.
 SIM_OBJECTS = $(call objects,$(filter-out tests/sim/fake_sign.c tests/sim/fake_hash.c tests/sim/real.c $(SCALE_SOURCES),$(wildcard tests/sim/*.c)))
 SIM_WRAP    = -Wl,--wrap=malloc -Wl,--wrap=calloc -Wl,--wrap=realloc
-SIM_KNOWN   = $(patsubst %,-Wl$(,)--wrap=%,verify_signature verify_key_import sign_make sign_public_of_seed crypto_scalarmult crypto_scalarmult_base)
+SIM_KNOWN   = $(patsubst %,-Wl$(,)--wrap=%,verify_signature verify_key_import sign_make sign_public_of_seed crypto_scalarmult crypto_scalarmult_base mlkem_open)
 $(B)/tests/sim/sim: $(SIM_OBJECTS) $(B)/tests/sim/real.o $(B)/gossip.a $(B)/crypto.a
 	$(Q)$(CC) $(ALL_LDFLAGS) $(SIM_WRAP) $(SIM_KNOWN) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a

@@ -2,10 +2,12 @@
    (--wrap) sends these calls through a table of what was calculated before. All of them depend on their arguments alone, which the table holds completely. */
 #include "tests/sim/real.h"
 
+#include "crypto/mlkem.h"
 #include "crypto/sign.h"
 #include "crypto/verify.h"
 
 #include <pthread.h>
+#include <sodium.h>
 #include <string.h>
 
 const bool sim_real_signatures = true;
@@ -13,7 +15,7 @@ uint64_t sim_signatures_checked;
 
 #define KNOWN_MAX 32768 /* a power of two */
 
-enum call { CALL_NONE, CALL_VERIFY, CALL_IMPORT, CALL_MAKE, CALL_PUBLIC, CALL_SHARE, CALL_SHARE_BASE };
+enum call { CALL_NONE, CALL_VERIFY, CALL_IMPORT, CALL_MAKE, CALL_PUBLIC, CALL_SHARE, CALL_SHARE_BASE, CALL_KEM };
 
 struct known {
     struct question {
@@ -122,3 +124,18 @@ int __wrap_crypto_scalarmult(unsigned char *q, const unsigned char *n, const uns
 
 int __wrap_crypto_scalarmult_base(unsigned char *q, const unsigned char *n);
 int __wrap_crypto_scalarmult_base(unsigned char *q, const unsigned char *n) { return share(q, n, NULL); }
+
+/* ML-KEM. A reader opens the same ciphertext for each of an author's epochs; the table holds its hash. */
+void __real_mlkem_open(uint8_t *shared, const uint8_t *ciphertext, const uint8_t *seed);
+void __wrap_mlkem_open(uint8_t *shared, const uint8_t *ciphertext, const uint8_t *seed);
+void __wrap_mlkem_open(uint8_t *shared, const uint8_t *ciphertext, const uint8_t *seed) {
+    struct question question = {.call = CALL_KEM};
+    (void)crypto_generichash(question.key, sizeof question.key, ciphertext, MLKEM_CIPHERTEXT_BYTES, NULL, 0);
+    memcpy(question.signature, seed, MLKEM_SEED_BYTES);
+    struct known *known = place_of(&question);
+    if (!same(known, &question)) {
+        *known = (struct known){.question = question};
+        __real_mlkem_open(known->answer, ciphertext, seed);
+    }
+    (void)answered(known, shared, MLKEM_SHARED_BYTES);
+}
