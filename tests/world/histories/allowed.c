@@ -101,6 +101,11 @@ const struct known allowed_histories[] = {
      "group b1 history; admit b1 a; admit b1 d; backup b1; lose b1; leave d1; settle; publish a1 o5 amber group plain", false},
     {"`only-node`: a correction is lost after 75 days",
      "publish c1 o0 amber+strict abd plain; backup c1; correct c1 o0; lose c1; days 76", false},
+    {"`only-node`: a restored author misses an expiry, and copies the older version for a restored reader",
+     "publish b1 o2 red a plain; backup b1; publish b1 o2 amber all expiring; lose b1; restore b1; backup a2; lose a2", false},
+    {"`race`: a restored node erases while the node that wrote a request is off",
+     "publish a2 o2 amber bd plain; add a3 empty; backup b1; request a3 o2 b; lose b1; crash a3 0; restore b1; "
+     "erase b1 o2 first", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -559,8 +559,6 @@ const struct known known_histories[] = {
     {"a later version overtakes what stays of a publication",
      "publish b1 o01 green cd plain; publish b1 o0 green a plain; unreadable b1 pages; mend b1; crash b1 10; settle; "
      "start b1; resend b1 o1 d newest; publish b1 o1 amber c value; withdraw b1 o1", CURED},
-    {"a restored only node misses an expiry, and copies the older version for a restored reader",
-     "publish b1 o2 red a plain; backup b1; publish b1 o2 amber all expiring; lose b1; restore b1; backup a2; lose a2", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

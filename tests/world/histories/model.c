@@ -441,7 +441,7 @@ static bool block_touched(struct model *model, const struct version *version) {
 /* Its payload has expired, or may have gone with a reader's erasure, or with a recall after an earlier restore. */
 static bool payload_gone(struct model *model, const struct version *version, uint64_t now_ms) {
     if (version->recalled) return false;
-    return version->modified_ms + PAYLOAD_MS < now_ms ||
+    return version->until_ms || version->modified_ms + PAYLOAD_MS < now_ms ||
            ((version->unaddressed || version->label >= STRICT) && block_touched(model, version));
 }
 
@@ -451,6 +451,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     bool only = !(model->living & slots_of(agency));
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         fact->seen &= ~BIT(slot) | fact->backed_up;
+        /* Only the node that wrote a request gives a restored node its secret. */
+        fact->far |= fact->topic >= TOPIC_REQUEST(0) && fact->topic < TOPIC_REQUEST(OBJECTS);
         if (only && fact->topic == TOPIC_WHOLES && fact->agency == agency) fact->audience &= ~BIT(slot) | fact->backed_up;
     }
     EACH_OBJECT (object, model)
@@ -477,6 +479,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             if ((claim->ways & WAY_GROUP) && relayed(model, object->author))
                 barred |= model_was_barred(model, model->group.admin, agency, version->label) ||
                           model_was_barred(model, object->author, model->group.admin, RED);
+            missing |= claim->orphan && version->until_ms; /* its end does not stop a later copy of the version before */
             if (!missing || !(removed || lost || passed || barred)) continue;
             claim->slots &= ~BIT(slot);
             claim->unsure = removed ? EXEMPT_REMOVAL : lost ? EXEMPT_ONLY_NODE : barred ? EXEMPT_BARRED : EXEMPT_PASSED_ON;
