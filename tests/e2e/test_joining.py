@@ -99,6 +99,23 @@ def agreed(place):
     place.link(a, b)
 
 
+@story
+def no_old_refusal(place):
+    """The inviter pins first, and is refused. Once the guest has pinned too, that is no longer given as a reason."""
+    a, b = place.node("agency.a"), place.node("agency.b")
+    place.start(a, b, link=False)
+    code = invite(a)
+    waiting = joining(b, code)
+    must(lambda: a("invite", "show", "--json").value["agreed"], 20, "the guest agrees", a.log_tail)
+    waiting.send_signal(signal.SIGKILL)
+    waiting.communicate()
+    check_equal(a("invite", "accept", "--yes").code, OK, "the operator accepts")
+    must(lambda: "does not admit" in a("peers").text, 20, "the guest's node refuses the inviter", a.log_tail)
+    b.stop()
+    check_equal(b("join", code, "--yes").code, OK, "the guest pins")
+    check("does not admit" not in a("peers").text, "the refusal is forgotten", a("peers"))
+
+
 class Person:
     """Somebody who types at a terminal."""
 

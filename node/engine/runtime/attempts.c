@@ -96,3 +96,12 @@ void attempts_down(struct attempts *attempts, uint32_t link, struct bytes why, u
     enum reach reach = reach_of(why);
     ended(attempts, link, reach, reach == REACH_UNKNOWN ? why : bytes_of(NULL, 0), now_ms);
 }
+
+void attempts_forget(struct attempts *attempts, const struct agency *agency) {
+    for (struct attempt *attempt = attempts->list; attempt < attempts->list + attempts->count; attempt++)
+        for (size_t i = 0; i < agency->node_count; i++) {
+            if (memcmp(attempt->curve_public, agency->nodes[i].curve_public, CURVE_KEY_BYTES) != 0) continue;
+            attempt->reach = REACH_UNKNOWN;
+            attempt->why[0] = 0;
+        }
+}

@@ -44,5 +44,7 @@ void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve
 /* A link or a dial ended: this node closed it, or the network process reported it down. The first reason given is kept. */
 void attempts_close(struct attempts *attempts, uint32_t link, const char *why, uint64_t now_ms);
 void attempts_down(struct attempts *attempts, uint32_t link, struct bytes why, uint64_t now_ms);
+/* Drops the reasons why attempts to link with the agency's nodes have failed. */
+void attempts_forget(struct attempts *attempts, const struct agency *agency);
 
 #endif

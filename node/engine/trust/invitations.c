@@ -201,6 +201,7 @@ static void guest_hear(struct engine *engine, struct bytes body) {
         go_on(engine);
     } else if (message.kind == INVITATION_PINNED && invitation->pinned) {
         invitation->used = true;
+        attempts_forget(&engine->attempts, &invitation->guest.card.agency); /* it refused this node until now */
         say_kind(engine, INVITATION_PINNED, "");
         end(engine, "");
     }
@@ -284,7 +285,8 @@ enum err invitation_ask_make(struct engine *engine, struct client *client, const
                              "an invitation is open already: `comity invite show` prints its code, `comity invite end` ends it");
     if (address_read(engine, ask->address, &code) != OK)
         return server_refuse(client, ERR_SYNTAX,
-                             "partners know no address of this node: give --address HOST:PORT, or set `advertise` in comity.yaml");
+                             "partners know no address of this node: give --address HOST:PORT, or set `advertise` in comity.yaml. "
+                             "Behind NAT or a firewall, let your partner invite you");
     invitation_free(engine);
     struct invitation *invitation = invitation_set(engine, calloc(1, sizeof *invitation));
     enum err err = invitation ? introduced_read(engine, client, &ask->partners) : ERR_MEMORY;
