@@ -60,6 +60,13 @@ ASKED = {
     "metrics": "top",
     "public feed": "fetch add drop",
     "docker": "run --config",
+    "renew certificate": "node renew",
+    "TLS": "node certificate",
+    "log file": "check-config",
+    "GDPR": "ledger subject",
+    "second node": "node add",
+    "lost password": "user reset",
+    "delete partner": "trust remove",
 }
 
 
