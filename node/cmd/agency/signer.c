@@ -134,9 +134,9 @@ static enum outcome key_unopened(const struct signer *signer, const struct invoc
     enum outcome outcome = err == ERR_MEMORY || err == ERR_IO ? OUTCOME_INTERNAL : OUTCOME_REFUSED;
     if (access(signer->path, R_OK) != 0 && errno == EACCES)
         return command_fail(invocation, outcome,
-                            "%s: this user may not read it. Give it a copy in memory: `sudo install -D -m 0600 -o comity FILE "
+                            "%s: this user may not read it. Give it a copy in memory: `sudo install -D -m 0600 -o %lu FILE "
                             "/run/root/root.key`, then --key /run/root/root.key; afterwards `sudo rm -r /run/root`",
-                            signer->path);
+                            signer->path, (unsigned long)geteuid());
     return command_fail(invocation, outcome, "%s: %s", signer->path, problem[0] ? problem : err_text(err));
 }
 

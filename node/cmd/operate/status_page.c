@@ -278,7 +278,8 @@ static void store_show(struct page *page) {
     human_count(entries, number(page, "entries"));
     human_size(taken, number(page, "disk_bytes"));
     human_size(room, number(page, "disk_free_bytes"));
-    buf_put_format(page->out, "%-12s %s readable here; %s payloads and %s entries stored\n", "objects", items, payloads, entries);
+    buf_put_format(page->out, "%-12s %s readable here, the nodes' own messages included; %s payloads and %s entries stored\n",
+                   "objects", items, payloads, entries);
     buf_put_format(page->out, "%-12s %s, and %s are free\n", "store", taken, room);
     buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu\n", "keys",
                    (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"));
