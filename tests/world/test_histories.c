@@ -2,6 +2,7 @@
 
        HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals. Commas join several ranges
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
+       HISTORY_EACH=FILE          a history on each line of the file
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
        HISTORY_TRACE=200          prints steps, commands, and so many letters of their answers; WORLD_LOG=1 adds the engines' logs
        HISTORY_COMMAND=LINE       the step `reload` runs this command instead, to look into a node
@@ -89,7 +90,25 @@ static void tell_seeds(struct totals *totals, const char *seeds, bool twice) {
     }
 }
 
-static int campaign(const char *seeds, const char *steps) {
+/* A line that is no history counts as a wrong one. */
+static void tell_lines(struct totals *totals, const char *path, bool twice) {
+    FILE *file = fopen(path, "r");
+    struct history history;
+    char line[8192], name[32];
+    if (!file) perror(path);
+    for (unsigned number = 1; file && fgets(line, sizeof line, file); number++) {
+        (void)snprintf(name, sizeof name, "line %u", number);
+        if (history_parse(&history, line)) {
+            tell(totals, name, &history, twice);
+            continue;
+        }
+        totals->histories++;
+        totals->wrong++;
+    }
+    if (file) (void)fclose(file);
+}
+
+static int campaign(const char *seeds, const char *steps, const char *lines) {
     struct totals totals = {0};
     struct history history;
     struct buf file = {0};
@@ -107,10 +126,11 @@ static int campaign(const char *seeds, const char *steps) {
     }
     outcomes_begin();
     if (steps) tell(&totals, "history", &history, twice);
+    if (lines) tell_lines(&totals, lines, twice);
     tell_seeds(&totals, seeds, twice);
     outcomes_end();
     totals_print(&totals);
-    return totals.wrong > 0;
+    return totals.wrong > 0 || totals.histories == 0;
 }
 
 /* --- the fixed histories --- */
@@ -172,7 +192,8 @@ static int end(void **state) {
 int main(void) {
     static struct known rows[2 * KNOWN_MAX];
     static struct CMUnitTest tests[2 * KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
-    if (getenv("HISTORY_SEEDS") || getenv("HISTORY")) return campaign(getenv("HISTORY_SEEDS"), getenv("HISTORY"));
+    const char *seeds = getenv("HISTORY_SEEDS"), *steps = getenv("HISTORY"), *lines = getenv("HISTORY_EACH");
+    if (seeds || steps || lines) return campaign(seeds, steps, lines);
     for (size_t i = 0; i < known_count + allowed_count; i++) {
         rows[i] = i < known_count ? known_histories[i] : allowed_histories[i - known_count];
         tests[2 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
