@@ -106,6 +106,9 @@ static enum MHD_Result post(struct web_request *request, const struct web_collec
     if (err == ERR_SYNTAX || err == ERR_TRUNCATED)
         return web_error(request, MHD_HTTP_BAD_REQUEST,
                          "The body is neither an envelope {\"objects\": [...]} nor a STIX bundle; nothing was published");
+    if (err == ERR_TOO_BIG)
+        return web_error(request, MHD_HTTP_CONTENT_TOO_LARGE, "At most %d objects in one post; nothing was published",
+                         WEB_POST_OBJECTS_MAX);
     return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE,
                      "Too many posts are pending, the daily limit is reached, or the node does not answer: try again later");
 }

@@ -21,9 +21,9 @@
 #define FRAME_BYTES      (512 * 1024)
 #define FRAME_ITEMS_MAX  4096
 #define REASON_BYTES_MAX 400
-#define ROWS_MAX         20000                           /* objects of one POST */
 #define ROWS_BYTES_MAX   (CONTROL_KEPT_BYTES_MAX - 4096) /* that a status tells one by one; refused ones first */
 #define INTERRUPTED      "the node was stopped before the result was known: post it again, which creates no duplicates"
+#define BROKEN_OFF       "it may have been published before the post broke off; posting it again creates no duplicates"
 
 /* The outcome for one object. */
 struct row {
@@ -45,7 +45,7 @@ struct post {
     struct row *rows;
     size_t row_count, row_capacity;
     uint64_t total, successes, failures;
-    bool given_up;                /* nothing was published, also of the objects that have no row */
+    bool given_up;                /* no object counts as published, also of those that have no row */
     char away[WEB_OFFLINE_BYTES]; /* recipients that get it later; "" */
 };
 
@@ -70,6 +70,7 @@ struct work {
     struct buf frame;
     size_t rows[FRAME_ITEMS_MAX]; /* which row each item of the frame has */
     size_t items;
+    size_t rows_sent; /* the rows below this were refused or sent to the engine, which publishes before the commit */
     bool failed;
     char why[REASON_BYTES_MAX];
 };
@@ -79,7 +80,7 @@ struct work {
 static size_t row_add(struct post *post, struct bytes id, uint64_t modified_ms, const char *message) {
     if (post->row_count == post->row_capacity) {
         size_t capacity = post->row_capacity ? 2 * post->row_capacity : 64;
-        struct row *grown = capacity <= 2 * ROWS_MAX ? realloc(post->rows, capacity * sizeof *grown) : NULL;
+        struct row *grown = realloc(post->rows, capacity * sizeof *grown);
         if (!grown) return SIZE_MAX;
         post->rows = grown, post->row_capacity = capacity;
     }
@@ -99,8 +100,11 @@ static void row_refuse(struct post *post, size_t at, struct bytes rule, struct b
     post->rows[at].message = strdup(text);
 }
 
-static void rows_refuse_all(struct post *post, const char *why) {
-    for (size_t i = 0; i < post->row_count; i++) row_refuse(post, i, bytes_of(NULL, 0), bytes_of_text(why));
+static void rows_refuse_all(const struct work *work) {
+    char unsure[sizeof BROKEN_OFF + sizeof work->why + 4];
+    snprintf(unsure, sizeof unsure, BROKEN_OFF " (%s)", work->why);
+    for (size_t i = 0; i < work->post->row_count; i++)
+        row_refuse(work->post, i, bytes_of(NULL, 0), bytes_of_text(i < work->rows_sent ? unsure : work->why));
 }
 
 /* --- to the engine --- */
@@ -160,6 +164,7 @@ static enum err publication_open(struct work *work) {
 
 static enum err items_send(struct work *work) {
     if (work->items == 0 || work->failed) return OK;
+    work->rows_sent = work->rows[work->items - 1] + 1;
     enum err err = ask(work, (struct link_question){.type = FRAME_ASK_ITEMS, .body = &work->frame});
     buf_clear(&work->frame);
     work->items = 0;
@@ -290,7 +295,7 @@ static void post_publish(struct web *web, struct post *post) {
     if (err == OK) body_read(work);
     if (err == OK && !work->failed) err = items_send(work);
     if (err == OK && !work->failed) err = ask(work, (struct link_question){.type = FRAME_ASK_COMMIT});
-    if (work->failed) rows_refuse_all(post, work->why);
+    if (work->failed) rows_refuse_all(work);
     post->given_up = work->failed;
     link_pool_give(work->link);
     buf_free(&work->frame);
@@ -470,6 +475,7 @@ enum err web_publisher_post(struct web *web, const struct web_user *user, const 
     uint64_t total = 0;
     enum err err = objects_count(bytes_of_buf(body), &total);
     if (err != OK) return err;
+    if (total > WEB_POST_OBJECTS_MAX) return ERR_TOO_BIG;
     if (full(web->publisher, user->name)) return ERR_FULL;
     struct post *post = post_new(user, collection, body);
     if (!post) return ERR_MEMORY;

@@ -238,10 +238,11 @@ enum MHD_Result taxii_list(struct web_request *request, const struct web_collect
 enum MHD_Result taxii_delete(struct web_request *request, const struct web_collection *collection, const char *id);
 
 /* --- web_publish.c: publishes posted objects on a thread of its own --- */
+#define WEB_POST_OBJECTS_MAX 50000 /* each has a row in memory until its post is done */
 enum err web_publisher_start(struct web *web) MUST_USE;
 void web_publisher_stop(struct web *web);
 /* Takes the body over. ERR_SYNTAX, ERR_TRUNCATED: it is no JSON; nothing was taken. ERR_FULL: too much waits, or too many status
-   resources are kept. Appends the status resource. */
+   resources are kept. ERR_TOO_BIG: more than WEB_POST_OBJECTS_MAX objects. Appends the status resource. */
 enum err web_publisher_post(struct web *web, const struct web_user *user, const struct web_collection *collection, struct buf *body,
                             struct buf *status) MUST_USE;
 /* Appends the status resource of this id, if it is this user's. ERR_NOT_FOUND. */
