@@ -49,6 +49,8 @@ static void test_every_check_shows_the_alert(void **state) {
     record_publish(world, "--tlp amber --to b,c --personal " GROUNDS);
     const char *alert = alert_send(world, RECORD, TO_B);
     assert_true(police_says(world, B, "search C7720415", "ALERT     WANTED: Carries a knife"));
+    assert_false(police_says(world, B, "get " RECORD, "WANTED"));
+    assert_non_null(strstr(world_blamed(world), "ALERT     WANTED: Carries a knife"));
     assert_true(police_says(world, B, "search '" NAME "' --json", "\"possibly\":false") && strstr(world_said(world), alert));
     assert_true(passenger_shows(world, B, "7C," NAME ",1979-06-21\n", ", WANTED: Carries a knife (a, TLP:AMBER)"));
     assert_non_null(strstr(world_must(world, B, "alert show %s", alert), "about " NAME ", 1979-06-21"));
@@ -126,6 +128,7 @@ static void test_tasks_and_requests(void **state) {
     world_must(world, A, "request send --to b --kind context --about " RECORD " --text 'Where is he?'");
     world_run(world, 10 * SECOND);
     assert_true(police_says(world, B, "search C7720415", "open: Search the flat") && strstr(world_said(world), "Where is he?"));
+    assert_true(police_says(world, B, "get " RECORD, NAME) && strstr(world_blamed(world), "open: Search the flat"));
     assert_null(police_offer(world, A, "task"));
 
     world_sleep(world, 2 * HOUR);

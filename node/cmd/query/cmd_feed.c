@@ -2,6 +2,7 @@
 #include "gossip/records/label.h"
 #include "gossip/policy/policy_facts.h"
 #include "node/control/requests_objects.h"
+#include "node/control/status_told.h"
 #include "node/cmd/cli/client_objects.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/query/cmd_feed.h"
@@ -67,13 +68,18 @@ static enum outcome feed_run(const struct invocation *invocation) {
                                       : outcome;
 }
 
-/* Readers see the conditions first, and scripts the line that they know. */
+/* Readers see the conditions and a person's status first, and scripts the line that they know. */
 static void get_words(struct buf *out, const struct answer *answer) {
     struct buf conditions = {0};
     answer_conditions(&conditions, answer);
     if (conditions.size > 0 && !conditions.failed)
         fprintf(stderr, "conditions: %.*s\n", (int)conditions.size, (const char *)conditions.data);
     buf_free(&conditions);
+    struct buf status = {0};
+    status_lines(&status, answer->status);
+    if (status.size > 0) fprintf(stderr, "%.*s", (int)status.size, (const char *)status.data);
+    out->failed |= status.failed;
+    buf_free(&status);
     answer_line_sighted(out, answer);
 }
 
@@ -140,7 +146,7 @@ const struct command cmd_get = {
     .details =
         "An object is identified by author and id: another agency's object with the same id is stored separately and never\n"
         "replaces it. Each line has these tab-separated fields: cursor, author, label, object, and sightings if any are known.\n"
-        "`comity search` shows the sightings by agency.",
+        "`comity search` shows the sightings by agency. A person's alerts and open tasks go to standard error.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,
