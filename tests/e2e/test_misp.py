@@ -374,6 +374,21 @@ def feeds(place):
 
 
 @story
+def not_recalled(place):
+    """The notes on missing attributes count only those that are published."""
+    a, _ = place.mesh("agency.a", "agency.b")
+    good = [attribute("domain", "n%d.example" % at) for at in range(13)]
+    private = [attribute("domain", "own%d.example" % at, distribution="0") for at in range(8)]
+    green = [{"name": "tlp:green"}]
+    check_equal(publish(a, event(*good, *private, Tag=green)).value["accepted"], 13, "13 of 21 are published")
+    empty = event(Tag=green, timestamp="1767225601")
+    result = a("publish", "-", "--to", "agency.b", input=json.dumps({"Event": empty}).encode())
+    check(result.code == REFUSED and b"NOT recalled: 13 attributes" in result.out + result.err, "an empty event leaves 13", result)
+    check_equal(publish(a, event(good[0], Tag=green)).value["missing_kept"], 12, "a partial export leaves 12")
+    check_equal(publish(a, empty, "--recall-missing").value["withdrawn"], 13, "and 13 can be recalled")
+
+
+@story
 def impostor(place):
     """Two authors name the same event: who came first keeps its UUID, the other's is its own, and attributes stay apart."""
     a, b, c = place.mesh("agency.a", "agency.b", "agency.c")

@@ -348,6 +348,10 @@ static enum outcome folder_read(struct work *work) {
     return outcome;
 }
 
+static void on_misp_kept(void *context, const char *id) { misp_side_withdraw(&((struct work *)context)->kept, id); }
+
+static void on_misp_part(void *context, const char *id) { misp_side_withdraw(&((struct work *)context)->parts, id); }
+
 /* --- all of it --- */
 
 /* May the unchanged events of a feed be passed over? Not if the engine needs all of a list, or may have to renew them. */
@@ -362,6 +366,9 @@ static enum outcome settle(struct work *work) {
     enum outcome outcome = err != OK    ? command_fail(work->invocation, OUTCOME_INTERNAL, "%s", err_text(err))
                            : work->lint ? OUTCOME_SUCCESS
                                         : misp_side_settle(&work->misp, work->invocation);
+    /* The memory has all attributes of an event, and only the node knows which of them are published. */
+    if (misp_side_sift(&work->kept, work->invocation) == OUTCOME_SUCCESS) losses->kept = work->kept.id_count;
+    if (misp_side_sift(&work->parts, work->invocation) == OUTCOME_SUCCESS) losses->parts = work->parts.id_count;
     if (outcome == OUTCOME_SUCCESS && losses->memory && (err = misp_memory_save(losses->memory)) != OK)
         command_fail(work->invocation, OUTCOME_SUCCESS,
                      "note: %s/misp-events cannot be written (%s): attributes deleted from these events before they are published "
@@ -522,6 +529,8 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
             (struct misp_losses){.source = work->folder ? misp_losses_source(task->path) : 0,
                                  .certain = task->recall_missing,
                                  .gone = on_misp_gone,
+                                 .on_kept = on_misp_kept,
+                                 .on_part = on_misp_part,
                                  .context = work,
                                  .memory = work->lint || list_set(work->options.list) ? NULL : misp_memory_new(invocation->dir)};
         work->publication = publication_new(&client, on_engine_refused, work);
@@ -541,6 +550,8 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     still_recalled_free(&work->recalled);
     misp_side_free(&work->misp);
     misp_side_free(&work->unsent);
+    misp_side_free(&work->kept);
+    misp_side_free(&work->parts);
     edition_run_free(&work->edition);
     misp_memory_free(work->losses.memory);
     buf_free(&work->losses.missed);

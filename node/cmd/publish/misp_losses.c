@@ -22,12 +22,12 @@ static bool doubtful(const struct misp_losses *losses, size_t had, size_t has) {
     return has == 0 || (had - has > MISP_LOSSES_FEW && has < had / 2);
 }
 
-static void attribute_gone(struct misp_losses *losses, const uint8_t uuid[static UUID_BYTES]) {
+static void ids_tell(const struct misp_losses *losses, misp_losses_gone *tell, const uint8_t uuid[static UUID_BYTES]) {
     char text[UUID_CHARS + 1], id[MISP_ID_BYTES];
     uuid_text(text, uuid);
     for (int form = 0; form < MISP_FORM_COUNT; form++) {
         misp_id(id, (enum misp_form)form, bytes_of_text(text));
-        losses->gone(losses->context, id);
+        tell(losses->context, id);
     }
 }
 
@@ -71,6 +71,13 @@ static size_t missing_count(const struct misp_remembered *before, const struct m
     return count;
 }
 
+static void missing_tell(const struct misp_losses *losses, misp_losses_gone *tell, const struct misp_remembered *before,
+                         const struct misp_remembered *now) {
+    for (size_t i = 0; i < before->count; i++)
+        if (!bsearch(before->attributes[i], now->attributes, now->count, UUID_BYTES, uuid_compare))
+            ids_tell(losses, tell, before->attributes[i]);
+}
+
 /* Adds to `now` the attributes that the MISP event had at its last publication and now lacks, so that they are remembered and can
    still be recalled later. */
 static bool merge(struct misp_remembered *now, const struct misp_remembered *before) {
@@ -97,11 +104,13 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     if (before && now.source == 0) now.source = before->source;
     if (missing > 0 && !changed) {
         losses->parts += now.timestamp == before->timestamp ? missing : 0;
+        if (now.timestamp == before->timestamp) missing_tell(losses, losses->on_part, before, &now);
         now.timestamp = before->timestamp;
         missing = 0;
         err = merge(&now, before) ? OK : ERR_MEMORY;
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {
         keep(losses, now.uuid, missing);
+        missing_tell(losses, losses->on_kept, before, &now);
         now.timestamp = before->timestamp;
         /* recall nothing now; the missing attributes are found again when the operator confirms, or in the event's next version */
         missing = 0;
@@ -153,6 +162,7 @@ enum err misp_losses_feed(struct misp_losses *losses, const struct misp_manifest
         if (!event) continue;
         if (doubt) {
             keep(losses, event->uuid, event->count);
+            for (size_t k = 0; k < event->count; k++) ids_tell(losses, losses->on_kept, event->attributes[k]);
             continue;
         }
         for (size_t k = 0; k < event->count; k++) attribute_missed(losses, event->attributes[k]);
@@ -188,7 +198,7 @@ enum err misp_losses_end(struct misp_losses *losses) {
         misp_memory_each(losses->memory, moved_note, missed);
     }
     for (size_t at = 0; at < kept; at += MISSED_BYTES)
-        if (!missed->data[at + UUID_BYTES]) attribute_gone(losses, missed->data + at);
+        if (!missed->data[at + UUID_BYTES]) ids_tell(losses, losses->gone, missed->data + at);
     buf_free(missed);
     return err;
 }

@@ -24,6 +24,7 @@ struct misp_losses {
        missing */
     bool certain;
     misp_losses_gone *gone;
+    misp_losses_gone *on_kept, *on_part; /* likewise for the attributes in `kept` and `parts`, which are not to be recalled */
     void *context;
     struct buf missed; /* attributes that have left their events; some may have moved to others */
     bool repeated;     /* the MISP event compared last has the same timestamp as at its previous publication */

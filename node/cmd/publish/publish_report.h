@@ -39,8 +39,9 @@ struct work {
     struct survey survey;
     struct left_out left;
     struct misp_side misp;
-    struct misp_side unsent; /* ids of refused entries; in the end, of those that are still published */
-    bool unsent_cut;         /* there were too many to ask for all */
+    struct misp_side unsent;      /* ids of refused entries; in the end, of those that are still published */
+    bool unsent_cut;              /* there were too many to ask for all */
+    struct misp_side kept, parts; /* ids of the missing attributes that `losses` counts under these names */
     struct client *client;
     struct edition_run edition;
     struct misp_losses losses; /* finds attributes that vanished from MISP events; its `memory` is null if nothing is published */

@@ -28,6 +28,11 @@ static void on_gone(void *context, const char *id) {
     }
 }
 
+static void on_stays(void *context, const char *id) {
+    (void)context;
+    (void)id;
+}
+
 /* Builds a UUID whose last digits ("0012") identify the event or attribute. */
 static struct bytes uuid_of(char out[static UUID_CHARS + 1], unsigned number) {
     snprintf(out, UUID_CHARS + 1, "%02x5b7a40-1d2c-4e5f-8a90-00000000%04u", number & 0xff, number % 10000);
@@ -39,6 +44,8 @@ static void again(struct test *test) {
     if (test->losses.memory) assert_int_equal(misp_memory_save(test->losses.memory), OK);
     misp_memory_free(test->losses.memory);
     test->losses = (struct misp_losses){.source = FEED, .gone = on_gone, .context = test, .memory = misp_memory_new(test->dir)};
+    test->losses.on_kept = on_stays;
+    test->losses.on_part = on_stays;
     assert_non_null(test->losses.memory);
     buf_clear(&test->gone);
 }
