@@ -68,6 +68,8 @@ static void test_table_of_suspects(void **unused) {
     assert_has(world_said(world), "\"born\":\"differs\"");
     assert_false(world_finds(world, B, "+496605550123"));
     assert_has(world_must(world, B, "related 'W 12345 X'"), "plate:G777AB"); /* the drivers share a telephone */
+    assert_null(strstr(world_said(world), "plate:W12345X"));
+    assert_null(strstr(world_must(world, B, "related '+43 660 555 0123' --all"), "+436605550123"));
     assert_has(world_must(world, B, "related 'Iouri Joukovski'"), IBAN);
     assert_null(strstr(world_must(world, B, "export list"), "pilot"));
     assert_has(world_must(world, B, "export misp"), "\"type\":\"passport-number\"");

@@ -79,9 +79,18 @@ static bool meaningless(const struct related_look *look, struct observable value
     return lists_judge(look->lists, value).word == LISTS_STOPPED;
 }
 
+/* An identifier that the user typed has one graph node, however it was spelled. */
+static struct observable as_typed(const struct related_look *look, struct observable value) {
+    if (value.kind != OBSERVABLE_TEXT || term_kind_of(value.value) == TERM_NONE) return value;
+    for (size_t i = 1; i < look->typed_count; i++)
+        if (bytes_equal(look->typed[i].value, value.value)) return look->typed[0];
+    return value;
+}
+
 static uint32_t value_node(struct related_look *look, struct observable value) {
     uint8_t key[1 + ITEM_VALUE_BYTES_MAX];
     struct buf label = {0};
+    value = as_typed(look, value);
     key[0] = (uint8_t)value.kind;
     memcpy(key + 1, value.value.data, value.value.size);
     observable_text(&label, value);
@@ -92,9 +101,9 @@ static uint32_t value_node(struct related_look *look, struct observable value) {
 }
 
 uint32_t related_look_node(struct related_look *look, struct bytes text) {
-    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     if (references_is_id(text)) return related_node(&look->related, true, text, text);
-    return observable_guess(candidates, text, &look->arena) > 0 ? value_node(look, candidates[0]) : 0;
+    look->typed_count = observable_guess(look->typed, text, &look->arena);
+    return look->typed_count > 0 ? value_node(look, look->typed[0]) : 0;
 }
 
 static struct related_held *held_of(struct related_look *look, uint32_t node) {
@@ -329,15 +338,13 @@ static enum outcome host_look(struct related_look *look, uint32_t number, struct
 /* For a text that the user starts from: adds the objects with an identifier that it may be, and the records of a person so
    named. */
 static enum outcome typed_look(struct related_look *look, struct bytes text) {
-    struct observable candidates[OBSERVABLE_CANDIDATES_MAX];
     struct person_wanted wanted;
     struct asking asking = {.look = look, .wants = ASKING_NEIGHBOURS};
     struct client_answers answers = {&look->client, answer_take, &asking};
     enum outcome outcome = OUTCOME_SUCCESS;
     uint64_t counts[4] = {0};
-    const size_t count = observable_guess(candidates, text, &look->arena);
-    for (size_t i = 1; i < count && outcome == OUTCOME_SUCCESS; i++)
-        if (term_kind_of(candidates[i].value) != TERM_NONE) outcome = search(asking, candidates[i]);
+    for (size_t i = 1; i < look->typed_count && outcome == OUTCOME_SUCCESS; i++)
+        if (term_kind_of(look->typed[i].value) != TERM_NONE) outcome = search(asking, look->typed[i]);
     person_wanted_of(&wanted, text);
     asking.person = &wanted;
     for (bool more = wanted.named && wanted.name_words > 1; more && outcome == OUTCOME_SUCCESS; more = counts[2] != 0) {

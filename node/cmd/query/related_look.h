@@ -5,6 +5,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/control/answer.h"
 #include "node/formats/json/jsontree.h"
+#include "node/formats/values/observable.h"
 #include "node/assess/related.h"
 #include "node/neverblock/lists.h"
 
@@ -19,6 +20,9 @@ struct related_look {
     uint32_t *ends; /* indexes of the graph nodes (values and objects) that are neighbours of the graph node being looked up */
     size_t end_count, end_capacity;
     uint64_t objects; /* number of objects that the engine has returned in the lookups for related values */
+    /* what the user's text may mean; the first is the value that the search starts from */
+    struct observable typed[OBSERVABLE_CANDIDATES_MAX];
+    size_t typed_count;
 };
 
 /* Connects to the node for the lookups of `comity related`, and prints any error. Call related_look_close even after a failure. */
