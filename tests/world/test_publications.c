@@ -191,6 +191,26 @@ static void test_parts_that_wait_in_the_outbox(void **state) {
     world_close(world);
 }
 
+static void test_a_later_node_lacks_parts(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    const struct id before = publish(world, A, "one.example\ntwo.example\n", "--tlp green --to b");
+    const size_t later = sibling_add(world);
+    const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
+    world_refused(world, later, "lacks parts", "publication recall %s --reason x", before.text);
+    recall(world, A, before, "2 parts withdrawn");
+    assert_false(world_finds(world, B, "one.example"));
+    world_must(world, later, "recall three.example --reason x");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_must(world, later, "publication recall %s --reason x", after.text);
+    assert_has(world_blamed(world), "another node of this agency is not linked");
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, B, "four.example"));
+    world_close(world);
+}
+
 static void event_put(struct buf *out, unsigned number) {
     buf_put_format(out,
                    "{\"Event\":{\"uuid\":\"5d0c7e10-22aa-4b6c-8d11-00000000000%u\",\"info\":\"Wave %u\",\"date\":\"2024-05-01\","
@@ -316,6 +336,7 @@ int main(void) {
         world_test(test_nothing_returns_to_a_reader),
         world_test(test_crash_in_the_midst),
         world_test(test_parts_that_wait_in_the_outbox),
+        world_test(test_a_later_node_lacks_parts),
         world_test(test_rows),
         world_test(test_outside_the_register),
         world_test(test_a_kept_list_is_received),

@@ -110,6 +110,7 @@ static enum outcome recall_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && !ask.dry_run) recalling_wait_tell(&client);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION_OF(WHOLE_RECALL, ask_whole_recall, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS) recalling_unlinked_tell(invocation, bytes_of_buf(&document));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), recall_words);
     client_close(&client);
     buf_free(&document);
@@ -144,7 +145,7 @@ const struct command cmd_publication = {
         "A publication is what one `comity publish`, one upload or one TAXII POST sent: a list, a bundle, a MISP event. An input\n"
         "that mostly repeats an earlier one to the same recipients continues it. An object stands for its newest publication.\n"
         "`recall` takes all parts back. A part that another publication of this agency has too stays at that one's readers alone.\n"
-        "Any node of the agency can do it, and completes it even if the command is interrupted.\n"
+        "Any node of the agency that has the parts can do it, and completes it even if the command is interrupted.\n"
         "Partners' objects, and those that earlier releases published, are grouped as they arrived.",
     .prints_json = true,
     .looks = "list show",

@@ -153,12 +153,18 @@ void recalling_wait_tell(struct client *client) {
         document_flag(bytes_of_buf(&status), "publishing")) {
         const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
         if (why.size > 0)
-            command_fail(
-                client->invocation, OUTCOME_SUCCESS,
-                "note: the recall waits, and readers keep the objects until it is written: %.*s. `comity peers` shows the links",
-                (int)why.size, (const char *)why.data);
+            command_fail(client->invocation, OUTCOME_SUCCESS,
+                         "note: for objects that have left this node, the recall waits: %.*s. `comity peers` shows the links",
+                         (int)why.size, (const char *)why.data);
     }
     buf_free(&status);
+}
+
+void recalling_unlinked_tell(const struct invocation *invocation, struct bytes answer) {
+    if (!document_flag(answer, "unlinked")) return;
+    command_fail(invocation, OUTCOME_SUCCESS,
+                 "note: another node of this agency is not linked. Readers keep the recalled objects that it published until "
+                 "it is back, or revoked with `comity node revoke`. `comity peers` shows the links");
 }
 
 /* A report is one object, and its parts stay. */
@@ -235,10 +241,7 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
         sums[1] += document_number(bytes_of_buf(&document), "objects");
         sums[2] += document_number(bytes_of_buf(&document), "versions");
     }
-    if (outcome == OUTCOME_SUCCESS && document_flag(bytes_of_buf(&document), "unlinked"))
-        command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: another node of this agency is not linked. Readers keep the recalled objects that it published until "
-                     "it is back, or revoked with `comity node revoke`. `comity peers` shows the links");
+    if (outcome == OUTCOME_SUCCESS) recalling_unlinked_tell(invocation, bytes_of_buf(&document));
     buf_clear(&document);
     document_map(&document, KEY("blocks", sums[0]), KEY("dry_run", dry), KEY("objects", sums[1]),
                  KEY_IF(rest.parts > 0, KEY("parts_remaining", rest.parts)),
@@ -319,7 +322,8 @@ const struct command cmd_recall = {
         "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
         "A report is one object: its parts remain, and `comity publication recall` takes them too.\n"
         "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
-        "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency can recall an object.\n"
+        "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency that has the object\n"
+        "can recall it.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
         "Without an id it lists the readers of the oldest recalls that are not complete.\n"
         "\n"

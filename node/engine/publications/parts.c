@@ -116,6 +116,7 @@ static void notes_enter(struct engine *engine, struct client *client) {
     uint64_t id = parts->continues == 0 && repeats ? repeated_find(engine, &head, notes, count) : parts->continues;
     if (id != 0 && (register_standing(engine, id, &before, &value) != OK || !heads_alike(&head, &before))) id = 0;
     head.last_count = count;
+    head.first_ms = id != 0 ? before.first_ms : head.time_ms;
     head.source = parts->source;
     if (id != 0) secrecy_join(&head.source, before.source);
     if (id != 0 && head.time_ms <= before.time_ms) head.time_ms = before.time_ms + 1;

@@ -15,7 +15,7 @@
 
 SCHEMA(publication_head, UINT(time_ms), UINT(last_count), BOOL(everybody), BOOL(others), FIXED_OR_EMPTY(group_id),
        BIN(readers, 0, REGISTER_READERS_MAX *REGISTER_READER_BYTES), BIN(withheld, 0, REGISTER_WITHHELD_BYTES),
-       RECORD(source, secrecy), CHARS(by));
+       RECORD(source, secrecy), CHARS(by), UINT(first_ms));
 
 uint32_t part_version(const struct item *item) {
     uint8_t key[crypto_shorthash_KEYBYTES] = {[8] = (uint8_t)item->tlp}, hash[crypto_shorthash_BYTES];

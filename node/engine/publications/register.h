@@ -29,6 +29,7 @@ struct publication_head {
     struct bytes withheld;        /* ownlog/exclusion.h */
     struct secrecy source;        /* of all parts */
     char by[PRINCIPAL_TEXT_BYTES];
+    uint64_t first_ms; /* when it was first published */
 };
 SCHEMA_FOR(publication_head);
 

@@ -395,7 +395,7 @@ bool sorting_head(struct engine *engine, const struct row *row, struct publicati
     struct marks marks;
     if (row->id != 0) return register_find(engine, row->id, head) != NULL;
     if (object_view_at(engine, &view, row->first) != OK || marks_decode(&marks, view.item.marks) != OK) return false;
-    *head = (struct publication_head){.time_ms = row->time_ms, .last_count = row->parts};
+    *head = (struct publication_head){.time_ms = row->time_ms, .last_count = row->parts, .first_ms = row->time_ms};
     if (marks.group.size == HASH_BYTES) memcpy(head->group_id, marks.group.data, HASH_BYTES);
     const struct addressed *block = address_of(engine, view.head.node_id, view.head.seq);
     head->everybody = block->address.everybody || owed_has(engine, OWED_EVERYBODY, row->first);

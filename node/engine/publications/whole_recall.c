@@ -11,8 +11,10 @@
 #include "node/engine/publications/staying.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/outbox_record.h"
+#include "node/engine/recall/awaited.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/history.h"
 #include "node/formats/json/document_map.h"
 #include "node/store/keys.h"
 
@@ -212,13 +214,14 @@ enum err whole_recalls_load(struct engine *engine) {
 
 /* --- the request --- */
 
-static enum err answer(struct client *client, bool dry) {
+static enum err answer(const struct engine *engine, struct client *client, bool dry) {
     const struct publication_asking *asking = publication_asking_of(client);
     struct buf body = {0};
     char id[REGISTER_ID_CHARS + 1] = "";
+    const bool unlinked = !dry && client->principal.role == BY_LOGIN && awaited_unlinked(engine);
     if (asking->id != 0) register_id_text(id, asking->id);
     document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended), KEY("id", id), KEY("kept", asking->kept),
-                 KEY("parts", asking->ended + asking->kept));
+                 KEY("parts", asking->ended + asking->kept), KEY_IF(unlinked, KEY("unlinked", unlinked)));
     return server_document(client, client->tag, &body);
 }
 
@@ -226,7 +229,7 @@ static enum err job_await(struct engine *engine, struct client *client) {
     const struct whole_recalls *recalls = whole_recalls_of(engine);
     const enum err err = recalls->retry_ms != 0 ? ERR_CORRUPT : recalls->due ? ERR_BUSY : ending_done(engine, recalls->wait);
     const char *why = recalls->due ? NULL : publisher_barred(engine);
-    if (err == OK) return outbox_awaits(engine, outbox_of(engine)->urgent_end) ? OK : answer(client, false);
+    if (err == OK) return outbox_awaits(engine, outbox_of(engine)->urgent_end) ? OK : answer(engine, client, false);
     if (err != ERR_BUSY)
         return server_refuse(client, err,
                              "some parts could not be recalled yet, and the node keeps trying: `comity status` says why");
@@ -285,6 +288,19 @@ static enum err not_whole(struct client *client) {
                          principal_role_name(client->principal.role));
 }
 
+/* A node ends only the parts that it holds, and its siblings would take the publication for recalled. */
+static enum err parts_here(struct engine *engine, struct client *client, const struct row *row, uint64_t first_ms) {
+    const uint8_t *holder;
+    char hex[9];
+    const struct registered *entry = register_find(engine, row->id, NULL);
+    if (!entry || row->parts >= entry->parts || history_lacks(engine, &holder) <= first_ms) return OK;
+    hex_encode(hex, bytes_of(holder, 4));
+    return server_refuse(client, ERR_DENIED,
+                         "this node was added later, and lacks parts of this publication: recall it at this agency's node %s. "
+                         "Nothing was recalled",
+                         hex);
+}
+
 static enum err members_weigh(struct engine *engine, struct client *client, struct recalled_publication recalled) {
     struct publication_asking *asking = publication_asking_of(client);
     const struct member *members = (const void *)asking->sorting->members.data;
@@ -330,6 +346,7 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&
         (sorting->hidden || !secrecy_shown(engine, &client->principal, &head.source)))
         err = not_whole(client);
+    if (err == OK) err = parts_here(engine, client, row, head.first_ms);
     if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
     if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);
     buf_free(&readers);
@@ -344,7 +361,7 @@ static enum err request_go_on(struct engine *engine, struct client *client) {
     sorting_free(asking->sorting);
     free(asking->sorting);
     asking->sorting = NULL;
-    if (err != OK || ask.dry_run) return err != OK ? err : answer(client, true);
+    if (err != OK || ask.dry_run) return err != OK ? err : answer(engine, client, true);
     server_later(client, client->tag, job_await);
     return OK;
 }
