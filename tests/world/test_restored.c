@@ -153,6 +153,21 @@ static void test_own_come_back(void **state) {
     world_close(world);
 }
 
+/* While it waits for a reader's secrets, the node neither says that it has everything nor that something is lost. */
+static void test_still_catching_up(void **state) {
+    struct world *world = *state = world_open(3, 94);
+    const char *path = backed_up(world);
+    world_publish(world, B, "away.example", "amber", "c");
+    world_run(world, MINUTE);
+    world_stop(world, C);
+    size_t node = lost_since(world, path, A);
+    world_run(world, 10 * SECOND);
+    assert_null(strstr(world_must(world, node, "matter list"), "lost node published"));
+    assert_int_equal(world_ask(world, node, "verify --with a"), 1);
+    assert_non_null(strstr(world_said(world), "still catching up"));
+    world_close(world);
+}
+
 /* An agency with a second node recovers its objects without its partners. */
 static void test_sister_has_it(void **state) {
     struct world *world = *state = world_open(2, 96);
@@ -477,6 +492,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_reads_on),
                                        world_test(test_no_heir),
                                        world_test(test_own_come_back),
+                                       world_test(test_still_catching_up),
                                        world_test(test_sister_has_it),
                                        world_test(test_unconfirmed_roster_stays_here),
                                        world_test(test_outbox_outlasts_a_siblings_recall),

@@ -125,6 +125,7 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
     }
     if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still requested", peer, (unsigned long long)there);
     gap_reason(engine, reasons, peer, action->verified.node_id);
+    if (engine->replaying) reason(reasons, "%s was restored, and is still catching up: try again later", engine->own_name);
     if (looking) reason(reasons, "%s is still scanning its store: try again later", engine->own_name);
     if (action->verified.looking) reason(reasons, "%s is still scanning its store: try again later", peer);
     if (llabs(ahead_ms) > (long long)CLOCKS_APART_MS)

@@ -139,7 +139,7 @@ void lost_epochs_begin(struct engine *engine) {
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct lost_epochs *lost = &grants_of(engine)->lost;
     struct matter matter = {.source = secrecy_of_agency(), .since_ms = lost->since_ms};
-    if (!lost->lacking || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
+    if (!lost->lacking || lost->since_ms == 0 || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
     matter_id(&matter, MATTER_DELIVERY, "lost");
     matter_cause(&matter, "restored.lost-node",
                  "some objects that this agency's lost node published have not been recovered: their readers are offline, "
