@@ -106,6 +106,13 @@ const struct known allowed_histories[] = {
     {"`race`: a restored node erases while the node that wrote a request is off",
      "publish a2 o2 amber bd plain; add a3 empty; backup b1; request a3 o2 b; lose b1; crash a3 0; restore b1; "
      "erase b1 o2 first", false},
+    {"`only-node`: a restored author misses an expiry, and copies the older version after a long absence",
+     "backup b1; publish b1 o1 amber a plain; publish b1 o1 amber acd expiring; lose b1; restore b1; days 76", false},
+    {"`only-node`: an object is recalled in the outbox that the backup has",
+     "stop c1; start c1; publish c1 o0 green ab plain; backup c1; recall c1 o0 id; lose c1", false},
+    {"`barred`: the admin of a hidden group never got what a new member would get",
+     "group a1 hidden-history; admit a1 b; settle; publish b1 o01 amber+strict group plain; suspend b1 a; "
+     "publish b1 o1 green c ended; wait 35; resume b1 a; admit a2 c", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -78,7 +78,8 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     /* `same-date`: the forms that stay after the recall of a publication go out one after the other. */
     const bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
     bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end;
-    if ((now < highest && pinned && !resealed) || returns)
+    const bool outlived = now < highest && model_outlived(&object->versions[highest], agency_of(slot), world_now_ms(run->world));
+    if ((now < highest && pinned && !resealed && !outlived) || returns)
         run_fault(run, FAULT_GOES_BACK, "%s shows o%uv%d after %s v%d", slot_names[slot], number, now,
                   place->withdrew[number] ? "withdrawing" : "showing", highest);
     if (now > highest) place->highest[number] = now;

@@ -116,6 +116,7 @@ void model_settled(struct model *model, const unsigned links[SLOTS]) {
 void model_backup(struct model *model, unsigned slot, bool outbox) {
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         const bool waits = outbox && fact->topic < OBJECTS && fact->on && fact->seen == BIT(slot);
+        fact->waited = (fact->waited & ~BIT(slot)) | (waits ? BIT(slot) : 0);
         fact->backed_up = (fact->backed_up & ~BIT(slot)) | (waits ? 0 : fact->seen & BIT(slot));
     }
 }

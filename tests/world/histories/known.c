@@ -559,6 +559,10 @@ const struct known known_histories[] = {
     {"a later version overtakes what stays of a publication",
      "publish b1 o01 green cd plain; publish b1 o0 green a plain; unreadable b1 pages; mend b1; crash b1 10; settle; "
      "start b1; resend b1 o1 d newest; publish b1 o1 amber c value; withdraw b1 o1", CURED},
+    {"a sibling that was away has only the newer version, and leaves the older one hidden in its readers' stores",
+     "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", OPEN},
+    {"a recalled share stays hidden in its reader's store, when the only node that shared it is restored after 75 days",
+     "publish a2 o2 green bd plain; settle; backup d1; share d1 o2 b; days 76; lose d1; recall a1 o2 value", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

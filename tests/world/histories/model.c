@@ -245,6 +245,9 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
         const bool forgotten = !((model->living | model->facts[own->sent].backed_up) & slots_of(object->author));
         if ((version->unaddressed || forgotten) && !(way == WAY_GROUP && relayed(model, object->author)))
             exemption = EXEMPT_ONLY_NODE;
+        const struct claim *admin = &version->claims[model->group.admin];
+        if (way == WAY_GROUP && relayed(model, object->author) && admin->unsure && !(admin->slots & slots_of(model->group.admin)))
+            exemption = admin->unsure;
         if (version->how == HOW_TIED && !all_know) exemption = EXEMPT_RACE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
@@ -288,6 +291,11 @@ void model_share(struct model *model, unsigned slot, unsigned number, unsigned i
 
 /* --- taking back --- */
 
+static bool waits_since_backup(const struct model *model, unsigned slot, const struct version *version) {
+    const struct fact *fact = &model->facts[version->fact];
+    return HAS(fact->waited, slot) && fact->seen == BIT(slot);
+}
+
 /* A recall covers the versions that its node knows, and all older ones. */
 void model_recall(struct model *model, unsigned slot, unsigned number, bool sure) {
     struct object *object = &model->objects[number];
@@ -296,6 +304,7 @@ void model_recall(struct model *model, unsigned slot, unsigned number, bool sure
         struct version *version = &object->versions[index];
         known = known || (version->how == HOW_LIST ? informed(model, BIT(slot), object) : seen(model, version->fact, slot));
         version->recalled |= known && sure;
+        version->ended_waiting |= waits_since_backup(model, slot, version);
         enum exemption exemption = !sure ? EXEMPT_UNANSWERED : known ? EXEMPT_NONE : EXEMPT_RACE;
         EACH_AGENCY (agency) end(&version->claims[agency], END_RECALLED, exemption);
     }
@@ -312,6 +321,7 @@ void model_erase(struct model *model, unsigned slot, unsigned number, unsigned v
     for (int index = (int)object->count - 1; index >= 0; index--) {
         struct version *version = &object->versions[index];
         covered = covered || version->value == value;
+        version->ended_waiting |= covered && waits_since_backup(model, slot, version);
         for (unsigned agency = 0; covered && agency < AGENCIES; agency++) {
             struct claim *claim = &version->claims[agency];
             bool through = (claim->ways & WAY_SHARE) ||
@@ -445,6 +455,12 @@ static bool payload_gone(struct model *model, const struct version *version, uin
            ((version->unaddressed || version->label >= STRICT) && block_touched(model, version));
 }
 
+/* An end that met the version in the outbox has left no trace in the log. */
+static void outbox_return(struct version *version) {
+    version->recalled = false;
+    EACH_AGENCY (agency) reopen(&version->claims[agency], EXEMPT_ONLY_NODE);
+}
+
 /* A restored node recovers all that somebody else can give it. */
 void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     unsigned agency = agency_of(slot);
@@ -469,6 +485,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             EACH_AGENCY (reader)
                 if (own && only && version->again && !seen(model, version->fact, slot))
                     version->claims[reader].may_end = EXEMPT_ONLY_NODE;
+            if (own && only && version->ended_waiting && HAS(model->facts[version->fact].waited, slot)) outbox_return(version);
             if (missing && agency == model->group.admin &&
                 (model_was(model, TOPIC_CHAIN(object->author)) || version->modified_ms + PAYLOAD_MS < now_ms))
                 model_sealed_anew(model, version);
@@ -501,6 +518,10 @@ unsigned model_labels(const struct version *version, unsigned agency) {
     return BIT(tie[-1].label) | (claim->ways || ways != WAY_NAMED ? BIT(tie->label) : 0);
 }
 
+bool model_outlived(const struct version *version, unsigned agency, uint64_t now_ms) {
+    return version->claims[agency].orphan && version->until_ms && version->modified_ms + LONG_AWAY_MS < now_ms;
+}
+
 /* The newest version that the node must get hides all older ones for good, whatever becomes of it. */
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned number, uint64_t now_ms) {
     const struct object *object = &model->objects[number];
@@ -524,7 +545,9 @@ struct allowed model_allowed(const struct model *model, unsigned slot, unsigned 
         if (!why && allowed.nothing && !allowed.exemption)
             allowed.exemption = claim->ways & WAY_SHARE ? EXEMPT_PASSED_ON : EXEMPT_RACE;
         if (version->outranked) allowed.exemption = EXEMPT_SAME_DATE;
-        hidden = must && !version->outranked;
+        const bool outlived = model_outlived(version, agency_of(slot), now_ms);
+        if (outlived) allowed.exemption = EXEMPT_ONLY_NODE;
+        hidden = must && !version->outranked && !outlived;
     }
     if (__builtin_popcount(allowed.versions) + allowed.nothing < 2) allowed.exemption = EXEMPT_NONE;
     return allowed;

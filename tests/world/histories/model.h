@@ -11,6 +11,7 @@
 #define VERSIONS_MAX 12
 #define FACTS_MAX    1024
 #define PAYLOAD_MS   (75 * 24 * 3600 * 1000ull) /* the life of a payload */
+#define LONG_AWAY_MS (60 * 24 * 3600 * 1000ull)
 
 #define EXEMPTIONS(X)                                                                                                              \
     X(RACE, "race")                   /* a node acted before it surely knew what another one had done */                           \
@@ -56,6 +57,7 @@ struct fact {
     unsigned seen;      /* slots that surely know it */
     unsigned audience;  /* slots that will learn it */
     unsigned backed_up; /* slots whose backup has it */
+    unsigned waited;    /* slots whose backup has it in the outbox */
 };
 
 struct claim {
@@ -75,8 +77,9 @@ struct version {
     uint64_t modified_ms, until_ms; /* until_ms: 0 if it does not end by date */
     enum how how;
     bool corrects, recalled, again;
-    bool outranked;   /* a tie that the recall of a publication has crossed: the earlier form may count */
-    bool unaddressed; /* whom it was meant for was lost with an only node */
+    bool outranked;     /* a tie that the recall of a publication has crossed: the earlier form may count */
+    bool ended_waiting; /* it was recalled or erased in an outbox that a backup has */
+    bool unaddressed;   /* whom it was meant for was lost with an only node */
     size_t fact;
     struct claim claims[AGENCIES];
 };
@@ -158,6 +161,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms);
 
 /* The labels under which an agency may have the version: each form of the one before is corrected under its own. */
 unsigned model_labels(const struct version *version, unsigned agency);
+/* Has its author lost this expired version, and may have copied the one before for a reader that was long away? */
+bool model_outlived(const struct version *version, unsigned agency, uint64_t now_ms);
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned object, uint64_t now_ms);
 
 #endif
