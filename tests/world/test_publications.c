@@ -198,8 +198,13 @@ static void test_a_later_node_lacks_parts(void **state) {
     const size_t later = sibling_add(world);
     const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
     world_refused(world, later, "lacks parts", "publication recall %s --reason x", before.text);
+    assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 1);
+    assert_has(world_blamed(world), "lacks the earlier objects");
+    assert_int_equal(world_ask(world, A, "recall nine.example --reason x"), 1);
+    assert_lacks(world_blamed(world), "lacks the earlier objects");
     recall(world, A, before, "2 parts withdrawn");
     assert_false(world_finds(world, B, "one.example"));
+    recall(world, later, before, "0 parts withdrawn");
     world_must(world, later, "recall three.example --reason x");
     world_run(world, MINUTE);
     world_stop(world, A);
@@ -208,6 +213,24 @@ static void test_a_later_node_lacks_parts(void **state) {
     world_start(world, A);
     world_run(world, MINUTE);
     assert_false(world_finds(world, B, "four.example"));
+    world_close(world);
+}
+
+static void test_only_a_revoked_node_had_the_parts(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 12);
+    char first[2 * NODE_ID_BYTES + 1];
+    hex_encode(first, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+    const struct id id = publish(world, A, "one.example\ntwo.example\n", "--tlp green --to b");
+    const size_t later = sibling_add(world);
+    world_stop(world, A);
+    world_stop(world, B);
+    world_must(world, later, "node revoke %s --key %s/root.key", first, world_dir(world, A));
+    world_refused(world, later, "restore the node", "publication recall %s --reason x", id.text);
+    world_start(world, B);
+    world_run(world, 15 * MINUTE);
+    recall(world, later, id, "2 parts withdrawn");
+    assert_false(world_finds(world, B, "one.example"));
     world_close(world);
 }
 
@@ -337,6 +360,7 @@ int main(void) {
         world_test(test_crash_in_the_midst),
         world_test(test_parts_that_wait_in_the_outbox),
         world_test(test_a_later_node_lacks_parts),
+        world_test(test_only_a_revoked_node_had_the_parts),
         world_test(test_rows),
         world_test(test_outside_the_register),
         world_test(test_a_kept_list_is_received),

@@ -165,6 +165,7 @@ static void test_still_catching_up(void **state) {
     assert_null(strstr(world_must(world, node, "matter list"), "lost node published"));
     assert_int_equal(world_ask(world, node, "verify --with a"), 1);
     assert_non_null(strstr(world_said(world), "still catching up"));
+    assert_non_null(strstr(world_must(world, node, "recall status --json"), "\"complete\":false"));
     world_close(world);
 }
 

@@ -160,6 +160,17 @@ void recalling_wait_tell(struct client *client) {
     buf_free(&status);
 }
 
+void recalling_earlier_tell(struct client *client) {
+    struct buf status = {0};
+    const bool told = client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS;
+    const struct bytes holder = document_string(bytes_of_buf(&status), "earlier_objects_at");
+    if (told && holder.size >= 8)
+        command_fail(client->invocation, OUTCOME_SUCCESS,
+                     "note: this node was added later, and lacks the earlier objects. For those, run this at node %.8s too",
+                     (const char *)holder.data);
+    buf_free(&status);
+}
+
 void recalling_unlinked_tell(const struct invocation *invocation, struct bytes answer) {
     if (!document_flag(answer, "unlinked")) return;
     command_fail(invocation, OUTCOME_SUCCESS,
@@ -297,6 +308,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && filter) outcome = query(recalling, filter);
     if (outcome == OUTCOME_SUCCESS && !filter) outcome = one_add(recalling, invocation->arguments[0]);
     if (outcome == OUTCOME_SUCCESS) outcome = recall(recalling, reason);
+    if (outcome == OUTCOME_NOT_FOUND || (outcome == OUTCOME_SUCCESS && filter)) recalling_earlier_tell(&recalling->client);
     client_close(&recalling->client);
     filter_free(recalling->filter);
     buf_free(&recalling->ids);

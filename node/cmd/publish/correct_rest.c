@@ -5,6 +5,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/publish/recalling.h"
 #include "node/control/answer.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
@@ -330,6 +331,7 @@ enum outcome correct_rest(const struct invocation *invocation) {
         row_put(&rest, carrier, acts && one == OUTCOME_SUCCESS);
         worst = MAX(worst, one);
     }
+    if (outcome == OUTCOME_SUCCESS) recalling_earlier_tell(&rest.client);
     outcome = client_rows_print(invocation, outcome, "carriers", &rest.rows, rest_words);
     rest.rows = (struct document_rows){0};
     rest_close(&rest);

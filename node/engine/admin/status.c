@@ -1,6 +1,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/history.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
 #include "node/base/version.h"
@@ -111,6 +112,13 @@ static void put_live(struct engine *engine, struct buf *out) {
     document_map(out, KEY("refused", live->counts[CONTROL_LIVE_REFUSED] + live->counts[CONTROL_LIVE_KEYS_REFUSED]),
                  KEY("sent", live->counts[CONTROL_LIVE_OBJECTS]), KEY("sessions", live->counts[CONTROL_LIVE_SESSIONS]),
                  KEY("starving", live->counts[CONTROL_LIVE_STARVING]), KEY("withdrawn", live->counts[CONTROL_LIVE_WITHDRAWALS]));
+}
+
+/* Names the sibling that has the agency's objects from before this node was added; "": this node is not known to lack any. */
+static void put_earlier(struct engine *engine, struct buf *out) {
+    const uint8_t *holder = engine->node_id;
+    const bool lacks = history_lacks(engine, &holder) != 0;
+    document_put_hex(out, "earlier_objects_at", holder, lacks ? NODE_ID_BYTES : 0);
 }
 
 static void put_counts(struct engine *engine, struct buf *out) {
@@ -224,7 +232,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 60);
+    pack_write_map(&body, 61);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
@@ -235,6 +243,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     document_keys(&body, KEY("clocks_wrong", wrong), KEY("cursor", last_cursor(engine)));
     put_direct(engine, &body);
     put_counts(engine, &body);
+    put_earlier(engine, &body);
     fetcher_status(engine, &body);
     document_put_text(&body, "fingerprint", fingerprint);
     put_held(engine, &body);

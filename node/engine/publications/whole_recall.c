@@ -23,9 +23,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define STEP_ITEMS 8192 /* that one step of a job looks at */
-#define TURN_PARTS 1024 /* that a request weighs in one round */
-#define RETRY_MS   10000
+#define STEP_ITEMS  8192 /* that one step of a job looks at */
+#define TURN_PARTS  1024 /* that a request weighs in one round */
+#define RETRY_MS    10000
+#define LACKS_PARTS "this node was added later, and lacks parts of this publication; nothing was recalled. "
 
 SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX));
 
@@ -293,12 +294,14 @@ static enum err parts_here(struct engine *engine, struct client *client, const s
     const uint8_t *holder;
     char hex[9];
     const struct registered *entry = register_find(engine, row->id, NULL);
-    if (!entry || row->parts >= entry->parts || history_lacks(engine, &holder) <= first_ms) return OK;
-    hex_encode(hex, bytes_of(holder, 4));
+    if (!entry || entry->recalled_ms != 0 || row->parts >= entry->parts) return OK;
+    if (history_lacks(engine, &holder) > first_ms) {
+        hex_encode(hex, bytes_of(holder, 4));
+        return server_refuse(client, ERR_DENIED, LACKS_PARTS "Recall it at this agency's node %s", hex);
+    }
+    if (row->parts > 0 || history_lost(engine) <= first_ms) return OK;
     return server_refuse(client, ERR_DENIED,
-                         "this node was added later, and lacks parts of this publication: recall it at this agency's node %s. "
-                         "Nothing was recalled",
-                         hex);
+                         LACKS_PARTS "Unless they have ended, restore the node that published them, or ask the readers to erase");
 }
 
 static enum err members_weigh(struct engine *engine, struct client *client, struct recalled_publication recalled) {

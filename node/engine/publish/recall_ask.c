@@ -314,7 +314,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
     return server_refuse(client, ERR_NOT_FOUND,
                          stixid_type(id).size > 0
                              ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
-                             : "%.*s is not an object id, and names no object of this agency; `comity search VALUE` shows ids",
+                             : "%.*s is not an object id, and names no own object here; `comity search VALUE` shows ids",
                          shown, id.data);
 }
 

@@ -12,6 +12,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/awaited.h"
+#include "node/engine/recall/inherited.h"
 
 #include <string.h>
 
@@ -72,8 +73,11 @@ static enum err unfinished_put(struct status *status) {
     for (size_t i = 0; err == OK && i < recalls->due_count && status->row_count < UNFINISHED_ROWS_MAX; i++)
         if (recalls->due[i].waiting > 0) err = block_put(status, recalls->due[i].block, recalls->due[i].noted_ms);
     const struct agency *own = gossip_agency(status->engine->gossip, 0);
-    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         if (awaited_from(status->engine, node->id)) own_node_put(status, node->id, "not reached");
+        /* A lost node's recalls are taken over when it is revoked. */
+        if (!node->revoked && inherited_from(status->engine, node->id)) own_node_put(status, node->id, NOT_KNOWN);
+    }
     lagging_put(status, MEMORY_OLDER | MEMORY_ARRIVING);
     return err;
 }

@@ -73,15 +73,22 @@ static bool block_lacks(struct engine *engine, const uint8_t *sibling) {
            recall_reads(engine, author, block) == OURS_NO;
 }
 
-uint64_t history_lacks(struct engine *engine, const uint8_t **holder) {
+static uint64_t older_find(struct engine *engine, bool revoked, const uint8_t **holder) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     const uint64_t here_ms = since_of(engine, engine->node_id);
     uint64_t first_ms = here_ms;
     for (size_t i = 0; i < own->node_count; i++) {
-        const uint64_t since_ms = own->nodes[i].revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
+        const uint64_t since_ms = own->nodes[i].revoked != revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
         if (since_ms >= first_ms || (here_ms - since_ms <= TOGETHER_MS && !block_lacks(engine, own->nodes[i].id))) continue;
         first_ms = since_ms;
         *holder = own->nodes[i].id;
     }
     return first_ms < here_ms ? here_ms : 0;
+}
+
+uint64_t history_lacks(struct engine *engine, const uint8_t **holder) { return older_find(engine, false, holder); }
+
+uint64_t history_lost(struct engine *engine) {
+    const uint8_t *holder;
+    return older_find(engine, true, &holder);
 }

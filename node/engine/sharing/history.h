@@ -23,5 +23,7 @@ void history_tell(struct engine *engine);
 /* Returns the time before which this node lacks the agency's objects; *holder is set to a sibling node that has those older
    objects. UINT64_MAX: this node has no objects yet; 0: it is not known to lack any. */
 uint64_t history_lacks(struct engine *engine, const uint8_t **holder);
+/* The same time, if a revoked node had such objects. This node may have got them back from their readers since. */
+uint64_t history_lost(struct engine *engine);
 
 #endif

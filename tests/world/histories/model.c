@@ -468,7 +468,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
     for (struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         fact->seen &= ~BIT(slot) | fact->backed_up;
         /* Only the node that wrote a request gives a restored node its secret. */
-        fact->far |= fact->topic >= TOPIC_REQUEST(0) && fact->topic < TOPIC_REQUEST(OBJECTS);
+        fact->far |= fact->topic >= TOPIC_REQUEST(0) && fact->topic < TOPIC_REQUEST(OBJECTS) && !HAS(fact->backed_up, slot);
         if (only && fact->topic == TOPIC_WHOLES && fact->agency == agency) fact->audience &= ~BIT(slot) | fact->backed_up;
     }
     EACH_OBJECT (object, model)
