@@ -2,6 +2,7 @@
 """Versions work together: meshes of the releases, the previous commit and the sources at hand, and an independent partner in
 Python.
 Their programs are built from this repository's history, once (tests/commits.py)."""
+import itertools
 import json
 import os
 import signal
@@ -14,7 +15,7 @@ import one_time_codes  # noqa: E402
 import web  # noqa: E402
 from browser import PASSPHRASE, Asker  # noqa: E402
 from lib import (BUILD, COMITY, OK, PATIENCE, REFUSED, ROOT, Node, bundle, check, check_equal, comity,  # noqa: E402
-                 feed_id, indicators, main, must, note, skip, story, wait_until)
+                 feed_id, indicator, indicators, main, must, note, skip, story, wait_until)
 from released.differences import COMMIT  # noqa: E402
 
 PARTNER = os.path.join(ROOT, "..", "shared", "partner", "partner.py")
@@ -221,6 +222,38 @@ def hits_and_older_nodes(place):
     check("release" in asked.value["unanswered"][0]["why"] and not asked.value["waiting"], "the partner is not asked", asked)
     must(lambda: "hit_no_hit" in newest("matter").text, 60, "a matter names the own node")
     check(not os.path.exists(os.path.join(older.dir, "policy.yaml")), "which has not got the policy")
+
+
+@story
+def narrowing_outlives_an_older_node(place):
+    """Only an own node of 0.3.0 knows to whom it sent a version. Once it is revoked, a later version ends that one."""
+    older = Version(place, "older", builds([COMMIT])[0])
+    stays, dropped = Version(place, "stays", COMITY), Version(place, "dropped", COMITY)
+    older.trust(stays, dropped)
+    newest = Version(place, "newest", COMITY, older)
+    for node in (stays, dropped):
+        node("trust", "add", place.path("own.card", newest("card").text), "--as", "own", "--yes")
+    for node in (older, newest, stays, dropped):
+        node.start()
+    probes = ("probe-%d.example" % number for number in itertools.count())
+
+    def reaches_all():
+        value = next(probes)
+        older("publish", "-", "--tlp", "amber", "--to", "stays,dropped", input=value.encode())
+        return wait_until(lambda: all(node.finds(value) for node in (newest, stays, dropped)), 2)
+
+    must(reaches_all, 60, "the older node has everybody's keys")
+    older.publish_good([indicator("narrowed.example"), indicator("other.example")], "TLP:AMBER", [stays, dropped])
+    must(lambda: all(node.finds("narrowed.example") for node in (newest, stays, dropped)), 60, "all have the first version")
+    retired = older("status", "--json").value["node"]
+    older.stop()
+    later = indicator("later.example", key="narrowed.example", modified="2026-02-01T00:00:00.000Z")
+    newest.publish_good([later], "TLP:AMBER", [stays])
+    must(lambda: stays.finds("later.example"), 60, "one reader has the second")
+    revoked = newest("node", "revoke", retired, "--key", os.path.join(older.dir, "root.key"))
+    check_equal(revoked.code, OK, "the older node is revoked", revoked)
+    must(lambda: not dropped.finds("narrowed.example"), 30, "the reader that was left out loses the first", newest.log_tail)
+    check(stays.finds("later.example") and dropped.finds("other.example"), "and nothing else ends")
 
 
 @story

@@ -100,15 +100,23 @@ struct adopting {
     struct store_batch *batch;
 };
 
-static bool block_adopt(void *context, const struct memory_fact *fact) {
-    const struct adopting *adopting = context;
-    makeup_addressed(adopting->engine, adopting->batch, fact);
-    return true;
-}
-
 static void copy_adopt(void *context, const struct copied_run *run) {
     const struct adopting *adopting = context;
     block_again(adopting->engine, adopting->batch, run->node_id, run->seq);
+}
+
+/* Has all blocks of a retired node reviewed, and the originals of its copies. */
+static enum err node_adopt(struct adopting *adopting, const struct agency_node *node) {
+    struct engine *engine = adopting->engine;
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct gossip_log_view log;
+    const uint64_t last = gossip_log_find(engine->gossip, node->id, &log) ? log.head : 0;
+    uint64_t cursor;
+    uint32_t items;
+    for (uint64_t seq = 1; seq <= last; seq++)
+        if (store_block(engine->store, node->id, seq, &cursor, &items)) block_again(engine, adopting->batch, node->id, seq);
+    const enum err err = copied_by(engine, node->id, copy_adopt, adopting);
+    return err != OK ? err : store_read_since(engine->store, reads);
 }
 
 void makeup_retired(struct engine *engine) {
@@ -121,9 +129,7 @@ void makeup_retired(struct engine *engine) {
     if (!adopting.batch) return;
     enum err err = OK;
     for (size_t i = 0; err == OK && i < own->node_count; i++) {
-        if ((retired & ~makeup->retired) >> i & 1)
-            err = memory_each(engine, FACT_ADDRESS, bytes_of(own->nodes[i].id, NODE_ID_BYTES), block_adopt, &adopting);
-        if (err == OK && (retired & ~makeup->retired) >> i & 1) err = copied_by(engine, own->nodes[i].id, copy_adopt, &adopting);
+        if ((retired & ~makeup->retired) >> i & 1) err = node_adopt(&adopting, &own->nodes[i]);
         if (err == OK && own->nodes[i].revoked) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
     }
     if (err == OK) err = left_again(engine, adopting.batch);
@@ -230,8 +236,9 @@ static enum err page_review(struct reviewing *reviewing) {
     const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
     const struct addressed *block = address_of(engine, head->node_id, first);
     const bool addressed = block->has_address;
-    const bool judges = addressed && (first != head->seq || any_effect(&block->address, head));
     bool files = address_retired(engine, head->node_id);
+    /* A retired node's version without an address ends no other, but any later one ends it: its readers stay unknown. */
+    const bool judges = addressed ? first != head->seq || any_effect(&block->address, head) : files;
     reviewing->addressed = block->has_address || !files;
     buf_clear(&reviewing->withheld);
     buf_put(&reviewing->withheld, block->address.withheld);
