@@ -249,7 +249,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     else if (outcome == OUTCOME_SUCCESS)
         buf_put_format(&out,
                        "%" PRIu64 " own objects recalled, %" PRIu64 " taken out of the outbox, %" PRIu64
-                       " of others erased here, details of %" PRIu64 " rows erased, %" PRIu64
+                       " of other nodes erased here, details of %" PRIu64 " rows erased, %" PRIu64
                        " rows removed from the status reports of clients' posts\n",
                        erased.own, erased.told.waited, erased.told.others, rows, erased.told.statuses);
     if (outcome == OUTCOME_SUCCESS && !invocation->json && erased.told.records > 0)
