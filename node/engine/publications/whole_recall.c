@@ -234,7 +234,7 @@ static enum err job_await(struct engine *engine, struct client *client) {
     if (err != ERR_BUSY)
         return server_refuse(client, err,
                              "some parts could not be recalled yet, and the node keeps trying: `comity status` says why");
-    return why ? server_refuse(client, ERR_DENIED, "the recall stopped: %s", why) : OK;
+    return why ? server_refuse(client, ERR_DENIED, "the recall is stored, but has not reached the readers: %s", why) : OK;
 }
 
 /* A part that waits in the outbox leaves it, unless it waits for the readers of another publication. */

@@ -382,7 +382,7 @@ enum err recall_ask_go_on(struct engine *engine, struct client *client) {
     if (err == OK) return answer(engine, client, client->tag, false);
     if (err != ERR_BUSY)
         return server_refuse(client, err, "some objects are hidden, but could not be recalled yet: `comity status` says why");
-    return why ? server_refuse(client, ERR_DENIED, "the recall stopped: %s", why) : OK;
+    return why ? server_refuse(client, ERR_DENIED, "the recall is stored, but has not reached the readers: %s", why) : OK;
 }
 
 /* Only a login erases, and a token names the versions that it recalls. */

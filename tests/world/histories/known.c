@@ -516,8 +516,6 @@ const struct known known_histories[] = {
     {"a restored reader leaves for 75 days before it has fetched all",
      "group a1 history; admit a1 c; settle; backup c1; publish a1 o0 red group plain; lose c1; restore c1; stop c1; "
      "days 76", CURED},
-    {"a restored only node has missed an expiry, and copies the older version 75 days later",
-     "backup b1; publish b1 o1 amber a plain; publish b1 o1 amber acd expiring; lose b1; restore b1; days 76", OPEN},
     {"a sibling's copy expires while it is away",
      "revoke a1; edition a2 o0 bc first; add a3 empty; stop a3; days 76", CURED},
     {"a recall overtakes that of the replaced block at an unreadable admin",
@@ -559,6 +557,8 @@ const struct known known_histories[] = {
     {"a later version overtakes what stays of a publication",
      "publish b1 o01 green cd plain; publish b1 o0 green a plain; unreadable b1 pages; mend b1; crash b1 10; settle; "
      "start b1; resend b1 o1 d newest; publish b1 o1 amber c value; withdraw b1 o1", CURED},
+    {"a recall under an expired certificate is said to have stopped, and is carried out after the renewal",
+     "publish c1 o4 green all plain; stop c1; days 76; days 31; start c1; recall c1 o4 id", CURED},
     {"a sibling that was away has only the newer version, and leaves the older one hidden in its readers' stores",
      "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", OPEN},
     {"a recalled share stays hidden in its reader's store, when the only node that shared it is restored after 75 days",

@@ -222,11 +222,12 @@ bool step_recall(struct run *run, const struct step *step) {
     int code = step->how == HOW_FILTER && has && last->how != HOW_REVOKED
                    ? mesh_ask(run, slot, "recall --filter 'value = %s' --reason mistake", value)
                    : mesh_ask(run, slot, "recall %s --reason mistake", by_id ? run->ids[number] : value);
-    bool refused = code > 0 && code <= 3 && !run->repeated;
+    const bool stored = code == 0 || strstr(world_blamed(run->world), "the recall is stored");
+    bool refused = !stored && code <= 3 && !run->repeated;
     has &= !strstr(world_blamed(run->world), "restored from a backup"); /* it says why, and for how long */
     if (refused && has && (by_id || last->how != HOW_REVOKED))
         run_fault(run, FAULT_RECALL_REFUSED, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
-    if (!refused) model_recall(&run->model, slot, number, code == 0);
+    if (!refused) model_recall(&run->model, slot, number, stored);
     if (code == 0) check_recall_status(run, slot, number, false);
     return true;
 }

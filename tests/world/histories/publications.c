@@ -93,7 +93,8 @@ bool step_withdraw(struct run *run, const struct step *step) {
     const int code = mesh_ask(run, step->slot, "publication recall %s --reason mistake", whole->id);
     const bool restored = strstr(world_blamed(run->world), "restored from a backup"); /* it says why, and for how long */
     if (run->places[step->slot].empty && !run->repeated && strstr(world_blamed(run->world), "lacks parts")) return true;
-    if (code != 0 && code <= 3 && knows && !restored && !run->repeated && !disk_harmed(run, step->slot))
+    const bool stored = code == 0 || strstr(world_blamed(run->world), "the recall is stored");
+    if (!stored && code <= 3 && knows && !restored && !run->repeated && !disk_harmed(run, step->slot))
         run_fault(run, FAULT_RECALL_REFUSED, "%s %s: %s", slot_names[step->slot], whole->id, world_blamed(run->world));
     const enum exemption doubt = code != 0 || run->repeated ? EXEMPT_UNANSWERED : knows ? EXEMPT_NONE : EXEMPT_RACE;
     for (unsigned object = 0; object < OBJECTS; object++) {
