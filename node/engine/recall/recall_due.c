@@ -101,19 +101,6 @@ static void reader_count(void *context, const struct recall_reader *reader) {
         counting->asked |= recall_receipt_ask(counting->engine, counting->block, &reader->receipt);
 }
 
-/* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. */
-static bool is_void(struct engine *engine, struct own_block block) {
-    struct gossip_log_view log;
-    struct own_recall recalled;
-    struct recall_row row;
-    struct buf text = {0};
-    const bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
-    const bool passed = recalled_get(engine, block, &recalled, &text) == OK && recalled.told.count == 0 &&
-                        gossip_log_find(engine->gossip, block.node_id, &log) && log.head >= recalled.by_seq;
-    buf_free(&text);
-    return settled && passed && recall_row_get(engine, block.node_id, block.seq, &row) == ERR_NOT_FOUND;
-}
-
 static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
     if (now_ms < due->noted_ms + RECALL_OVERDUE_MS || now_ms < due->said_ms + RECALL_OVERDUE_MS) return;
     due->said_ms = now_ms;
@@ -129,7 +116,7 @@ static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t 
 static bool block_look(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
     struct counting counting = {.engine = engine, .block = due->block, .asks = engine_monotonic_ms(engine) >= due->ask_ms};
     due->look_ms = 0;
-    if (is_void(engine, due->block)) return true;
+    if (recall_is_void(engine, due->block)) return true;
     if (recall_readers(engine, due->block, reader_count, &counting) != OK) counting.waiting++;
     due->waiting = counting.waiting;
     if (counting.asked) {

@@ -141,6 +141,20 @@ static void unknown_tell(const struct listing *listing) {
     listing->visit(listing->context, &reader);
 }
 
+bool recall_is_void(struct engine *engine, struct own_block block) {
+    struct gossip_log_view log;
+    struct own_recall recalled;
+    struct recall_row row;
+    struct buf text = {0};
+    const bool settled = store_pending(engine->store) == 0; /* must be read before the lookup */
+    const bool noted = recalled_get(engine, block, &recalled, &text) == OK && recalled.told.count == 0;
+    const bool all_written = memcmp(block.node_id, engine->node_id, NODE_ID_BYTES) == 0 && publisher_of(engine)->count == 0;
+    const bool passed =
+        noted && gossip_log_find(engine->gossip, block.node_id, &log) && (all_written || log.head >= recalled.by_seq);
+    buf_free(&text);
+    return settled && passed && recall_row_get(engine, block.node_id, block.seq, &row) == ERR_NOT_FOUND;
+}
+
 enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) {
     struct listing listing = {.engine = engine, .visit = visit, .context = context};
     struct buf text = {0};

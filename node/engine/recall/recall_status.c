@@ -57,7 +57,7 @@ static enum err block_put(struct status *status, struct own_block block, uint64_
     if (status->since_ms == 0 || time_ms < status->since_ms) status->since_ms = time_ms;
     status->blocks++;
     status->block = block.seq;
-    return recall_readers(status->engine, block, row_put, status);
+    return recall_is_void(status->engine, block) ? OK : recall_readers(status->engine, block, row_put, status);
 }
 
 static void lagging_put(struct status *status, unsigned lags) {

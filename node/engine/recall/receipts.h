@@ -55,5 +55,8 @@ typedef void recall_reader_visit(void *context, const struct recall_reader *read
 /* Visits the recall's maker, the block's readers, and the nodes that got an object of it from a reader. Those are known only from
    their receipts. ERR_NOT_FOUND: no recall of the block is known. */
 enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) MUST_USE;
+/* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. No reader
+   will answer it. The objects that are still stored are recalled anew. */
+bool recall_is_void(struct engine *engine, struct own_block block);
 
 #endif
