@@ -101,10 +101,11 @@ void gaps_take(struct engine *engine, struct store_batch *batch, const struct st
 }
 
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct agency *agency = gaps_of(engine)->restored_ms != 0 ? engine_agency(engine, agency_id) : NULL;
+    const struct gaps *gaps = gaps_of(engine);
+    const struct agency *agency = gaps->restored_ms != 0 && !gaps->over ? engine_agency(engine, agency_id) : NULL;
     enum gap worst = GAP_NONE;
     for (size_t i = 0; agency && i < agency->node_count && worst != GAP_CERTAIN; i++) {
-        const uint8_t *row = row_of(gaps_of(engine), agency->nodes[i].id);
+        const uint8_t *row = row_of(gaps, agency->nodes[i].id);
         if (row && *row != GAP_NONE && (worst != GAP_UNKNOWN || *row == GAP_CERTAIN)) worst = (enum gap) * row;
     }
     return worst;
@@ -145,11 +146,8 @@ void gaps_work(struct engine *engine) {
     bool news = false;
     if (gaps->restored_ms == 0 || now_ms < gaps->look_ms) return;
     gaps->look_ms = now_ms + LOOK_MS;
-    if (clock_erase_ms(engine) > gaps->restored_ms + PUBLISHER_EXPIRE_MS) {
-        gaps->restored_ms = 0;
-        return;
-    }
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+    gaps->over = clock_erase_ms(engine) > gaps->restored_ms + PUBLISHER_EXPIRE_MS;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && !gaps->over; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
             if (!row_of(gaps, node->id) && leaves_gap(engine, node)) news |= row_raise(gaps, node->id, GAP_UNANSWERED);

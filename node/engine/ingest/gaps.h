@@ -34,7 +34,8 @@ struct gaps_kept {
 SCHEMA_FOR(gaps_kept);
 
 struct gaps {
-    uint64_t restored_ms; /* 0: this node was not restored, or so long ago that the blocks of that time have expired */
+    uint64_t restored_ms; /* 0: this node was not restored */
+    bool over; /* the blocks of that time have expired: no gap is reported, and only nodes that never answered are asked */
     struct heir heir;
     struct buf rows;
     uint64_t look_ms, ask_ms, pause_ms; /* monotonic times, and the pause before the next request */
