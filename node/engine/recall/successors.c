@@ -15,6 +15,21 @@ static bool sealed_to(struct engine *engine, const uint8_t *node_id, uint64_t bl
     return sent_to_agency(engine, &address_of(engine, node_id, block)->readers, agency->id);
 }
 
+/* Was the version sealed to the agency, or a copy of it that another node has made? */
+static bool went_to(struct engine *engine, struct held_versions held, const struct held_version *version,
+                    const struct agency *agency) {
+    struct buf places = {0};
+    struct item_place place;
+    bool went = sealed_to(engine, version->node_id, version->seq, agency);
+    if (!went && holders_copies(engine, held, version, &places) != OK) buf_clear(&places);
+    for (size_t at = 0; !went && at + sizeof place <= places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        went = sealed_to(engine, place.node_id, place.seq, agency);
+    }
+    buf_free(&places);
+    return went;
+}
+
 static bool marks_stricter(struct bytes earlier, struct bytes later) {
     struct marks old, new;
     if (bytes_equal(earlier, later)) return false;
@@ -56,8 +71,7 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         if (original && !later) break;
         if (original && found.newest == 0)
             found = (struct successors){version->cursor, successors_restricts(item, &other), same_date, found.read};
-        if (later && agency && found.read == 0 && sealed_to(engine, version->node_id, version->seq, agency))
-            found.read = version->cursor;
+        if (later && agency && found.read == 0 && went_to(engine, held, version, agency)) found.read = version->cursor;
         if (found.newest != 0 && (!agency || found.read != 0)) break;
     }
     return found.newest != 0 ? found : (struct successors){0};
