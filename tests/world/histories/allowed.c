@@ -113,6 +113,12 @@ const struct known allowed_histories[] = {
     {"`barred`: the admin of a hidden group never got what a new member would get",
      "group a1 hidden-history; admit a1 b; settle; publish b1 o01 amber+strict group plain; suspend b1 a; "
      "publish b1 o1 green c ended; wait 35; resume b1 a; admit a2 c", false},
+    {"`removal`: an object crosses its author's removal, and the author is added again",
+     "group b1 history; admit b1 a; admit b1 c; settle; unpin a1 b; settle; publish c1 o3 green group plain; remove b1 c; "
+     "settle; pin a2 b; wait 250; admit b1 c; settle", false},
+    {"model: an object expires before its recall has gone out, while a reader is off",
+     "publish c1 o0 green all expiring; settle; crash c1 5; share d1 o0 a; settle; settle; stop d1; start c1; "
+     "recall c1 o0 id", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -77,7 +77,10 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     const struct claim *claim = &object->versions[now].claims[agency_of(slot)];
     /* `same-date`: the forms that stay after the recall of a publication go out one after the other. */
     const bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
-    bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end;
+    /* `removal`: what crossed its author's removal is hidden until the author is a member again. */
+    const bool crossed =
+        (claim->ways & WAY_GROUP) && claim->unsure == EXEMPT_REMOVAL && HAS(run->model.group.removed, object->author);
+    bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end && !crossed;
     const bool outlived = now < highest && model_outlived(&object->versions[highest], agency_of(slot), world_now_ms(run->world));
     if ((now < highest && pinned && !resealed && !outlived) || returns)
         run_fault(run, FAULT_GOES_BACK, "%s shows o%uv%d after %s v%d", slot_names[slot], number, now,
@@ -143,7 +146,10 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         if (!HAS(run->model.living & ~slots_of(object->author), reader) || !place->shown.versions[number]) continue;
         bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
         if (!known || !place->shown.versions[number]) continue;
-        const struct claim *claim = &object->versions[newest_in(&place->shown, number)].claims[agency_of(reader)];
+        const struct version *version = &object->versions[newest_in(&place->shown, number)];
+        /* A reader that is off drops an expired version when it starts, and gets no recall for it. */
+        if (!HAS(mesh_running(run), reader) && version->until_ms && version->until_ms <= world_now_ms(run->world)) continue;
+        const struct claim *claim = &version->claims[agency_of(reader)];
         const bool behind_unpinned =
             unpinned_listed && run->model.group.hidden && (claim->ways & WAY_GROUP) &&
             model_belief(&run->model, slot, TOPIC_PIN(object->author, run->model.group.admin)) != SURELY_ON;

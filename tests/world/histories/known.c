@@ -559,6 +559,15 @@ const struct known known_histories[] = {
      "start b1; resend b1 o1 d newest; publish b1 o1 amber c value; withdraw b1 o1", CURED},
     {"a recall under an expired certificate is said to have stopped, and is carried out after the renewal",
      "publish c1 o4 green all plain; stop c1; days 76; days 31; start c1; recall c1 o4 id", CURED},
+    {"a recall is noted, its entry is lost in a crash, and the object expires",
+     "settle; crash a2 7; settle; wait 1500; poll; settle; start a2; poll; settle; unpin a2 d; crash a2 8; "
+     "publish c1 o0 green all expiring; wait 35; settle; crash c1 5; share d1 o0 a; start a2; publish c1 o0 amber all ended; "
+     "settle; settle; start c1; recall c1 o0 id", CURED},
+    {"a partner's node is off for the 75 days after a restore",
+     "backup b1; publish a1 o2 amber+strict bc plain; lose b1; stop a1; restore b1; days 76", CURED},
+    {"a new member has the later version as a sibling's copy",
+     "group a1 history; admit a1 c; publish a1 o1 amber group plain; backup a1; lose a1; publish a2 o1 green group tied; "
+     "admit a2 d", CURED},
     {"a sibling that was away has only the newer version, and leaves the older one hidden in its readers' stores",
      "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", OPEN},
     {"a recalled share stays hidden in its reader's store, when the only node that shared it is restored after 75 days",
