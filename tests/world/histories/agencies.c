@@ -191,6 +191,7 @@ static void node_lose(struct run *run, unsigned slot) {
     mesh_save_card(run, slot);
     world_crash(run->world, run->places[slot].node);
     run->model.living &= ~BIT(slot);
+    run->confirmers_lost |= run->confirmers & BIT(slot);
 }
 
 static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
@@ -282,6 +283,8 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_settle(run);
     for (unsigned stolen = 0; stolen < SLOTS && only; stolen++)
         if (HAS(run->stolen & slots_of(agency), stolen)) theft_report(run, slot, stolen);
+    /* A confirmation counts only from the node at which it was made. */
+    if (!only && (run->confirmers_lost & slots_of(agency))) theft_confirm(run, slot);
     node_revoke(run, slot, slot);
     members_confirm(run, slot);
     return true;

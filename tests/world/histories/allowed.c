@@ -119,6 +119,10 @@ const struct known allowed_histories[] = {
     {"model: an object expires before its recall has gone out, while a reader is off",
      "publish c1 o0 green all expiring; settle; crash c1 5; share d1 o0 a; settle; settle; stop d1; start c1; "
      "recall c1 o0 id", false},
+    {"model: a stolen node's backup is restored twice, and its grants are confirmed each time",
+     "publish a2 o1 green bc plain; wait 1500; plant b1; backup b1; share c1 o1 b; wait 15; stop c1; "
+     "publish a1 o234 amber d plain; settle; lose b1; restore b1; unreadable d1 some; stop c1; backup a1; plant a1; "
+     "wait 1500; start c1; poll; settle; mend d1; poll; lose a1; restore a1; crash d1 0; lose a1", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

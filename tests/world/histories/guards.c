@@ -141,14 +141,9 @@ bool step_plant(struct run *run, const struct step *step) {
     return true;
 }
 
-/* INCIDENTS.md: the operator revokes the node as stolen, and confirms what the agency itself had granted there. */
-void theft_report(struct run *run, unsigned slot, unsigned stolen) {
+void theft_confirm(struct run *run, unsigned slot) {
     char line[1000] = "grant confirm", id[64], name[64];
-    mesh_must(run, slot, "node revoke %s --stolen --key %s/%c.root.key", run->places[stolen].stolen_id, run->world->dir,
-              slot_names[slot][0]);
-    run->planted &= ~BIT(stolen);
-    run->stolen |= BIT(stolen);
-    mesh_settle(run);
+    run->confirmers |= BIT(slot);
     for (const char *row = mesh_must(run, slot, "grant list --json"); (row = strchr(row + 1, '{'));) {
         const char *state = strstr(row, "\"state\":\"suspended\"");
         if (!state || state > strchr(row, '}') || !string_after(id, row, "\"id\":\"") || !string_after(name, row, "\"name\":\""))
@@ -157,6 +152,16 @@ void theft_report(struct run *run, unsigned slot, unsigned stolen) {
     }
     if (strcmp(line, "grant confirm") != 0) mesh_must(run, slot, "%s", line);
     mesh_settle(run);
+}
+
+/* INCIDENTS.md: the operator revokes the node as stolen, and confirms what the agency itself had granted there. */
+void theft_report(struct run *run, unsigned slot, unsigned stolen) {
+    mesh_must(run, slot, "node revoke %s --stolen --key %s/%c.root.key", run->places[stolen].stolen_id, run->world->dir,
+              slot_names[slot][0]);
+    run->planted &= ~BIT(stolen);
+    run->stolen |= BIT(stolen);
+    mesh_settle(run);
+    theft_confirm(run, slot);
 }
 
 void theft_check(struct run *run, unsigned slot) {

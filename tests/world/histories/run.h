@@ -77,6 +77,7 @@ struct run {
     unsigned unnoticed;
     unsigned two_persons;                     /* agencies with that rule */
     unsigned planted, stolen;                 /* slots in whose node a thief has acted; those whose node was then revoked */
+    unsigned confirmers, confirmers_lost;     /* slots at which suspended grants were confirmed; those that were lost since */
     char agreements[AGENCIES * AGENCIES][64]; /* their ids */
     uint64_t mended_ms;                       /* when the nodes will have noticed that their disks are sound again */
     bool repeated;                            /* the last command's node crashed, and the command was given again */
@@ -136,6 +137,7 @@ step_function step_suspend, step_two_persons, step_agree, step_terminate, step_p
 int guarded_ask(struct run *run, unsigned slot, const char *line);
 void guards_restored(struct run *run, unsigned slot);
 void theft_report(struct run *run, unsigned slot, unsigned stolen);
+void theft_confirm(struct run *run, unsigned slot);
 void theft_check(struct run *run, unsigned slot);
 
 /* --- disk.c --- */
