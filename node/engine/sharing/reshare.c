@@ -90,9 +90,9 @@ static void own_take(struct engine *engine, struct store_batch *batch, const str
     if (share.permission.size > 0 && proof_decode(&proof, share.permission) == OK && proof_read(&permission, &proof) == OK &&
         item_decode(&grant_item, proof.item) == OK && permit_grant_read(&grant, grant_item.text))
         memcpy(row.reader, grant.reader, AGENCY_ID_BYTES);
-    /* The author may have recalled the object while this node's share of it was waiting to be sent. Check that now, because the
+    /* The author may have recalled the object, or moved it to another block, since the share was made. Check that now, because the
        recall will not be processed a second time. */
-    row.gone = reshare_was_recalled(engine, row.node_id, row.seq, row.index);
+    row.gone = !recall_item_follow(engine, row.node_id, &row.seq, &row.index);
     if (row.gone) exchanges_of(engine)->withdrawing = true;
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
     enum err err = records_keep(share_rows_of(engine), batch, SIZE_MAX, share_row_schema(), &row, &cause);
@@ -207,12 +207,20 @@ static void tombstone_forget(struct engine *engine) {
     exchanges_of(engine)->withdrawing = true; /* the next look finds whether that was all */
 }
 
+/* Does the author wait for this share to be recalled? Not if this node has taken it back by itself: the sibling that sent it may
+   have judged otherwise, and never recall it. */
+static bool author_waits(struct engine *engine, const struct share_row *row) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    return reshare_was_recalled(engine, row->node_id, row->seq, row->index) || store_read_since(engine->store, reads) != OK;
+}
+
 /* Starts one task that recalls all of this node's re-shares of objects that their authors have recalled. False: there are no such
    re-shares. */
 static bool tombstone_begin(struct engine *engine) {
     const struct records *records = share_rows_of(engine);
     struct exchanges *exchanges = exchanges_of(engine);
     struct share_row row;
+    bool awaited = false;
     engine_settle(engine); /* finish pending writes, so that a share that was just sent is found */
     buf_clear(&exchanges->withdrawn_rows);
     exchanges->withdrawing = false;
@@ -222,12 +230,13 @@ static bool tombstone_begin(struct engine *engine) {
         const enum err err = held_readable(engine, row.object_id) ? carrier_add(engine, &exchanges->withdrawn, &row) : ERR_BUSY;
         if (err == ERR_BUSY) {
             exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+            awaited = awaited || author_waits(engine, &row);
             continue;
         }
         buf_put_u64(&exchanges->withdrawn_rows, records->rows[i].number);
         if (err == ERR_MEMORY || exchanges->withdrawn_rows.failed) engine_fail(engine, "out of memory for a recall");
     }
-    if (exchanges->withdrawn_rows.size == 0 && exchanges->withdraw_ms == 0) passed_on_recalled(engine);
+    if (exchanges->withdrawn_rows.size == 0 && !awaited) passed_on_recalled(engine);
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;
     buf_put_text(&exchanges->withdrawn.reason, RECALL_REASON_PASSED);

@@ -572,6 +572,12 @@ const struct known known_histories[] = {
      "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", OPEN},
     {"a recalled share stays hidden in its reader's store, when the only node that shared it is restored after 75 days",
      "publish a2 o2 green bd plain; settle; backup d1; share d1 o2 b; days 76; lose d1; recall a1 o2 value", OPEN},
+    {"a sibling's share that this node has taken back holds up no receipt for another object",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish b1 o02 red group plain; stop a2; correct b1 o0; start "
+     "a2; unpin a2 c; wait 1500; recall b1 o2 id", CURED},
+    {"a share that is stored after its object has moved to another block ends with it",
+     "publish a2 o35 green all plain; wait 35; backup d1; share d1 o3 b; publish a2 o5 green bc value; lose d1; "
+     "restore d1; withdraw a2 o3", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
