@@ -94,12 +94,14 @@ static void test_older_version_of_an_absent_node(void **state) {
     world_must(world, A, "recall " ID " --reason mistake");
     assert_non_null(strstr(world_blamed(world), "another node of this agency is not linked"));
     world_run(world, MINUTE);
+    assert_non_null(strstr(world_must(world, A, "status"), "others wait for 1 of this agency's nodes"));
     assert_true(world_holds(world, B, "one.example"));
     assert_false(world_finds(world, B, "one.example") || world_finds(world, A, "one.example"));
     assert_null(strstr(world_must(world, B, "export list"), "one.example"));
     assert_true(fed(world, B, "\"withdrawn\""));
     world_must(world, A, "node revoke %s", node);
     world_run(world, 2 * MINUTE);
+    assert_null(strstr(world_must(world, A, "status"), "others wait for"));
     assert_false(world_holds(world, B, "one.example"));
     world_close(world);
 }

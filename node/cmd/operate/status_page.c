@@ -269,6 +269,9 @@ static void mesh_show(struct page *page) {
                    "recalls", (unsigned long long)number(page, "recalls_waiting"),
                    (unsigned long long)number(page, "recalls_overdue"),
                    (unsigned long long)number(page, "recalls_receipts_missing"));
+    if (number(page, "recalls_nodes_awaited") > 0)
+        buf_put_format(page->out, "%-12s others wait for %llu of this agency's nodes: `comity recall status`\n", "",
+                       (unsigned long long)number(page, "recalls_nodes_awaited"));
 }
 
 static void store_show(struct page *page) {

@@ -1,5 +1,6 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/suspended.h"
+#include "node/engine/recall/awaited.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/history.h"
 #include "node/base/moment.h"
@@ -176,10 +177,13 @@ static uint64_t agencies_split(const struct engine *engine) {
     return count;
 }
 
-static void put_recalls(const struct engine *engine, struct buf *out) {
+static void put_recalls(struct engine *engine, struct buf *out) {
     struct recall_dues dues = recall_due_count(engine);
-    document_keys(out, KEY("recalls_overdue", dues.overdue), KEY("recalls_receipts_missing", dues.receipts),
-                  KEY("recalls_waiting", dues.waiting));
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    uint64_t awaited = 0;
+    for (size_t i = 0; i < own->node_count; i++) awaited += awaited_from(engine, own->nodes[i].id);
+    document_keys(out, KEY("recalls_nodes_awaited", awaited), KEY("recalls_overdue", dues.overdue),
+                  KEY("recalls_receipts_missing", dues.receipts), KEY("recalls_waiting", dues.waiting));
 }
 
 static void put_held(const struct engine *engine, struct buf *out) {
@@ -232,7 +236,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 61);
+    pack_write_map(&body, 62);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
