@@ -67,6 +67,8 @@ ASKED = {
     "second node": "node add",
     "lost password": "user reset",
     "delete partner": "trust remove",
+    "undo a publication": "publication recall",
+    "partner not connecting": "peers",
 }
 
 

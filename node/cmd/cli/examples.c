@@ -40,7 +40,7 @@ static const struct example examples[] = {
      "correct mistake.example --set confidence=30 --reason 'it is less certain'"},
     {"Read a correction", "correct show mistake.example"},
     {"Recall an object by its value", "recall mistake.example --reason 'a false positive'"},
-    {"See what a filter would recall", "recall --filter 'kind = domain' --reason 'the case is closed' --dry-run"},
+    {"Count what a filter would recall", "recall --filter 'kind = domain' --reason 'the case is closed' --dry-run"},
     {"List this agency's publications", "publication list"},
     {"Find a partner's publication", "publication list --received --search evil.example"},
     {"See the parts and the readers of the publication that has a value", "publication show misdirected.example"},

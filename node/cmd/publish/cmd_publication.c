@@ -35,19 +35,20 @@ static void title_cell(struct buf *out, struct bytes row, struct bytes document)
 
 static const struct print_own cells[] = {{"to", recipients_cell}, {"title", title_cell}, {0}};
 
-static enum err list_words(struct buf *out, struct bytes document, const char *columns) {
-    const enum err err = print_list(out, document, "publications", columns, cells, "No publications.");
+static enum err list_words(struct buf *out, struct bytes document, const char *columns, const char *none) {
+    const enum err err = print_list(out, document, "publications", columns, cells, none);
     if (document_number(document, "cursor") != 0)
         buf_put_format(out, "For older ones, add --before %" PRIu64 ".\n", document_number(document, "cursor"));
     return err == OK ? buf_result(out) : err;
 }
 
 static enum err own_words(struct buf *out, struct bytes document) {
-    return list_words(out, document, "id, published (UTC): time_ms, label, parts, to, title");
+    return list_words(out, document, "id, published (UTC): time_ms, label, parts, to, title",
+                      "No publications of this agency. --received lists those of partners.\n");
 }
 
 static enum err received_words(struct buf *out, struct bytes document) {
-    return list_words(out, document, "id, arrived (UTC): time_ms, from: author, label, parts, title");
+    return list_words(out, document, "id, arrived (UTC): time_ms, from: author, label, parts, title", "No publications.\n");
 }
 
 static enum outcome list_run(const struct invocation *invocation) {

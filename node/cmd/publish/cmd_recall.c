@@ -322,7 +322,7 @@ static const struct command_option options[] = {
     {"filter", "FILTER", "all own objects that match, such as 'type = indicator and label = test'; see comity-filter(7)"},
     {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
     {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
-    {"dry-run", NULL, "list the objects that would be recalled, and change nothing"},
+    {"dry-run", NULL, "count the objects that would be recalled, and change nothing; `comity feed --filter` shows objects"},
     {0},
 };
 

@@ -95,7 +95,7 @@ static enum outcome choice_end(struct choice *choice, enum outcome outcome) {
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "rules", "id, from: author, language, label, state, name", NULL, "No rules.");
+    return print_list(out, document, "rules", "id, from: author, language, label, state, name", NULL, "No rules.\n");
 }
 
 static enum outcome list_run(const struct invocation *invocation) {

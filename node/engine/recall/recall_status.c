@@ -150,7 +150,7 @@ static enum err unknown_refuse(const struct engine *engine, struct client *clien
         return server_refuse(
             client, ERR_NOT_FOUND,
             "give the whole id, which `comity recall` printed: a recalled object is no longer stored, so its value or "
-            "the beginning of its id finds nothing");
+            "the beginning of its id finds nothing. For a whole publication, give no id");
     const size_t count = memory_lagging(engine, MEMORY_UNHEARD | MEMORY_UNLINKED, nodes);
     for (size_t i = 0; i < count; i++) {
         list[9 * i] = ' ';
