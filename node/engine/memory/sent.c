@@ -307,6 +307,18 @@ enum err sent_heir_since(const struct engine *engine, const uint8_t lost[static 
     return memory_each(engine, FACT_HEIR, bytes_of(lost, NODE_ID_BYTES), since_visit, since_ms);
 }
 
+static bool accepted_visit(void *context, const struct memory_fact *fact) {
+    uint64_t *first_ms = context;
+    struct sent_heir row;
+    *first_ms = sent_heir_read(&row, fact->value) ? MIN(*first_ms, row.at_ms) : 0;
+    return true;
+}
+
+uint64_t sent_heir_accepted_ms(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES]) {
+    uint64_t first_ms = UINT64_MAX;
+    return memory_each(engine, FACT_HEIR, bytes_of(heir, NODE_ID_BYTES), accepted_visit, &first_ms) == OK ? first_ms : 0;
+}
+
 bool sent_heir_before(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES], const uint8_t by[static NODE_ID_BYTES],
                       uint64_t seq) {
     struct sent_heir row;

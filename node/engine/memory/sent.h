@@ -63,6 +63,8 @@ void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint
 /* The lost node may itself have been an heir, and been backed up before it had all. Then lowers the time from which its own heir is
    served. */
 enum err sent_heir_since(const struct engine *engine, const uint8_t lost[static NODE_ID_BYTES], uint64_t *since_ms) MUST_USE;
+/* When the first own node accepted the heir. UINT64_MAX: none has; 0: that cannot be read. */
+uint64_t sent_heir_accepted_ms(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES]);
 /* Had the own node `by` accepted the heir before it wrote entry `seq` of its log? */
 bool sent_heir_before(const struct engine *engine, const uint8_t heir[static NODE_ID_BYTES], const uint8_t by[static NODE_ID_BYTES],
                       uint64_t seq);

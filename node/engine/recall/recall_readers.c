@@ -80,6 +80,7 @@ static void readers_tell(const struct listing *listing) {
         if (memcmp(reader->node_id, recalled->by, NODE_ID_BYTES) == 0) continue;
         /* A restored node announces itself only when it has carried out the recalls up to then. */
         if (reader->heir && receipt.state == RECALL_NOTED &&
+            sent_heir_accepted_ms(listing->engine, reader->node_id) >= recalled->time_ms &&
             !sent_heir_before(listing->engine, reader->node_id, recalled->by, recalled->by_seq))
             continue;
         reader_tell(listing, receipt);

@@ -578,6 +578,12 @@ const struct known known_histories[] = {
     {"a share that is stored after its object has moved to another block ends with it",
      "publish a2 o35 green all plain; wait 35; backup d1; share d1 o3 b; publish a2 o5 green bc value; lose d1; "
      "restore d1; withdraw a2 o3", CURED},
+    {"a recall waits for a reader's restored node that only a sibling had heard of",
+     "publish a2 o0 amber b plain; settle; add b2 copy; crash a2 0; settle; recall a1 o0 value; start a2; crash b2 0; "
+     "settle", CURED},
+    {"a recall is called complete without a reader's restored node that never had a link to the author",
+     "publish c1 o0 amber b plain; settle; add b2 copy; crash c1 0; settle; crash b2 0; start c1; recall c1 o0 value; "
+     "settle", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
