@@ -123,6 +123,9 @@ const struct known allowed_histories[] = {
      "publish a2 o1 green bc plain; wait 1500; plant b1; backup b1; share c1 o1 b; wait 15; stop c1; "
      "publish a1 o234 amber d plain; settle; lose b1; restore b1; unreadable d1 some; stop c1; backup a1; plant a1; "
      "wait 1500; start c1; poll; settle; mend d1; poll; lose a1; restore a1; crash d1 0; lose a1", false},
+    {"`passed-on`: a share brings back an object until the author's second node has recalled it too",
+     "publish a2 o0 green d plain; resend a1 o0 bcd newest; settle; stop a2; recall a1 o0 id; settle; share d1 o0 b; "
+     "settle", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

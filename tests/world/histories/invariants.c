@@ -81,6 +81,12 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     const bool crossed =
         (claim->ways & WAY_GROUP) && claim->unsure == EXEMPT_REMOVAL && HAS(run->model.group.removed, object->author);
     bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end && !crossed;
+    /* `passed-on`: a node of the author has yet to recall its own copy. */
+    if (returns && (claim->ways & WAY_SHARE) && claim->ways != WAY_SHARE &&
+        !model_informed(&run->model, slots_of(object->author), TOPIC_OBJECT(number), object->author)) {
+        run->outcome->exempt[EXEMPT_PASSED_ON]++;
+        returns = false;
+    }
     const bool outlived = now < highest && model_outlived(&object->versions[highest], agency_of(slot), world_now_ms(run->world));
     if ((now < highest && pinned && !resealed && !outlived) || returns)
         run_fault(run, FAULT_GOES_BACK, "%s shows o%uv%d after %s v%d", slot_names[slot], number, now,
