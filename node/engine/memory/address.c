@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
@@ -12,10 +13,11 @@
 #define AWAY_BYTES     (48 * 8ul)
 #define WITHHELD_BYTES (1 + 16ul * AGENCY_ID_BYTES)
 #define EFFECTS_BYTES  (BLOCK_ITEMS_MAX / 4)
+#define REFUSED_BYTES  (24 * sizeof(uint32_t))
 #define KEY_BYTES      (NODE_ID_BYTES + 8)
 
 SCHEMA(address, IS(1), BOOL(everybody), BOOL(ends_all), BIN(away, 0, AWAY_BYTES), BIN(withheld, 0, WITHHELD_BYTES),
-       BIN(effects, 1, EFFECTS_BYTES));
+       BIN(effects, 1, EFFECTS_BYTES), BIN(refused, 0, REFUSED_BYTES));
 
 static struct bytes key_of(uint8_t out[static KEY_BYTES], const uint8_t *node_id, uint64_t seq) {
     memcpy(out, node_id, NODE_ID_BYTES);
@@ -44,14 +46,48 @@ enum address_effect address_effect(const struct address *address, uint32_t index
     return (enum address_effect)(address->effects.data[MIN(index / 4, address->effects.size - 1)] >> (index % 4 * 2) & 3);
 }
 
+static uint32_t member_mark(const struct roster_member *member) { return get_be32(member->agency_id) ^ (uint32_t)member->since_ms; }
+
+static bool has_agency(struct bytes ids, const uint8_t *agency_id) {
+    for (size_t at = 0; at + AGENCY_ID_BYTES <= ids.size; at += AGENCY_ID_BYTES)
+        if (memcmp(ids.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
+/* Lists the pinned members to which this node sends the block neither now nor later, although the publisher meant them. */
+static struct bytes refused_pack(uint8_t out[static REFUSED_BYTES], const struct engine *engine, const struct draft *draft) {
+    const struct group_known *known = groups_find(engine, draft->group_id);
+    size_t size = 0;
+    for (size_t i = 0; known && known->group && i < known->group->roster.member_count && size < REFUSED_BYTES; i++) {
+        const struct roster_member *member = &known->group->roster.members[i];
+        const uint8_t *id = member->agency_id;
+        if (member->removed_ms != 0 || !engine_agency(engine, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        if (!exclusion_lets(bytes_of_buf(&draft->withheld), id) || has_agency(bytes_of_buf(&draft->recipients), id) ||
+            has_agency(bytes_of_buf(&draft->away), id) ||
+            has_agency(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), id))
+            continue;
+        put_be32(out + size, member_mark(member));
+        size += sizeof(uint32_t);
+    }
+    return bytes_of(out, size);
+}
+
+bool address_refused(const struct address *address, const struct roster_member *member) {
+    for (size_t at = 0; at + sizeof(uint32_t) <= address->refused.size; at += sizeof(uint32_t))
+        if (get_be32(address->refused.data + at) == member_mark(member)) return true;
+    return address->refused.size == REFUSED_BYTES;
+}
+
 void address_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
     uint8_t key[KEY_BYTES], away[AWAY_BYTES] = {0}, effects[EFFECTS_BYTES], nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
+    uint8_t refused[REFUSED_BYTES];
     if (draft->effects.size == 0) return;
     struct address address = {.everybody = draft->everybody,
                               .ends_all = memchr(draft->effects.data, EFFECT_ENDS_ALL, draft->effects.size) != NULL,
                               .away = bytes_of(away, MIN(draft->away.size / AGENCY_ID_BYTES * 8, AWAY_BYTES)),
                               .withheld = bytes_of_buf(&draft->withheld),
-                              .effects = effects_pack(effects, bytes_of_buf(&draft->effects))};
+                              .effects = effects_pack(effects, bytes_of_buf(&draft->effects)),
+                              .refused = refused_pack(refused, engine, draft)};
     for (size_t i = 0; i < address.away.size / 8; i++) memcpy(away + 8 * i, draft->away.data + i * AGENCY_ID_BYTES, 8);
     if (address.withheld.size > WITHHELD_BYTES) {
         hash_of(nobody + 1, "comity-withheld", address.withheld, bytes_of(NULL, 0)); /* so that equal lists stay equal */

@@ -10,6 +10,7 @@
 #define ADDRESS_SLOTS 32
 
 struct draft;
+struct roster_member;
 
 /* What a version does to the older ones whose readers it leaves out. The numbers are stored. */
 enum address_effect {
@@ -26,6 +27,7 @@ struct address {
     struct bytes away;
     struct bytes withheld; /* ownlog/exclusion.h; a very long list is replaced by one that lets nobody */
     struct bytes effects;  /* two bits for each item, lowest first; the last byte repeats */
+    struct bytes refused;  /* marks of the group's members that the policy kept it from; a full list stands for all */
 };
 SCHEMA_FOR(address);
 
@@ -50,6 +52,8 @@ void address_keep(struct engine *engine, struct store_batch *batch, const struct
 /* Valid until the next call. What cannot be read counts as not known. */
 const struct addressed *address_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 enum address_effect address_effect(const struct address *address, uint32_t index);
+/* Was the block kept from this member, as during a suspension? One that has joined again since is a new member. */
+bool address_refused(const struct address *address, const struct roster_member *member);
 /* Is this one of the agency's nodes, and revoked? */
 bool address_retired(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 

@@ -268,6 +268,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->exception = publication->exception;
             draft->list = publication->list;
+            memcpy(draft->group_id, publication->group_id, HASH_BYTES);
             draft->for_siblings = publication->for_siblings;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
             if (draft->withheld.failed || draft->effects.failed || draft->originals.failed || draft->moved.failed ||

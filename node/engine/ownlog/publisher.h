@@ -51,6 +51,7 @@ struct draft {
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
        (ownlog/owed.h) */
     struct buf away;
+    uint8_t group_id[HASH_BYTES]; /* for a BLOCK entry: the group of its publication, or zeros */
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
        agencies. copy: it resends earlier objects to agencies that lack them. */
     bool named, everybody, copy, for_siblings;

@@ -182,11 +182,14 @@ void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const s
 void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
                           const struct page_head *head, struct bytes withheld, struct span run) {
     const struct group_known *known = groups_find(engine, group_id);
-    const struct addressed *block = address_of(engine, head->node_id, head->seq);
-    for (size_t i = 1; known && known->group && block->has_readers && i < gossip_agency_count(engine->gossip); i++) {
+    const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
+    for (size_t i = 1; known && known->group && i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        if (is_member(engine, known, id) && can_be_served(engine, known, id) && exclusion_lets(withheld, id) &&
-            !sent_to_agency(engine, &block->readers, id))
+        const struct roster_member *member = roster_member(&known->group->roster, id);
+        if (!member || !is_member(engine, known, id) || !can_be_served(engine, known, id)) continue;
+        if (!exclusion_lets(withheld, id) || address_refused(&address_of(engine, head->node_id, first)->address, member)) continue;
+        const struct addressed *block = address_of(engine, head->node_id, head->seq);
+        if (block->has_readers && !sent_to_agency(engine, &block->readers, id))
             owed_add(engine, batch, id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
     }
 }

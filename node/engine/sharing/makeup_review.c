@@ -162,7 +162,7 @@ static void run_file(struct reviewing *reviewing) {
     reviewing->run = (struct span){0};
 }
 
-/* Is the item a copy of one that was withheld from no member? */
+/* Is the item a copy of one that was kept from no member? */
 static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
     struct engine *engine = reviewing->engine;
     struct item_place place = recall_first_place(engine, item_place_of(&reviewing->head, cursor));
@@ -172,7 +172,7 @@ static bool copies_open(const struct reviewing *reviewing, uint64_t cursor) {
     for (size_t at = 0; at < places.size && !open; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
         const struct addressed *original = address_of(engine, place.node_id, place.seq);
-        open = original->has_address && original->address.withheld.size == 0;
+        open = original->has_address && original->address.withheld.size == 0 && original->address.refused.size == 0;
     }
     buf_free(&places);
     return open;

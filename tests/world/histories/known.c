@@ -584,6 +584,12 @@ const struct known known_histories[] = {
     {"a recall is called complete without a reader's restored node that never had a link to the author",
      "publish c1 o0 amber b plain; settle; add b2 copy; crash c1 0; settle; crash b2 0; start c1; recall c1 o0 value; "
      "settle", OPEN},
+    {"a revoked node's group object does not go to a member that was suspended at its publication",
+     "group a1 history; admit a1 b; admit a1 c; settle; backup a2; suspend a2 c; publish a2 o1 amber group value; lose"
+     " a2; resume a1 c", CURED},
+    {"a sibling's copy of a revoked node's object does not go to a member that was suspended at its publication",
+     "group a1 history; admit a1 b; admit a1 c; settle; suspend a2 c; settle; stop a1; days 76; publish a2 o1 amber "
+     "group plain; settle; resume a2 c; settle; revoke a2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
