@@ -126,6 +126,9 @@ const struct known allowed_histories[] = {
     {"`passed-on`: a share brings back an object until the author's second node has recalled it too",
      "publish a2 o0 green d plain; resend a1 o0 bcd newest; settle; stop a2; recall a1 o0 id; settle; share d1 o0 b; "
      "settle", false},
+    {"`only-node`: a restored reader lacks what its restored author had brought back since the backup",
+     "publish b1 o1 green d plain; backup a2; recall b1 o1 filter; backup b1; resend b1 o1 all again; lose b1; restore"
+     " b1; lose a2", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -199,6 +199,8 @@ static void check_siblings(struct run *run, unsigned slot, unsigned other) {
             const struct claim *claim = &object->versions[index].claims[agency_of(slot)];
             comparable &= !claim->ways || (HAS(claim->slots, slot) && HAS(claim->slots, other));
             comparable &= !claim->orphan;
+            /* `only-node`: what counts as recalled once more is not copied for a restored reader. */
+            comparable &= !(object->versions[index].again && claim->may_end == EXEMPT_ONLY_NODE);
             /* `removal`: from a node that had not heard of it, an object may reach only some of the removed member's nodes. */
             comparable &= claim->ways != WAY_GROUP || claim->owed || !HAS(run->model.group.removed, agency_of(slot));
         }
