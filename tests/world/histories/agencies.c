@@ -1,5 +1,6 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "tests/world/histories/run.h"
+#include "node/engine/ingest/grants.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
@@ -186,6 +187,9 @@ static void node_lose(struct run *run, unsigned slot) {
     run_calm(run);
     for (int i = 0; i < 20 && mesh_node(run, slot)->engine->replaying; i++) mesh_settle(run);
     if (run->world->now_ms > 30 * DAY) world_run(run->world, 35 * SECOND); /* a direct message to a dropped prekey is repeated */
+    /* `only-node`: no other node would know what a restored reader has yet to get. */
+    const bool only = (run->model.living & slots_of(agency_of(slot))) == BIT(slot);
+    if (only && grants_of(mesh_node(run, slot)->engine)->due_ms != 0) world_run(run->world, 20 * SECOND);
     mesh_settle(run);
     id_read(run, slot);
     mesh_save_card(run, slot);

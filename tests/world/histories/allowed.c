@@ -129,6 +129,9 @@ const struct known allowed_histories[] = {
     {"`only-node`: a restored reader lacks what its restored author had brought back since the backup",
      "publish b1 o1 green d plain; backup a2; recall b1 o1 filter; backup b1; resend b1 o1 all again; lose b1; restore"
      " b1; lose a2", false},
+    {"`only-node`: an author serves a restored reader before it is lost",
+     "group a1 history; admit a1 c; admit a1 d; backup c1; backup d1; settle; publish c1 o2 amber group plain; lose "
+     "d1; stop c1; restore d1; lose c1", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;
