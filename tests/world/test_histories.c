@@ -160,7 +160,7 @@ static void test_known(void **state) {
     outcome_of(&outcome, &history, (struct trial){0});
     for (size_t i = 0; i < history.count; i++) assert_false(outcome.skipped[i]);
     if (known->open && outcome.faults) skip();
-    if (known->open) fail_msg("this fault is cured: say so in its row in histories/known.c");
+    if (known->open) fail_msg("this fault is cured: say so in its row in histories/known*.c");
     if (outcome.faults)
         fail_msg("%s: %s. HISTORY='%s'", fault_names[first_of(outcome.faults)], outcome.texts[first_of(outcome.faults)],
                  known->steps);
@@ -190,13 +190,15 @@ static int end(void **state) {
 }
 
 int main(void) {
-    static struct known rows[2 * KNOWN_MAX];
-    static struct CMUnitTest tests[2 * KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
+    static struct known rows[3 * KNOWN_MAX];
+    static struct CMUnitTest tests[3 * KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
     const char *seeds = getenv("HISTORY_SEEDS"), *steps = getenv("HISTORY"), *lines = getenv("HISTORY_EACH");
     if (seeds || steps || lines) return campaign(seeds, steps, lines);
-    for (size_t i = 0; i < known_count + allowed_count; i++) {
-        rows[i] = i < known_count ? known_histories[i] : allowed_histories[i - known_count];
+    size_t count = 0;
+    for (size_t i = 0; i < known_count; i++) rows[count++] = known_histories[i];
+    for (size_t i = 0; i < lost_count; i++) rows[count++] = lost_histories[i];
+    for (size_t i = 0; i < allowed_count; i++) rows[count++] = allowed_histories[i];
+    for (size_t i = 0; i < count; i++)
         tests[2 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
-    }
-    return _cmocka_run_group_tests("histories", tests, 2 + known_count + allowed_count, begin, end);
+    return _cmocka_run_group_tests("histories", tests, 2 + count, begin, end);
 }

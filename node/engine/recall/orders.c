@@ -159,9 +159,10 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
     struct order told, held;
     struct buf done = {0};
     if (!order_read(&told, value)) return ERR_FORMAT;
-    if (told.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine)) return OK;
     size_t at = find(engine, told.object_id, &held);
     bool same = at != SIZE_MAX && held.modified_ms == told.modified_ms;
+    /* A sibling that gave the same order long ago reports it as done under that date. */
+    if (!same && told.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine)) return OK;
     if (at != SIZE_MAX && held.modified_ms > told.modified_ms) return OK;
     if (same) join(&done, held.done, told.done);
     if (same && done.size == held.done.size) {

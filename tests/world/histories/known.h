@@ -6,14 +6,16 @@
 #include <stddef.h>
 
 #define KNOWN_MAX 300 /* in each table */
+#define OPEN      true
+#define CURED     false
 
 struct known {
     const char *name, *steps;
     bool open; /* it still goes wrong: the test skips it, and fails once it is right */
 };
 
-extern const struct known known_histories[], allowed_histories[];
+extern const struct known known_histories[], lost_histories[], allowed_histories[];
 extern const unsigned known_seeds[];
-extern const size_t known_count, allowed_count, known_seed_count;
+extern const size_t known_count, lost_count, allowed_count, known_seed_count;
 
 #endif
