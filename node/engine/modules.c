@@ -124,6 +124,7 @@ static const struct memory_kind fact_kinds[] = {
     {MEMORY_END_KEY, ending_learned},
     {MEMORY_END_OF_ONE, ending_learned},
     {FACT_RECALL, recall_due_learned},
+    {FACT_HEIR, recall_due_heir},
     {FACT_RECEIPT, receipt_learned},
     {FACT_EPOCH, makeup_learned},
     {FACT_AUDIENCE, makeup_learned},

@@ -5,6 +5,7 @@
 #include "node/engine/ingest/gaps.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
+#include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
 
@@ -147,6 +148,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     /* A claim is repeated while a gap is open, and the copies are made once. */
     const bool repeated = sent_heir_before(engine, inheriting.node_id, engine->node_id, UINT64_MAX);
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost, since_ms);
+    if (!repeated) recall_due_heir(engine, inheriting.batch, NULL);
     grants_owe(engine, inheriting.batch, inheriting.node_id, since_ms, repeated ? engine_wall_ms(engine) : since_ms);
     gaps_serve(engine, inheriting.batch, inheriting.node_id, since_ms);
     store_batch_meta_delete(inheriting.batch, key);

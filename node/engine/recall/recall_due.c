@@ -76,6 +76,14 @@ enum err recall_due_load(struct engine *engine) {
     return recalled_each(engine, due_load, &(struct loading){engine, recalls_of(engine)->due_count});
 }
 
+void recall_due_heir(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    const enum err err = recall_due_load(engine);
+    (void)batch;
+    (void)fact;
+    if (err != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a restored reader is not asked for its receipts: %s", err_text(err));
+}
+
 static void look_later(struct recalls *recalls, struct recall_due *due, uint64_t look_ms) {
     due->look_ms = look_ms;
     if (recalls->due_next_ms > look_ms) recalls->due_next_ms = look_ms;

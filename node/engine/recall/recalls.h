@@ -263,6 +263,7 @@ void recall_task_free(struct recall_task *task);
 enum err recall_due_load(struct engine *engine) MUST_USE;
 void recall_due_add(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before);
 memory_handler recall_due_learned;
+memory_handler recall_due_heir; /* call when a restored reader becomes known: it may reopen a recall */
 /* call when a reader's receipt for the recalled block has arrived: schedules a new check of which readers have not answered yet */
 void recall_due_again(struct engine *engine, uint64_t block);
 void recall_due_pump(struct engine *engine);

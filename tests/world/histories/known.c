@@ -326,6 +326,9 @@ const struct known known_histories[] = {
      " a2; resume a1 c", CURED},
     {"a recall is complete that a sibling had made 76 days before",
      "publish a1 o0 amber b plain; settle; stop a1; recall a2 o0 filter; days 76; start a1; recall a1 o0 id", CURED},
+    {"a restored reader that reopens a recall is asked for its last receipt",
+     "publish b1 o0 amber+strict ac plain; settle; stop a1; days 76; unpin a2 b; start a1; recall b1 o0 value; add a3 "
+     "copy; stop a3; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
