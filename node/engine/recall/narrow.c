@@ -61,18 +61,25 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
 
 /* --- two versions --- */
 
-/* Would a group's new members get the older version as history, but not the later one? */
-static bool history_left_out(const struct engine *engine, const struct holders *older, const struct holders *later) {
-    const struct group_known *known = older->shown->grouped ? groups_find(engine, older->shown->group_id) : NULL;
+/* Would a group's new or hidden members get this form of the older version, but not the later one? */
+static bool group_left_out(const struct engine *engine, const struct held_version *form, const struct holders *older,
+                           const struct holders *later) {
+    const struct group_known *known = form->grouped ? groups_find(engine, form->group_id) : NULL;
     if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return false;
     if (!later->shown->grouped || memcmp(later->shown->group_id, known->id, HASH_BYTES) != 0) return true;
     return later->withheld.size > 0 && !bytes_equal(bytes_of_buf(&older->withheld), bytes_of_buf(&later->withheld));
 }
 
-static bool leaves_out(const struct engine *engine, const struct holders *older, const struct holders *later) {
+static bool leaves_out(const struct engine *engine, struct held_versions held, const struct holders *older,
+                       const struct holders *later) {
     for (size_t at = 0; at < older->agencies.size; at += 8)
         if (!holders_agency(later, older->agencies.data + at)) return true;
-    return older->stranger || (older->everybody && !later->everybody) || history_left_out(engine, older, later);
+    for (size_t i = (size_t)(older->shown - held.list) + 1; i-- > 0;) {
+        const struct held_version *form = &held.list[i];
+        if (form->version.modified_ms != older->shown->version.modified_ms) break;
+        if (form->shown && holders_own(engine, form) && group_left_out(engine, form, older, later)) return true;
+    }
+    return older->stranger || (older->everybody && !later->everybody);
 }
 
 static bool say_the_same(struct engine *engine, uint64_t cursor, uint64_t other) {
@@ -126,7 +133,8 @@ static void later_judge(struct judging *judging, size_t index) {
         holders_of(engine, judging->held, modified_ms, NULL, &judging->older);
         judging->awaited |= older->awaited;
         if (!older->shown) continue;
-        const bool left_out = judging->refused ? holders_agency(older, judging->refused) : leaves_out(engine, older, later);
+        const bool left_out =
+            judging->refused ? holders_agency(older, judging->refused) : leaves_out(engine, judging->held, older, later);
         if (later->effect == EFFECT_ENDS_ALL || (left_out && replaces(engine, older, later))) {
             if (!judging->ends || modified_ms > judging->ends_ms) judging->ends_ms = modified_ms;
             judging->ends = true;
