@@ -4,6 +4,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/ingest/gaps.h"
+#include "node/engine/ownlog/owed.h"
 #include "node/engine/runtime/request_answers.h"
 #include "gossip/core/clocks.h"
 
@@ -110,6 +111,15 @@ static void gap_reason(struct engine *engine, struct reasons *reasons, const cha
     reasons->notes += gap != GAP_CERTAIN;
 }
 
+/* No log has these objects yet. It is only a note, because the queue may hold what the peer has already. */
+static void queue_reason(struct engine *engine, struct reasons *reasons, const char *peer, const uint8_t *node_id) {
+    struct gossip_log_view log;
+    const struct owed_list *list = gossip_log_find(engine->gossip, node_id, &log) ? owed_list_of(engine, log.agency_id) : NULL;
+    if (!list || list->rows == 0) return;
+    reason(reasons, "%s may lack objects that still wait here to be sealed to it: see `comity status`", peer);
+    reasons->notes++;
+}
+
 /* Collects the reasons why this node and the peer do not hold the same data. The list may end with a note that the peer's report
    was incomplete. That note is not counted as a difference, so that it does not change the exit code of `comity verify`, on which
    scripts rely. */
@@ -125,6 +135,7 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
     }
     if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still requested", peer, (unsigned long long)there);
     gap_reason(engine, reasons, peer, action->verified.node_id);
+    queue_reason(engine, reasons, peer, action->verified.node_id);
     if (engine->replaying) reason(reasons, "%s was restored, and is still catching up: try again later", engine->own_name);
     if (looking) reason(reasons, "%s is still scanning its store: try again later", engine->own_name);
     if (action->verified.looking) reason(reasons, "%s is still scanning its store: try again later", peer);

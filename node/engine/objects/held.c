@@ -1,5 +1,6 @@
 #include "node/engine/objects/held.h"
 
+#include "node/engine/memory/copied.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
@@ -121,15 +122,17 @@ static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot,
     return false;
 }
 
-/* A version that has come in a replacement keeps the rank of its first block. That matters only between those with the last
-   `modified`, which end the list. */
+/* A version that has come in a replacement keeps the rank of its first block. If that was a sibling's copy for a partner, its
+   place says nothing, and it ranks last. Rank matters only between those with the last `modified`, which end the list. */
 static void ranks_restore(struct engine *engine, struct version *versions, size_t count) {
     if (count < 2 || versions[count - 2].modified_ms != versions[count - 1].modified_ms) return;
     for (size_t i = count; i-- > 0 && versions[i].modified_ms == versions[count - 1].modified_ms;) {
         struct version *version = &versions[i];
         const uint64_t first = recall_first_block(engine, version->node_id, version->seq, &version->index);
         if (first != version->seq) version->written_ms = object_written_ms(engine, version->node_id, first, version->written_ms);
-        version->seq = first;
+        const bool copy = first != version->seq && !version->passed_on && copied_block(engine, version->node_id, first);
+        if (copy) version->written_ms = 0;
+        version->seq = copy ? 0 : first;
     }
 }
 

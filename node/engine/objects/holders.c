@@ -1,5 +1,6 @@
 #include "node/engine/objects/holders.h"
 
+#include "node/engine/memory/queued.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/owed.h"
@@ -59,6 +60,10 @@ static void waiting_add(const struct engine *engine, struct holders *holders, co
     for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++)
         if (!owed_is_set(list) && spans_has(&list->spans, cursor)) agency_add(engine, holders, list->agency_id);
     holders->everybody |= address->everybody || owed_has(engine, OWED_EVERYBODY, cursor);
+}
+
+static void queued_add(void *holders, const struct queued *queued) {
+    if (!holders_agency(holders, queued->agency_id)) buf_put_raw(&((struct holders *)holders)->agencies, queued->agency_id, 8);
 }
 
 static bool is_stored(struct held_versions held, const struct item_place *place) {
@@ -153,6 +158,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
         readers_add(engine, out, block);
         waiting_add(engine, out, &block->address, version->cursor);
+        out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
         if (version->shown) shown_note(engine, out, version, block, first.index);
         copies_add(engine, out, held, version);
     }

@@ -1,4 +1,5 @@
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/memory/queued.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 
@@ -25,12 +26,15 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     notes->size = kept * sizeof *all;
     bool set = memcmp(agency_id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0;
     struct bytes word = set ? bytes_of(NULL, 0) : bytes_of_buf(&publication->withheld);
-    if (runs.failed)
-        engine_fail(engine, "out of memory for the list of objects owed to an agency");
-    else
-        owed_add(engine, batch, agency_id,
-                 set ? 0 : OWED_ASKED | (publication->named ? OWED_NAMED : 0) | (publication->exception ? OWED_EXCEPTION : 0), word,
-                 (const struct span *)(void *)runs.data, runs.size / sizeof(struct span));
+    const unsigned flags = OWED_ASKED | (publication->named ? OWED_NAMED : 0) | (publication->exception ? OWED_EXCEPTION : 0);
+    const struct span *list = (const struct span *)(void *)runs.data;
+    const size_t count = runs.size / sizeof *list;
+    if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
+    owed_add(engine, batch, agency_id, set ? 0 : flags, word, list, count);
+    const enum err err = set ? OK : queued_keep(engine, batch, agency_id, list, count);
+    if (err != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "the agency's other nodes will not know which objects wait here for %s: %s",
+                     engine_agency_name(engine, agency_id), err_text(err));
     buf_free(&runs);
 }
 

@@ -222,7 +222,7 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
     if (left_ended(making->engine, head, making->place.cursor + held, &item)) return;
-    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->block)) return;
+    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->place.holder)) return;
     making->stay[index] = true;
     ledger_basis_add(&making->cause, &item, NULL);
     asked_note(making, &item);

@@ -21,7 +21,7 @@ bool successors_restricts(const struct item *earlier, const struct item *later);
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
 
 /* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could
-   then only undo those terms. */
+   then only undo those terms. `block` is the first, because a replacement may have left readers out. */
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
 
 #endif

@@ -226,7 +226,9 @@ void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
         prove_rest(engine, batch, node_id, place.holder, &marked);
         ending_of(engine)->recall_for_lost = true;
         ending_of(engine)->recall_written_ms = cause == RECALL_BY_EXPIRY ? 0 : written_ms;
-        row.count += withdraw_items(engine, batch, &place, &marked, told);
+        engine->counters.objects_withdrawn += withdraw_items(engine, batch, &place, &marked, told);
+        /* Items that were removed here before count too: a receipt for none asks for the block's remains. */
+        for (uint32_t i = 0; i < marked.map_bytes; i++) row.count += (uint64_t)__builtin_popcount(marked.map[i]);
         ending_of(engine)->recall_for_lost = false;
         ending_of(engine)->recall_written_ms = 0;
     }
@@ -235,7 +237,6 @@ void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_
     recall_row_put(batch, node_id, block, &row);
     recall_receipt_say(engine, batch, node_id, &row, row.state);
     recall_await_erased(engine, node_id, block);
-    engine->counters.objects_withdrawn += row.count;
 }
 
 void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],

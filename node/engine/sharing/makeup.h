@@ -67,6 +67,8 @@ void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const s
                        const struct address *address);
 void makeup_history_adopt(struct engine *engine, struct store_batch *batch, const uint8_t group_id[static HASH_BYTES],
                           const struct page_head *head, struct bytes withheld, struct span run);
+/* Queues what users had published again at a retired node, and it had not sent yet. */
+enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 /* Visits the blocks of one of the agency's nodes since this time, the last first, without those that were replaced. False: some of
    its valid entries are not here, or cannot be read. */
 typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);

@@ -15,6 +15,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/memory/siblings.h"
+#include "node/engine/memory/queued.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -192,6 +193,46 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
         if (block->has_readers && !sent_to_agency(engine, &block->readers, id))
             owed_add(engine, batch, id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
     }
+}
+
+struct queue_adopting {
+    struct engine *engine;
+    struct store_batch *batch;
+    const uint8_t *node_id;
+    struct recall_place place;
+};
+
+/* What cannot be read counts as not copied, and is sent once more. */
+static bool was_copied(struct engine *engine, const struct queued *queued, uint32_t index) {
+    struct item_place place = {.seq = queued->seq, .index = index};
+    struct buf places = {0};
+    bool copied = false;
+    memcpy(place.node_id, queued->node_id, NODE_ID_BYTES);
+    if (copied_to(engine, &place, &places) != OK) buf_clear(&places);
+    for (size_t at = 0; at < places.size && !copied; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        copied = sent_to_agency(engine, &address_of(engine, place.node_id, place.seq)->readers, queued->agency_id);
+    }
+    buf_free(&places);
+    return copied;
+}
+
+static void queued_adopt(void *context, const struct queued *queued) {
+    struct queue_adopting *adopting = context;
+    struct engine *engine = adopting->engine;
+    struct recall waiting = {.block = queued->seq}, others = {0};
+    if (memcmp(queued->by, adopting->node_id, NODE_ID_BYTES) != 0) return;
+    for (uint32_t i = 0; i < 8 * queued->map.size; i++)
+        if (queued_has(queued, i) && !was_copied(engine, queued, i)) recall_mark(&waiting, i);
+    if (!withdraw_today(engine, queued->node_id, &waiting)) return;
+    if (!recall_place_find(engine, queued->node_id, waiting.block, &adopting->place)) return;
+    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
+        if (!recall_marked(&waiting, i)) recall_mark(&others, i);
+    recall_remains_owe(engine, adopting->batch, &adopting->place, &others, queued->agency_id, 0);
+}
+
+enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return queued_each(engine, NULL, queued_adopt, &(struct queue_adopting){.engine = engine, .batch = batch, .node_id = node_id});
 }
 
 /* --- what remains of a recalled block ---

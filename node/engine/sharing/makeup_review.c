@@ -115,7 +115,8 @@ static enum err node_adopt(struct adopting *adopting, const struct agency_node *
     uint32_t items;
     for (uint64_t seq = 1; seq <= last; seq++)
         if (store_block(engine->store, node->id, seq, &cursor, &items)) block_again(engine, adopting->batch, node->id, seq);
-    const enum err err = copied_by(engine, node->id, copy_adopt, adopting);
+    enum err err = copied_by(engine, node->id, copy_adopt, adopting);
+    if (err == OK) err = makeup_queue_adopt(engine, adopting->batch, node->id);
     return err != OK ? err : store_read_since(engine->store, reads);
 }
 

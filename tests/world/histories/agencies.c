@@ -230,6 +230,7 @@ bool step_backup(struct run *run, const struct step *step) {
     mesh_start(run, step->slot);
     const bool outbox = mesh_outbox(run, step->slot);
     mesh_must(run, step->slot, "backup %s/%s.%u", run->world->dir, slot_names[step->slot], ++place->backups);
+    place->backed_up = place->node;
     model_backup(&run->model, step->slot, outbox);
     return true;
 }
@@ -264,6 +265,8 @@ bool step_restore(struct run *run, const struct step *step) {
     mesh_settle(run);
     char name[12];
     (void)snprintf(name, sizeof name, "%u", place->backups);
+    /* The backup of an earlier node has none of the lost one's keys. */
+    for (size_t i = 0; place->backed_up != place->node && i < run->block_count; i++) run->blocks[i].openers &= ~BIT(slot);
     from_backup(run, slot, name);
     model_restore(&run->model, slot, world_now_ms(run->world));
     place->lost = false;

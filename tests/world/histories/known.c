@@ -330,22 +330,24 @@ const struct known known_histories[] = {
      "publish b1 o0 amber+strict ac plain; settle; stop a1; days 76; unpin a2 b; start a1; recall b1 o0 value; add a3 "
      "copy; stop a3; settle", CURED},
     {"a correction at a sibling misses a reader of the second sending",
-     "add a3 empty; publish a3 o4 green cd plain; resend a3 o4 bd first; settle; correct a2 o4", OPEN},
+     "add a3 empty; publish a3 o4 green cd plain; resend a3 o4 bd first; settle; correct a2 o4", CURED},
     {"a replacement block puts the earlier of two forms first at a sibling, after 76 days",
-     "publish a1 o01 amber bd plain; publish a1 o0 green d tied; days 76; publish a2 o1 amber+strict bc value", OPEN},
+     "publish a1 o01 amber bd plain; publish a1 o0 green d tied; days 76; publish a2 o1 amber+strict bc value", CURED},
     {"narrowing reaches a hidden group's member, although the version last went to somebody else",
      "group a1 hidden; admit a1 b; admit a1 d; settle; publish b1 o3 red group plain; resend b1 o3 c first; publish b1"
      " o3 green ac value", CURED},
     {"a correction at an added node misses a reader of the second sending",
-     "add a3 empty; settle; publish a2 o2 red b plain; resend a2 o2 d newest; settle; correct a3 o2", OPEN},
-    {"the recall of a publication leaves its tied form at a reader of the group",
+     "add a3 empty; settle; publish a2 o2 red b plain; resend a2 o2 d newest; settle; correct a3 o2", CURED},
+    {"a group keeps its own form, when the publication of a later form with the same date is recalled",
      "group a1 history; admit a1 b; settle; publish b1 o0 green all plain; publish b1 o0 amber group value; publish b1"
-     " o0 green all tied; withdraw b1 o0", OPEN},
+     " o0 green all tied; withdraw b1 o0", CURED},
     {"a reader that was unpinned lacks what remains of a block, if that also went to a group",
      "group a1 plain; admit a1 c; publish a1 o012 red cd plain; unpin a1 d; publish a1 o1 green bc value; resend a1 o2"
-     " group newest; publish a2 o0 amber+strict c plain", OPEN},
+     " group newest; publish a2 o0 amber+strict c plain", CURED},
     {"a share of the earlier of two forms counts at one node, after 76 days",
      "publish c1 o0 amber all plain; publish c1 o0 green ad tied; days 76; share b1 o0 a", OPEN},
+    {"a correction at a sibling misses a reader that is away and waits for a second sending",
+     "stop b1; days 76; publish a1 o0 green c plain; settle; resend a2 o0 b newest; settle; correct a1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

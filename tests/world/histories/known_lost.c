@@ -266,12 +266,12 @@ const struct known lost_histories[] = {
     {"a sibling's copy of a revoked node's object does not go to a member that was suspended at its publication",
      "group a1 history; admit a1 b; admit a1 c; settle; suspend a2 c; settle; stop a1; days 76; publish a2 o1 amber "
      "group plain; settle; resume a2 c; settle; revoke a2", CURED},
-    {"an erased value stays in a payload of a node that is restored twice from one backup",
+    {"a node that is restored twice from one backup only relays what was sealed to the one between",
      "publish b1 o1 green d list; plant a2; backup a2; lose a2; restore a2; resend b1 o1 acd newest; settle; erase a2 "
-     "o1 newest; lose a2", OPEN},
+     "o1 newest; lose a2", CURED},
     {"an erasure at a restored author brings back the version before an expired one",
      "backup c1; publish c1 o13 amber a plain; publish c1 o1 green abd expiring; lose c1; restore c1; erase a2 o3 "
-     "newest; erase c1 o3 first", OPEN},
+     "newest; erase c1 o3 first", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

@@ -55,7 +55,8 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
     for (struct version *version = object->versions; version < object->versions + object->count; version++) {
         unsigned keepers = 0;
         const unsigned seen = model->facts[version->fact].seen;
-        version->outranked |= version->how == HOW_TIED && (!HAS(seen, slot) || (outbox && seen == BIT(slot)));
+        const bool part = HAS(whole->versions[number], version - object->versions);
+        version->outranked |= version->how == HOW_TIED && (part || !HAS(seen, slot) || (outbox && seen == BIT(slot)));
         model_sealed_anew(model, version);
         for (unsigned agency = 0; agency < AGENCIES; agency++) {
             struct claim *claim = &version->claims[agency];
