@@ -15,6 +15,7 @@
 #define WINDOW      64     /* most unacknowledged messages in flight to one node */
 #define WAITING_MAX 100000 /* most messages queued for one node */
 #define ANSWER_MS   30000
+#define PREKEY_MS   1000  /* a new node's prekey comes with its log, just after the link is up */
 #define DIAL_MS     15000 /* pause between attempts to connect to a node with queued messages; doubles up to 32 times this value */
 #define DIALS_MAX   5
 /* if a node is known to be running but has had no link to this one for this long, messages for it are sent through the log
@@ -203,7 +204,7 @@ static void queue_send(struct engine *engine, struct say_queue *queue, uint64_t 
         queue->at++;
     }
     if (sent && !waits) queue->answer_ms = now_ms + ANSWER_MS; /* new messages must not put off the repeat of older ones */
-    queue->due_ms = err == ERR_NO_PREKEY ? now_ms + ANSWER_MS : err == ERR_BUSY || queue->open == 0 ? 0 : queue->answer_ms;
+    queue->due_ms = err == ERR_NO_PREKEY ? now_ms + PREKEY_MS : err == ERR_BUSY || queue->open == 0 ? 0 : queue->answer_ms;
 }
 
 /* Dials a node that has queued messages but no link. False: the node's log has kept growing without a link for longer than LOG_MS,
@@ -379,6 +380,7 @@ void say_answered(struct engine *engine, uint64_t which, const struct frame *fra
     if (!node_id) return;
     struct say_queue *queue = queue_find(says, node_id);
     if (queue) queue->due_ms = says->due_ms = 0;
+    if (frame->type == FRAME_KEY_SIGNED) return; /* the session of the other direction opens no waiting message */
     /* A key also fails if it was encrypted for a prekey that this node has deleted. The peer then sends its messages again, for the
        newest prekey that it knows by then. */
     waiting_sift(engine, ready ? unless_taken : as_failed, node_id);
