@@ -1,5 +1,6 @@
 #include "node/engine/hits/hit_lists.h"
 
+#include "node/base/ids.h"
 #include "crypto/secret.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/hit_link.h"
@@ -14,14 +15,8 @@
 #define RECORD_WORK   32
 #define SIGN_AGAIN_MS 5000
 
-static bool has_id(struct bytes ids, const uint8_t *agency_id) {
-    for (size_t at = 0; at < ids.size; at += AGENCY_ID_BYTES)
-        if (memcmp(ids.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
 bool hit_list_offered_to(const struct hit_list *list, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    return has_id(bytes_of_buf(&list->partners), agency_id);
+    return ids_have_agency(bytes_of_buf(&list->partners), agency_id);
 }
 
 static int member_compare(const void *case_id, const void *member) { return memcmp(case_id, member, CASE_ID_BYTES); }
@@ -173,7 +168,7 @@ bool hit_lists_have_room(const struct engine *engine, const uint8_t case_id[stat
     bool room = others && count < HIT_LISTS_ALL_MAX;
     for (size_t at = 0; room && at < partners.size; at += AGENCY_ID_BYTES) {
         size_t of_one = 0;
-        for (size_t k = 0; k < count; k++) of_one += has_id(bytes_of_buf(&others[k]), partners.data + at);
+        for (size_t k = 0; k < count; k++) of_one += ids_have_agency(bytes_of_buf(&others[k]), partners.data + at);
         room = of_one < HIT_LISTS_MAX;
     }
     for (size_t k = 0; others && k <= HIT_LISTS_ALL_MAX; k++) buf_free(&others[k]);

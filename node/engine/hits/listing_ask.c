@@ -1,4 +1,5 @@
 /* Requests that list a case for partners or withdraw it, and the state of lists and budgets. */
+#include "node/base/ids.h"
 #include "gossip/records/features.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
@@ -107,12 +108,6 @@ enum err hit_ask_answer_here(struct engine *engine, struct client *client, const
 
 /* --- listing --- */
 
-static bool has_id(const struct buf *ids, const uint8_t *agency_id) {
-    for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES)
-        if (memcmp(ids->data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
 static int id_compare(const void *one, const void *other) { return memcmp(one, other, AGENCY_ID_BYTES); }
 
 static bool has_room(const struct engine *engine, const struct case_file *file, enum listing_mode mode, const struct buf *named) {
@@ -122,7 +117,7 @@ static bool has_room(const struct engine *engine, const struct case_file *file, 
     for (const struct listed_partner *partner = listings->partners; partner < listings->partners + listings->partner_count;
          partner++)
         if (memcmp(partner->case_id, file->id, CASE_ID_BYTES) == 0 && listing_offers(partner->mode) &&
-            !has_id(named, partner->agency_id))
+            !ids_have_agency(bytes_of_buf(named), partner->agency_id))
             buf_put_raw(&audience, partner->agency_id, AGENCY_ID_BYTES);
     if (audience.size > 0) qsort(audience.data, audience.size / AGENCY_ID_BYTES, AGENCY_ID_BYTES, id_compare);
     const bool room = audience.size == 0 || hit_lists_have_room(engine, file->id, bytes_of_buf(&audience));

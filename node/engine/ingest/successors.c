@@ -1,5 +1,6 @@
 #include "node/engine/ingest/successors.h"
 
+#include "node/base/ids.h"
 #include "crypto/verify.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/gaps.h"
@@ -103,19 +104,13 @@ struct inheriting {
     uint8_t node_id[NODE_ID_BYTES];
 };
 
-static bool in(struct bytes readers, const uint8_t *node_id) {
-    for (size_t at = 0; at + NODE_ID_BYTES <= readers.size; at += NODE_ID_BYTES)
-        if (memcmp(readers.data + at, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
-}
-
 /* Adds a restored node to the readers of an own epoch that the lost node could read. From then on it must also send receipts for
    recalls, because it holds the lost node's blocks. */
 static bool audience_grow(void *context, const char *key, struct bytes readers) {
     const struct inheriting *inheriting = context;
     struct event event = {.kind = EVENT_AUDIENCE};
     struct buf grown = {0};
-    if (!in(readers, inheriting->lost) || in(readers, inheriting->node_id)) return true;
+    if (!ids_have_node(readers, inheriting->lost) || ids_have_node(readers, inheriting->node_id)) return true;
     buf_put(&grown, readers);
     buf_put_raw(&grown, inheriting->node_id, NODE_ID_BYTES);
     store_batch_meta(inheriting->batch, key, bytes_of_buf(&grown));

@@ -1,5 +1,6 @@
 #include "node/engine/memory/address.h"
 
+#include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/publisher.h"
@@ -48,12 +49,6 @@ enum address_effect address_effect(const struct address *address, uint32_t index
 
 static uint32_t member_mark(const struct roster_member *member) { return get_be32(member->agency_id) ^ (uint32_t)member->since_ms; }
 
-static bool has_agency(struct bytes ids, const uint8_t *agency_id) {
-    for (size_t at = 0; at + AGENCY_ID_BYTES <= ids.size; at += AGENCY_ID_BYTES)
-        if (memcmp(ids.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
 /* Lists the pinned members to which this node sends the block neither now nor later, although the publisher meant them. */
 static struct bytes refused_pack(uint8_t out[static REFUSED_BYTES], const struct engine *engine, const struct draft *draft) {
     const struct group_known *known = groups_find(engine, draft->group_id);
@@ -62,9 +57,9 @@ static struct bytes refused_pack(uint8_t out[static REFUSED_BYTES], const struct
         const struct roster_member *member = &known->group->roster.members[i];
         const uint8_t *id = member->agency_id;
         if (member->removed_ms != 0 || !engine_agency(engine, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
-        if (!exclusion_lets(bytes_of_buf(&draft->withheld), id) || has_agency(bytes_of_buf(&draft->recipients), id) ||
-            has_agency(bytes_of_buf(&draft->away), id) ||
-            has_agency(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), id))
+        if (!exclusion_lets(bytes_of_buf(&draft->withheld), id) || ids_have_agency(bytes_of_buf(&draft->recipients), id) ||
+            ids_have_agency(bytes_of_buf(&draft->away), id) ||
+            ids_have_agency(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), id))
             continue;
         put_be32(out + size, member_mark(member));
         size += sizeof(uint32_t);

@@ -1,5 +1,6 @@
 #include "node/engine/nodes/subject_look.h"
 
+#include "node/base/ids.h"
 #include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/recall/holds.h"
@@ -53,23 +54,17 @@ void subject_look_free(struct subject_look *look) {
 
 /* --- results --- */
 
-static bool stands(const struct buf *list, const uint8_t *one, size_t size) {
-    for (size_t at = 0; at < list->size; at += size)
-        if (memcmp(list->data + at, one, size) == 0) return true;
-    return false;
-}
-
 static void held_found(struct subject_look *look, const struct frame *frame) {
     struct told_held told;
     uint8_t cursor[8], block[BLOCK_BYTES];
     if (!told_held_read(&told, frame->body)) return;
     put_be64(cursor, told.cursor);
     /* Skip an item that the index has already yielded, under any interpretation of the value. */
-    if (stands(&look->cursors, cursor, sizeof cursor)) return;
+    if (ids_have(bytes_of_buf(&look->cursors), cursor, sizeof cursor)) return;
     if (look->part == SUBJECT_INDEX) buf_put_raw(&look->cursors, cursor, sizeof cursor);
     memcpy(block, told.node_id, NODE_ID_BYTES);
     put_be64(block + NODE_ID_BYTES, told.seq);
-    if (!stands(&look->blocks, block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
+    if (!ids_have(bytes_of_buf(&look->blocks), block, sizeof block)) buf_put_raw(&look->blocks, block, sizeof block);
     look->found(look->context, look, frame);
 }
 
@@ -81,7 +76,7 @@ static bool row_concerns(const struct subject_look *look, const struct disclosur
     if (salt.size == DISCLOSURE_SALT_BYTES && subject_in_row(&look->meanings, details, salt.data)) return true;
     if (!subject_row_block(row, details, block, &seq)) return false;
     put_be64(block + NODE_ID_BYTES, seq);
-    return stands(&look->blocks, block, sizeof block);
+    return ids_have(bytes_of_buf(&look->blocks), block, sizeof block);
 }
 
 static void row_found(struct subject_look *look, const struct frame *frame) {

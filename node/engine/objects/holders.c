@@ -1,6 +1,7 @@
 #include "node/engine/objects/holders.h"
 
-#include "node/engine/memory/queued.h"
+#include "node/base/ids.h"
+#include "node/engine/objects/queued.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/owed.h"
@@ -14,16 +15,12 @@ void holders_free(struct holders *holders) {
     buf_free(&holders->withheld);
 }
 
-static bool among(const struct buf *ids, const uint8_t *id, size_t size) {
-    for (size_t at = 0; at + size <= ids->size; at += size)
-        if (memcmp(ids->data + at, id, size) == 0) return true;
-    return false;
+bool holders_agency(const struct holders *holders, const uint8_t *agency_id) {
+    return ids_have(bytes_of_buf(&holders->agencies), agency_id, 8);
 }
 
-bool holders_agency(const struct holders *holders, const uint8_t *agency_id) { return among(&holders->agencies, agency_id, 8); }
-
 bool holders_node(const struct holders *holders, const uint8_t node_id[static NODE_ID_BYTES]) {
-    return among(&holders->nodes, node_id, NODE_ID_BYTES);
+    return ids_have(bytes_of_buf(&holders->nodes), node_id, NODE_ID_BYTES);
 }
 
 bool holders_own(const struct engine *engine, const struct held_version *version) {

@@ -1,3 +1,4 @@
+#include "node/base/ids.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
@@ -33,12 +34,6 @@ static void decision_remember(struct decision *decision, const struct item *item
     decision->type[item->type.size] = 0;
 }
 
-static bool is_away(const struct publication *publication, const uint8_t *agency_id) {
-    for (size_t at = 0; at < publication->away.size; at += AGENCY_ID_BYTES)
-        if (memcmp(publication->away.data + at, agency_id, AGENCY_ID_BYTES) == 0) return true;
-    return false;
-}
-
 /* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. */
 static void decide_each(struct engine *engine, struct publication *publication, const struct policy_object *object,
                         struct policy_facts *facts, struct verdict *out) {
@@ -53,7 +48,7 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
         facts->reader.exception = publication->exception;
         /* A missing key must not lose an acknowledged object. The partner's copy waits for the key. */
-        if (publication->acknowledged && is_away(publication, id)) {
+        if (publication->acknowledged && ids_have_agency(bytes_of_buf(&publication->away), id)) {
             facts->reader.strength |= STRENGTH_PRESHARED;
             facts->reader.strength_there |= STRENGTH_ML_KEM;
         }

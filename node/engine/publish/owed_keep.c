@@ -1,5 +1,5 @@
 #include "node/engine/ownlog/owed.h"
-#include "node/engine/memory/queued.h"
+#include "node/engine/objects/queued.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 

@@ -1,5 +1,6 @@
 #include "node/engine/ownlog/owed.h"
 
+#include "node/base/ids.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/object.h"
@@ -217,7 +218,7 @@ static void sent_find(struct engine *engine, const struct item *item) {
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     const struct owed_sending *sending = &owed_of(engine)->sending;
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->flags & OWED_ANEW) &&
-           !holders_node(&(struct holders){.nodes = sending->holding}, node_id) &&
+           !ids_have_node(bytes_of_buf(&sending->holding), node_id) &&
            !recipients_left_out(engine, sending->publication.list, node_id);
 }
 
@@ -337,10 +338,7 @@ static bool is_queued(struct engine *engine, uint64_t cursor) {
     struct page_head head;
     if (owed_has(engine, agency_id, cursor)) return true;
     if (store_page_head(engine->store, cursor, &head) != OK || sibling_index(engine, head.node_id) == SIZE_MAX) return false;
-    const struct bytes away = address_of(engine, head.node_id, head.seq)->address.away;
-    for (size_t at = 0; at + 8 <= away.size; at += 8)
-        if (memcmp(away.data + at, agency_id, 8) == 0) return true;
-    return false;
+    return ids_have(address_of(engine, head.node_id, head.seq)->address.away, agency_id, 8);
 }
 
 /* Sends one owed item. If a later version restricts it, it goes to no new agency, unless a user has just published it for that

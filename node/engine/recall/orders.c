@@ -1,5 +1,6 @@
 #include "node/engine/recall/orders.h"
 
+#include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/runtime/runtime.h"
@@ -27,12 +28,6 @@ SCHEMA_FOR(order);
 static bool sound(const void *record) { return ((const struct order *)record)->done.size % NODE_ID_BYTES == 0; }
 SCHEMA_WITH(order, 0, sound, IS(1), STR(object_id, 1, ITEM_ID_BYTES_MAX), UINT(modified_ms), UINT(cause), UINT(given_ms),
             STR(reason), BIN(done));
-
-static bool has(struct bytes done, const uint8_t *node_id) {
-    for (size_t at = 0; at < done.size; at += NODE_ID_BYTES)
-        if (memcmp(done.data + at, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
-}
 
 /* Writes the sorted union of two sorted sets. */
 static void join(struct buf *out, struct bytes one, struct bytes other) {
@@ -192,7 +187,7 @@ bool orders_pump(struct engine *engine) {
     for (size_t i = 0; i < records->count && looked < IN_ONE_GO; i++) {
         struct order order;
         struct buf done = {0};
-        if (!order_read(&order, records_at(records, i)) || has(order.done, engine->node_id)) continue;
+        if (!order_read(&order, records_at(records, i)) || ids_have_node(order.done, engine->node_id)) continue;
         if (looked++ == 0) batch = store_batch_new(engine->store);
         if (!batch) return false;
         join(&done, order.done, bytes_of(engine->node_id, NODE_ID_BYTES));
@@ -217,7 +212,8 @@ bool orders_missing(const struct engine *engine, struct bytes object_id, order_m
     /* No node takes so old an order. One that has this node's memory has the end. */
     const bool stale = order.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine);
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
-        if (!node->revoked && !has(order.done, node->id) && !(stale && memory_confirmed(engine, node->id, memory_mark(engine))))
+        if (!node->revoked && !ids_have_node(order.done, node->id) &&
+            !(stale && memory_confirmed(engine, node->id, memory_mark(engine))))
             visit(context, node->id);
     return true;
 }

@@ -70,9 +70,6 @@ bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGEN
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                       const struct recall *recall);
 void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
-/* Did the author recall item `index` of its block `seq`, either in that block or in a later block that republished the item? The
-   answer rests only on the RECALL entries in the author's log. */
-bool reshare_was_recalled(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t index);
 /* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
 bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
 /* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the

@@ -2,6 +2,7 @@
    with what each node was sent, and asks the policy. */
 #include "node/engine/sharing/makeup.h"
 
+#include "node/base/ids.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/owed.h"
@@ -15,7 +16,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/memory/siblings.h"
-#include "node/engine/memory/queued.h"
+#include "node/engine/objects/queued.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -221,7 +222,7 @@ static void queued_adopt(void *context, const struct queued *queued) {
     struct queue_adopting *adopting = context;
     struct engine *engine = adopting->engine;
     struct recall waiting = {.block = queued->seq}, others = {0};
-    if (memcmp(queued->by, adopting->node_id, NODE_ID_BYTES) != 0) return;
+    if (memcmp(queued->node_id, adopting->node_id, NODE_ID_BYTES) != 0) return;
     for (uint32_t i = 0; i < 8 * queued->map.size; i++)
         if (queued_has(queued, i) && !was_copied(engine, queued, i)) recall_mark(&waiting, i);
     if (!withdraw_today(engine, queued->node_id, &waiting)) return;
@@ -246,12 +247,6 @@ struct replaced {
     uint64_t published_ms;
 };
 
-static bool has_node(struct bytes node_ids, const uint8_t *node_id) {
-    for (size_t at = 0; at + NODE_ID_BYTES <= node_ids.size; at += NODE_ID_BYTES)
-        if (memcmp(node_ids.data + at, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
-}
-
 /* Was the agency left out, and may it lack the block? It has fetched all that was published before `fetched_ms`. */
 static bool missed(const struct replaced *replaced, const struct agency *agency, uint64_t fetched_ms) {
     return replaced->published_ms >= fetched_ms && exchange_is_reader(agency, bytes_of_buf(&replaced->before)) &&
@@ -260,8 +255,8 @@ static bool missed(const struct replaced *replaced, const struct agency *agency,
 
 static bool gained_node(const struct replaced *replaced, const struct agency *agency) {
     for (size_t i = 0; i < agency->node_count; i++)
-        if (has_node(bytes_of_buf(&replaced->after), agency->nodes[i].id) &&
-            !has_node(bytes_of_buf(&replaced->before), agency->nodes[i].id))
+        if (ids_have_node(bytes_of_buf(&replaced->after), agency->nodes[i].id) &&
+            !ids_have_node(bytes_of_buf(&replaced->before), agency->nodes[i].id))
             return true;
     return false;
 }
@@ -355,7 +350,7 @@ static bool can_open(struct engine *engine, const uint8_t *node_id, uint64_t seq
     struct buf readers = {0};
     if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0)
         return sent_to_node(&address_of(engine, node_id, seq)->readers, reader);
-    const bool reads = recall_block_readers(engine, seq, &readers) == OK && has_node(bytes_of_buf(&readers), reader);
+    const bool reads = recall_block_readers(engine, seq, &readers) == OK && ids_have_node(bytes_of_buf(&readers), reader);
     buf_free(&readers);
     return reads;
 }

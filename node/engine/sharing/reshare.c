@@ -1,3 +1,4 @@
+#include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/runtime/runtime.h"
@@ -300,10 +301,6 @@ static bool row_passed(struct engine *engine, size_t index, const uint8_t *autho
     return true;
 }
 
-static bool among(const struct buf *agencies, const uint8_t *id) {
-    return exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])agencies->data, agencies->size / AGENCY_ID_BYTES, id);
-}
-
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers) {
     struct share_row row;
@@ -315,7 +312,8 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
     for (size_t at = 0; at < older.size; at += AGENCY_ID_BYTES) {
         const uint8_t *reader = older.data + at;
         if (memcmp(reader, author, AGENCY_ID_BYTES) == 0 || memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
-        if (!among(&current, reader) && !among(readers, reader)) buf_put_raw(readers, reader, AGENCY_ID_BYTES);
+        if (!ids_have_agency(bytes_of_buf(&current), reader) && !ids_have_agency(bytes_of_buf(readers), reader))
+            buf_put_raw(readers, reader, AGENCY_ID_BYTES);
     }
     buf_free(&agencies);
     buf_free(&older);
@@ -330,7 +328,7 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
         uint64_t passed_ms;
         if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &agencies) || passed_ms >= modified_ms) continue;
-        if (pinned && !among(&agencies, reader)) continue;
+        if (pinned && !ids_have_agency(bytes_of_buf(&agencies), reader)) continue;
         row.gone = exchanges_of(engine)->withdrawing = true;
         exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));
     }

@@ -347,7 +347,7 @@ const struct known known_histories[] = {
     {"a share of the earlier of two forms counts at one node, after 76 days",
      "publish c1 o0 amber all plain; publish c1 o0 green ad tied; days 76; share b1 o0 a", OPEN},
     {"a correction at a sibling misses a reader that is away and waits for a second sending",
-     "stop b1; days 76; publish a1 o0 green c plain; settle; resend a2 o0 b newest; settle; correct a1 o0", CURED},
+     "stop b1; days 76; publish a2 o0 green c plain; settle; resend a2 o0 b newest; settle; correct a1 o0", CURED},
     {"history waits half a minute for the first message from an added sibling",
      "group a1 hidden-history; admit a1 b; settle; publish a2 o0 green group plain; add a3 empty; settle; admit a1 d; "
      "settle; leave d1", CURED},

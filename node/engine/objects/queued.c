@@ -1,4 +1,4 @@
-#include "node/engine/memory/queued.h"
+#include "node/engine/objects/queued.h"
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_rows.h"
@@ -9,7 +9,7 @@
 
 #define PREFIX_BYTES 14 /* 6 of the node, and the block */
 
-SCHEMA(queued, IS(1), FIXED(node_id), UINT(seq), BIN(map, 1, BLOCK_ITEMS_MAX / 8), FIXED(agency_id), FIXED(by), UINT(by_seq));
+SCHEMA(queued, IS(1), FIXED(node_id), UINT(seq), BIN(map, 1, BLOCK_ITEMS_MAX / 8), FIXED(agency_id), UINT(head));
 
 static void prefix_put(uint8_t out[static PREFIX_BYTES], const uint8_t *node_id, uint64_t seq) {
     memcpy(out, node_id, PREFIX_BYTES - 8);
@@ -34,25 +34,22 @@ static enum err block_put(struct engine *engine, struct store_batch *batch, stru
 
 enum err queued_keep(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                      const struct span *runs, size_t count) {
-    struct queued queued = {.by_seq = publisher_of(engine)->durable};
+    struct queued queued = {.head = publisher_of(engine)->durable};
     struct recall marked = {0};
     struct page_head head = {0};
     struct spans sorted = {0}; /* so that each block gets one fact */
     enum err err = OK;
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return OK;
     memcpy(queued.agency_id, agency_id, AGENCY_ID_BYTES);
-    memcpy(queued.by, engine->node_id, NODE_ID_BYTES);
+    memcpy(queued.node_id, engine->node_id, NODE_ID_BYTES);
     for (size_t i = 0; err == OK && i < count; i++) err = spans_add(&sorted, runs[i].from, runs[i].until);
     for (size_t i = 0; i < sorted.count; i++)
         for (uint64_t cursor = sorted.list[i].from; err == OK && cursor < sorted.list[i].until; cursor++) {
             if (cursor >= head.cursor + head.item_count) err = store_page_head(engine->store, cursor, &head);
             if (err != OK || cursor < head.cursor) continue; /* it has been removed meanwhile */
-            const struct item_place place = recall_first_place(engine, item_place_of(&head, cursor));
-            if (place.seq != queued.seq || memcmp(place.node_id, queued.node_id, NODE_ID_BYTES) != 0)
-                err = block_put(engine, batch, &queued, &marked);
-            memcpy(queued.node_id, place.node_id, NODE_ID_BYTES);
-            queued.seq = place.seq;
-            recall_mark(&marked, place.index);
+            if (head.seq != queued.seq) err = block_put(engine, batch, &queued, &marked);
+            queued.seq = head.seq;
+            recall_mark(&marked, item_place_of(&head, cursor).index);
         }
     spans_free(&sorted);
     return err == OK || err == ERR_NOT_FOUND ? block_put(engine, batch, &queued, &marked) : err;
@@ -72,8 +69,8 @@ bool queued_has(const struct queued *queued, uint32_t index) {
 static bool fact_visit(void *context, const struct memory_fact *fact) {
     const struct listing *listing = context;
     struct queued queued;
-    if (!queued_read(&queued, fact->value) || memcmp(queued.by, listing->engine->node_id, NODE_ID_BYTES) == 0) return true;
-    if (revocation_hides(listing->engine, queued.by, queued.by_seq)) return true;
+    if (!queued_read(&queued, fact->value) || memcmp(queued.node_id, listing->engine->node_id, NODE_ID_BYTES) == 0) return true;
+    if (revocation_hides(listing->engine, queued.node_id, queued.head)) return true;
     if (!listing->item || queued_has(&queued, listing->item->index)) listing->visit(listing->context, &queued);
     return true;
 }

@@ -1,4 +1,4 @@
-/* queued: stored objects of this agency that a user has published again for a further agency. They wait in one node's queue
+/* queued: a node's own objects that a user has published again there for a further agency. They wait in that node's queue
    (ownlog/owed.h), perhaps for weeks. By these facts the other nodes count that agency as a reader from the start, and send the
    objects if that node is lost. gossip/AGENCY.md 6.3 */
 #ifndef NODE_QUEUED_H
@@ -14,8 +14,7 @@ struct queued {
     uint64_t seq;
     struct bytes map; /* a bit for each item of the block, lowest first */
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint8_t by[NODE_ID_BYTES]; /* the node in whose queue they wait */
-    uint64_t by_seq;           /* its last entry then; the fact is void if a revocation takes that back */
+    uint64_t head; /* the node's last entry then; the fact is void if a revocation takes that back */
 };
 SCHEMA_FOR(queued);
 bool queued_has(const struct queued *queued, uint32_t index);
