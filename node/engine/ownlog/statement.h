@@ -59,7 +59,8 @@ struct statement {
 /* Queues a statement for this node's log. The statement is durable as soon as `batch` is, so it is sent if and only if the data
    that it refers to is stored. With a null batch it is committed at once. Queued statements for the same readers go into one block.
    Agencies that are no longer pinned are left out; if no recipient is left, the statement is dropped. Does not block, and delays no
-   client. Everything is copied. ERR_RANGE (type, record, sizes, label), ERR_FULL (the queue is full), ERR_MEMORY. */
+   client. Everything is copied. ERR_RANGE (type, record, sizes, label), ERR_FULL (the queue is full), ERR_MEMORY.
+   It waits until all its agencies can be sealed to, so use recipients_say for more than one. */
 enum err statement_publish(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
 
 /* A statement that arrived in a block, as it is passed to its handler; the block may be this node's own. The pointers are valid

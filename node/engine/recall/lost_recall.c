@@ -8,6 +8,7 @@
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/engine/objects/object.h"
 
 #include <stdio.h>
@@ -66,7 +67,7 @@ static enum err tell(struct engine *engine, struct store_batch *batch, struct by
                                         .carriage = CARRIAGE_RELAY};
     enum err err = buf_result(&agencies);
     if (err == OK && (!only || only == gossip_agency(engine->gossip, 0) || agencies.size > 0))
-        err = statement_publish(engine, batch, &statement);
+        err = recipients_say(engine, batch, &statement);
     buf_free(&agencies);
     return err;
 }

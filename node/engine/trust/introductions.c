@@ -5,6 +5,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/trust/pins.h"
 #include "node/engine/policy/suspended.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/identity/trust_origin.h"
@@ -238,7 +239,7 @@ static enum err say(struct engine *engine, const char *name, const uint8_t *to, 
                                   .agency_count = count,
                                   .tlp = TLP_AMBER,
                                   .carriage = CARRIAGE_RELAY};
-    if (err == OK) err = statement_publish(engine, NULL, &statement);
+    if (err == OK) err = recipients_say(engine, NULL, &statement);
     card_file_free(&file);
     return err;
 }
