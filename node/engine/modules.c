@@ -25,6 +25,7 @@
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/lapses.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/queued.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
@@ -491,6 +492,7 @@ static const struct message_type messages[] = {
     {SHARE_TYPE, reshare_take, false},
     {SIGHTING_TYPE, topic_hear, false},
     {SIGHTING_TOLD_TYPE, topic_hear, false},
+    {QUEUED_TYPE, NULL, false},
     {LEFT_TYPE, left_take, false},
     {RENEWAL_TYPE, renewal_take, false},
     {INQUIRY_TYPE, topic_hear, false},

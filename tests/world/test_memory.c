@@ -338,12 +338,32 @@ static void test_what_a_revoked_node_has_sent_is_not_sent_again(void **state) {
     world_close(scene.world);
 }
 
+static void test_a_sibling_explains_what_waits_and_what_was_copied(void **state) {
+    (void)state;
+    struct world *world = scene_open(5).world;
+    assert_non_null(strstr(world_must(world, A, "why " ID("2") " c --json"), "\"sent\":\"waits\""));
+    c_return(world);
+    assert_non_null(strstr(world_must(world, A, "why " ID("2") " c --json"), "\"sent\":\"yes\""));
+    assert_non_null(strstr(world_must(world, A, "why " ID("3") " c --json"), "\"sent\":\"no\""));
+    world_close(world);
+}
+
+static void test_a_lost_nodes_recall_waits_for_no_absent_partner(void **state) {
+    (void)state;
+    const struct scene scene = scene_open(6);
+    second_revoke(scene, "");
+    assert_true(world_finds(scene.world, B, "first.example"));
+    world_must(scene.world, A, "recall " ID("1") " --reason wrong");
+    world_run(scene.world, 5 * SECOND);
+    assert_false(world_finds(scene.world, B, "first.example"));
+    world_close(scene.world);
+}
+
 static void test_the_queue_of_a_stolen_node_is_void(void **state) {
     (void)state;
     const struct scene scene = scene_open(4);
     char cut[40];
     (void)snprintf(cut, sizeof cut, "--after %" PRIu64, publisher_of(scene.world->nodes[scene.second].engine)->durable);
-    world_publish(scene.world, scene.second, "planted.example", "amber", "b");
     world_must(scene.world, scene.second, "publish %s --tlp amber --to c",
                world_file(scene.world, "loot.json", OBJECT("3", "third.example")));
     world_run(scene.world, 5 * SECOND);
@@ -365,6 +385,8 @@ int main(void) {
         world_test(test_a_correction_goes_to_who_waits_for_that_object),
         world_test(test_the_queue_of_a_revoked_node_is_sent),
         world_test(test_what_a_revoked_node_has_sent_is_not_sent_again),
+        world_test(test_a_sibling_explains_what_waits_and_what_was_copied),
+        world_test(test_a_lost_nodes_recall_waits_for_no_absent_partner),
         world_test(test_the_queue_of_a_stolen_node_is_void),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

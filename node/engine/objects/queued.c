@@ -3,10 +3,12 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
 
+#define EMPTY_ARRAY  "\x90"
 #define PREFIX_BYTES 14 /* 6 of the node, and the block */
 
 SCHEMA(queued, IS(1), FIXED(node_id), UINT(seq), BIN(map, 1, BLOCK_ITEMS_MAX / 8), FIXED(agency_id), UINT(head));
@@ -34,7 +36,8 @@ static enum err block_put(struct engine *engine, struct store_batch *batch, stru
 
 enum err queued_keep(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                      const struct span *runs, size_t count) {
-    struct queued queued = {.head = publisher_of(engine)->durable};
+    const struct publisher *publisher = publisher_of(engine);
+    struct queued queued = {.head = 1 + (publisher->count > 0 ? publisher->head : publisher->durable)};
     struct recall marked = {0};
     struct page_head head = {0};
     struct spans sorted = {0}; /* so that each block gets one fact */
@@ -52,7 +55,10 @@ enum err queued_keep(struct engine *engine, struct store_batch *batch, const uin
             recall_mark(&marked, item_place_of(&head, cursor).index);
         }
     spans_free(&sorted);
-    return err == OK || err == ERR_NOT_FOUND ? block_put(engine, batch, &queued, &marked) : err;
+    if (err == OK || err == ERR_NOT_FOUND) err = block_put(engine, batch, &queued, &marked);
+    const struct statement mark = {
+        .type = QUEUED_TYPE, .text = bytes_of_text(EMPTY_ARRAY), .tlp = TLP_AMBER, .carriage = CARRIAGE_RELAY};
+    return err == OK && gossip_agency(engine->gossip, 0)->node_count > 1 ? statement_publish(engine, batch, &mark) : err;
 }
 
 struct listing {

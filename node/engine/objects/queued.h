@@ -8,13 +8,15 @@
 #include "node/engine/memory/copied.h"
 
 #define FACT_QUEUED 23 /* a block, a hash of the value: a struct queued */
+/* A statement that says nothing. It gives the act a place in the log, before or after the cut of a revocation. */
+#define QUEUED_TYPE "comity-queued"
 
 struct queued {
     uint8_t node_id[NODE_ID_BYTES]; /* the node and block of the objects */
     uint64_t seq;
     struct bytes map; /* a bit for each item of the block, lowest first */
     uint8_t agency_id[AGENCY_ID_BYTES];
-    uint64_t head; /* the node's last entry then; the fact is void if a revocation takes that back */
+    uint64_t head; /* the node's next entry then; the fact is void if a revocation takes that back */
 };
 SCHEMA_FOR(queued);
 bool queued_has(const struct queued *queued, uint32_t index);

@@ -30,10 +30,8 @@ static const struct message_type *message_type(const struct engine *engine, stru
 
 void statement_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct message_type *message = message_type(engine, seen->item->type);
-    if (message)
-        message->take(engine, batch, seen);
-    else
-        engine->counters.statements_unknown++;
+    if (!message) engine->counters.statements_unknown++;
+    if (message && message->take) message->take(engine, batch, seen);
 }
 
 void statement_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {

@@ -22,11 +22,15 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/blocking/verdicts.h"
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/formats/table/generate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* ASK_WHY: the policy's decision about a stored object for an agency or a local output (an "exit"), with all inputs of the
    decision. */
@@ -111,20 +115,55 @@ static unsigned strength_of(struct engine *engine, const struct page_head *head)
     return strength;
 }
 
-/* "waits": this node will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are those that protect
-   the weakest epoch that carries the object. */
+struct found_sent {
+    enum sent_state best;
+    bool waits;
+    unsigned strength;
+};
+
+/* Otherwise a sibling has worked off its queue: what it has not sent was refused. */
+static bool is_hindered(struct engine *engine, const uint8_t *agency_id) {
+    return recipients_unreachable(engine, agency_id) || sealing_awaits_key(engine, agency_id) ||
+           memory_lagging(engine, MEMORY_UNLINKED, NULL) > 0;
+}
+
+/* Adds what the agency's other nodes have copied or queued, which is not stored here. */
+static void siblings_add(struct engine *engine, const uint8_t *agency_id, struct bytes id, uint64_t modified_ms, bool any_date,
+                         struct found_sent *found) {
+    const struct held_versions held = held_versions(engine, id);
+    struct holders holders = {0};
+    struct buf places = {0};
+    struct item_place place;
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        if (!holders_own(engine, each) || (!any_date && each->version.modified_ms != modified_ms)) continue;
+        if (holders_copies(engine, held, each, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
+        holders_of(engine, held, each->version.modified_ms, NULL, &holders);
+        if (memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) != 0 && !address_retired(engine, each->node_id))
+            found->waits |= holders_agency(&holders, agency_id) && is_hindered(engine, agency_id);
+    }
+    for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        struct page_head head = {.seq = place.seq};
+        memcpy(head.node_id, place.node_id, NODE_ID_BYTES);
+        found->best = MAX(found->best, sent_block(engine, place.node_id, place.seq, agency_id));
+        found->strength &= strength_of(engine, &head);
+    }
+    buf_free(&places);
+    holders_free(&holders);
+}
+
+/* "waits": one of the agency's nodes will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are
+   those that protect the weakest epoch that carries the object. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view) {
     const uint64_t modified_ms = view->item.modified_ms;
     const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
-    enum sent_state best = SENT_NO;
+    struct found_sent found = {SENT_NO, false, STRENGTH_ALL};
     uint64_t *cursors = NULL;
     size_t count = 0;
-    bool waits = false;
-    unsigned strength = STRENGTH_ALL;
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
-    if (store_find_id_all(engine->store, id, &cursors, &count) != OK) best = SENT_UNKNOWN;
+    if (store_find_id_all(engine->store, id, &cursors, &count) != OK) found.best = SENT_UNKNOWN;
     for (size_t i = 0; i < count; i++) {
         struct page_head head;
         struct bytes encoded;
@@ -134,20 +173,21 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
             continue;
         const enum sent_state state = sent_block(engine, head.node_id, head.seq, agency_id);
         const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
-        waits = waits || owed_has(engine, agency_id, cursors[i]);
-        strength &= strength_of(engine, &head);
-        if (state > best) best = state;
+        found.waits = found.waits || owed_has(engine, agency_id, cursors[i]);
+        found.strength &= strength_of(engine, &head);
+        if (state > found.best) found.best = state;
         if (state == SENT_UNKNOWN) hex_encode(sent.ask, bytes_of(head.node_id, 4));
         if (state == SENT_YES && here && sent.block == 0) sent.block = head.seq;
     }
     free(cursors);
-    if (best == SENT_UNKNOWN) {
+    if (found.best == SENT_NO) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
+    if (found.best == SENT_UNKNOWN) {
         sent.sealed_with = "not known here: another node of this agency sealed it";
         return sent;
     }
     sent.ask[0] = 0;
-    sent.state = best == SENT_YES ? "yes" : waits ? "waits" : "no";
-    sent.sealed_with = strength_name(best == SENT_YES ? strength : strength & sealing_agency(engine, agency_id));
+    sent.state = found.best == SENT_YES ? "yes" : found.waits ? "waits" : "no";
+    sent.sealed_with = strength_name(found.best == SENT_YES ? found.strength : found.strength & sealing_agency(engine, agency_id));
     return sent;
 }
 
