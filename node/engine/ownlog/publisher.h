@@ -94,6 +94,7 @@ struct decision {
     bool agreements;                                       /* there is a sharing agreement with at least one recipient */
     char clauses[LEDGER_CLAUSES_MAX][LEDGER_CLAUSE_BYTES]; /* the agreement clauses that cover the item */
     struct verdict verdict;
+    bool split; /* an acknowledged item is refused, although some of its recipients may have it */
 };
 
 /* struct sender describes the user for whom a client publishes, and which stored objects that user may see (publish/sender.h). */

@@ -34,12 +34,15 @@ static void decision_remember(struct decision *decision, const struct item *item
     decision->type[item->type.size] = 0;
 }
 
-/* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. */
+/* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. But an acknowledged
+   object is not lost to the others because an agency that only waits for it is refused: its copy is decided again. */
 static void decide_each(struct engine *engine, struct publication *publication, const struct policy_object *object,
                         struct policy_facts *facts, struct verdict *out) {
     enum carriage carriage = CARRIAGE_RELAY;
-    size_t asked = 0;
+    size_t asked = 0, allowed = 0;
     bool excepted = false;
+    bool barred = false; /* an agency that the block would be sealed to is refused */
+    struct verdict each;
     memset(publication->decision.clauses, 0, sizeof publication->decision.clauses);
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *id = publication->agencies.data + at;
@@ -48,18 +51,25 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         facts->reader.recipients = publication->recipients, facts->reader.named = publication->named;
         facts->reader.exception = publication->exception;
         /* A missing key must not lose an acknowledged object. The partner's copy waits for the key. */
-        if (publication->acknowledged && ids_have_agency(bytes_of_buf(&publication->away), id)) {
+        const bool waits = publication->acknowledged && ids_have_agency(bytes_of_buf(&publication->away), id);
+        if (waits) {
             facts->reader.strength |= STRENGTH_PRESHARED;
             facts->reader.strength_there |= STRENGTH_ML_KEM;
         }
-        policy_decide(out, object, &facts->reader, &facts->context);
+        policy_decide(&each, object, &facts->reader, &facts->context);
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
-        if (!out->allow) return;
-        if (out->carriage == CARRIAGE_DIRECT) carriage = CARRIAGE_DIRECT;
-        if (strcmp(out->rule, POLICY_RULE_EXCEPTION) == 0) excepted = true;
-        ledger_clause_add(publication->decision.clauses, out);
+        if (!barred && (each.allow || !waits || allowed == 0)) *out = each;
+        barred |= !each.allow && !waits;
         asked++;
+        if (barred && !publication->acknowledged) return;
+        if (!each.allow) continue;
+        if (each.carriage == CARRIAGE_DIRECT) carriage = CARRIAGE_DIRECT;
+        if (strcmp(each.rule, POLICY_RULE_EXCEPTION) == 0) excepted = true;
+        ledger_clause_add(publication->decision.clauses, &each);
+        allowed++;
     }
+    publication->decision.split = barred && allowed > 0;
+    if (asked > 0 && !out->allow) return;
     if (asked == 0) {
         /* What is for this agency's own nodes discloses nothing. Any other publication needs a recipient, but stays with its
            author if it has lost them all since it was acknowledged. */

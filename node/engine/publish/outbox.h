@@ -36,6 +36,7 @@ struct outbox {
     uint64_t items, bytes; /* totals of those records */
     uint64_t settled;      /* no record with a lower number is still on its way to the disk */
     uint64_t urgent_end;   /* the records with lower numbers do not wait for the pace */
+    uint64_t singly_end;   /* each partner gets a copy of its own of the records with lower numbers */
     uint64_t last_seq;     /* the last log entry with items from the outbox */
     uint64_t tickets, tickets_durable;
     uint64_t wake_ms; /* when the loop must run again for the outbox, or for a client that waits for it */

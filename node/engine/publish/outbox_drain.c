@@ -48,11 +48,12 @@ static unsigned items_labels(struct bytes items) {
     return labels;
 }
 
-/* Adds the recipients: they get the blocks now, or are owed them if they are away or not pinned, or their group is
-   unconfirmed. Omits the partners that are no longer members, and tells the operator. */
+/* Adds the recipients: they get the blocks now, or are owed them if they are away or not pinned, if their group is
+   unconfirmed, or if the policy now refuses some of them. Omits the partners that are no longer members, and says so. */
 static void audience_again(struct engine *engine, struct publication *publication, struct bytes agencies, unsigned labels) {
     const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     const bool unconfirmed = group && group_unconfirmed(group, engine_wall_ms(engine));
+    const bool singly = outbox_of(engine)->first < outbox_of(engine)->singly_end;
     size_t left_out = 0;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES) {
         size_t index = 0;
@@ -62,7 +63,7 @@ static void audience_again(struct engine *engine, struct publication *publicatio
         const bool reads = index == 0 || !removed(engine, publication, agencies.data + at);
         const size_t before = publication->audience.count;
         const bool pinned = index < gossip_agency_count(engine->gossip);
-        const bool waits = !pinned || (unconfirmed && index > 0);
+        const bool waits = !pinned || ((unconfirmed || singly) && index > 0);
         if (reads && waits) buf_put_raw(&publication->away, agencies.data + at, AGENCY_ID_BYTES);
         if (!reads || !pinned || (!waits && recipients_add(engine, publication, index, NULL) != OK)) left_out++;
         if (index == 0 || publication->audience.count == before) continue;
@@ -204,7 +205,7 @@ static void part_open(struct engine *engine, struct outbox_round *round) {
 }
 
 /* Puts the items of the current merged outbox record into draft blocks. OK: all are in. ERR_DENIED: a key that a recipient requires
-   has gone missing since the recipients were resolved. */
+   has gone missing since the recipients were resolved, or they have to be served one by one. */
 static enum err part_feed(struct engine *engine, struct outbox_round *round) {
     while (round->items_left.left > 0) {
         struct cursor before = round->items_left;
@@ -214,6 +215,10 @@ static enum err part_feed(struct engine *engine, struct outbox_round *round) {
         enum err err = row.flags & OUTBOX_ITEM_KEPT ? items_keep(engine, &round->publication, row.encoded, &verdict)
                                                     : items_publish(engine, &round->publication, row.encoded, row.flags, &verdict);
         if (err == OK && items_key_missing(&verdict)) err = ERR_DENIED;
+        if (err == OK && round->publication.decision.split) {
+            outbox_of(engine)->singly_end = round->end;
+            err = ERR_DENIED;
+        }
         if (err != OK) {
             round->items_left = before;
             return err;
