@@ -2,6 +2,7 @@
 
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/ownlog/owed.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/recall/ending.h"
@@ -142,7 +143,9 @@ static bool is_shared(struct engine *engine, struct list_id list, struct object_
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         if (each->version.passed_on || memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
         if (revocation_hides(engine, each->node_id, each->seq) || standing_ended(ends_of(engine, name), &each->version)) continue;
-        shared = shared || (!list_kept(list) && !list_same(list_of_block(engine, each->node_id, each->seq), list));
+        /* A copy may have been made before its list was known here. Its original tells. */
+        if (!list_kept(list) && !owed_is_copy(engine, each->cursor))
+            shared |= !list_same(list_of_block(engine, each->node_id, each->seq), list);
         if (each->version.written_ms >= *at_ms) *at_ms = each->version.written_ms + 1;
     }
     return shared;

@@ -8,6 +8,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
 
 #include <stdlib.h>
@@ -111,13 +112,19 @@ static bool has_crossed(struct engine *engine, const struct held_version *held) 
            groups_shut_out(engine, group, held->author, head.arrived_ms);
 }
 
+static bool is_list_value(struct engine *engine, const struct held_version *held) {
+    struct object_view view;
+    return object_view_at(engine, &view, held->cursor) == OK && generate_made(held->author, &view.item);
+}
+
 /* An item that crossed its author's removal from the group must not hide the same version if that came in time, or outside the
-   group. */
+   group. A value of a list is the same under any date. */
 static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot, const struct held_version *held) {
     if (!has_crossed(engine, held)) return false;
+    const bool any_date = is_list_value(engine, held);
     for (const struct held_version *other = slot->list; other < slot->list + slot->count; other++)
-        if (other->version.modified_ms == held->version.modified_ms && memcmp(other->author, held->author, AGENCY_ID_BYTES) == 0 &&
-            !has_crossed(engine, other))
+        if ((any_date || other->version.modified_ms == held->version.modified_ms) &&
+            memcmp(other->author, held->author, AGENCY_ID_BYTES) == 0 && !has_crossed(engine, other))
             return true;
     return false;
 }

@@ -101,7 +101,8 @@ static void copies_add(struct engine *engine, struct holders *holders, struct he
     holders->unknown |= holders_copies(engine, held, version, &places) != OK;
     for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
-        readers_add(engine, holders, address_of(engine, place.node_id, place.seq));
+        if (!reshare_was_recalled(engine, place.node_id, place.seq, place.index))
+            readers_add(engine, holders, address_of(engine, place.node_id, place.seq));
     }
     buf_free(&places);
 }

@@ -25,7 +25,9 @@ static bool bars(const struct end *end) { return end->kind != END_DROPPED && end
 static bool covers(struct ends ends, const struct end *end, const struct version *version, bool by_author) {
     if (is_lift(end) || !reaches(end, version->modified_ms, version->written_ms)) return false;
     if (end->at_ms == END_UNDATED && version->written_ms != END_ALL) return false;
-    if (standing_in_force(ends, end)) return version->written_ms < end->at_ms || (by_author && bars(end));
+    /* Only the author itself can bring back what an expired version had replaced. */
+    const bool stale = version->passed_on && end->kind == END_EXPIRED && version->modified_ms < end->modified_ms;
+    if (standing_in_force(ends, end)) return version->written_ms < end->at_ms || stale || (by_author && bars(end));
     if (end->kind == END_IMPLIED) return false;
     /* What was written before the end stays ended. The clock of the node that lifted it may be behind. */
     for (size_t i = 0; i < ends.count; i++)

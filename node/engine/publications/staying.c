@@ -214,8 +214,8 @@ static const struct shown *kept_by(const struct weighing *weighing, const uint8_
 /* Is it the version outside a group, which the agency was sent besides the group's form? It may have left that group. */
 static bool also_sent(const struct weighing *weighing, const struct shown *shown, const struct shown *kept, const uint8_t *id) {
     const struct version *one = &shown->held->version, *other = &kept->held->version;
-    return kept->held->grouped && !shown->held->grouped && one->modified_ms == other->modified_ms && one->tlp == other->tlp &&
-           was_sent(weighing, shown, id);
+    const bool same = (shown->listed || one->modified_ms == other->modified_ms) && one->tlp == other->tlp;
+    return kept->held->grouped && !shown->held->grouped && same && was_sent(weighing, shown, id);
 }
 
 /* Of two versions with one date the later counts, so they are sealed again in their order. */

@@ -354,8 +354,10 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
-    /* Of two versions with one date, the copy that is sealed last would count. */
-    const bool outranked = later.same_date && (later.read != 0 || is_queued(engine, later.newest));
+    /* Of two versions with one date, the copy that is sealed last would count. And a member that is removed while its history is
+       on the way might get the older one alone. */
+    const bool one_only = later.same_date || (later.newest != 0 && (sending->flags & OWED_HISTORY));
+    const bool outranked = one_only && (later.read != 0 || is_queued(engine, later.newest));
     if (!outranked && (due || !later.restricts))
         err = copy_send(engine, &item, encoded, cursor);
     else if (later.read == 0 && !is_queued(engine, later.newest))

@@ -163,17 +163,19 @@ static bool is_first_version(const struct item *item) {
                        jsonpick_string(item->text, "modified", modified, sizeof modified));
 }
 
-/* Does this version count, and may an older one still arrive from a node of its agency that is out of reach? */
+/* Does this version count, and may an older one still arrive from a node of its agency that is out of reach? The author itself
+   must not publish an older one later, so there a sibling's may always be on its way. */
 static bool older_may_come(struct engine *engine, const struct arrived *object) {
     const struct page_head *head = object->head;
     const struct item *item = object->item;
     const struct agency *author = engine_agency(engine, head->agency_id);
     struct gossip_log_view log;
+    const bool own = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
     bool unreached = false;
     for (size_t i = 0; author && i < author->node_count && !unreached; i++) {
         const struct agency_node *node = &author->nodes[i];
         if (memcmp(node->id, head->node_id, NODE_ID_BYTES) == 0 || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        unreached = !node->revoked && !(gossip_log_find(engine->gossip, node->id, &log) && log.linked);
+        unreached = !node->revoked && (own || !(gossip_log_find(engine->gossip, node->id, &log) && log.linked));
     }
     if (!unreached || list_set(kept_list(item)) || is_first_version(item) || generate_made(head->agency_id, item)) return false;
     return !revocation_hides(engine, head->node_id, head->seq) && !object_ended(engine, head, object->cursor, item);
@@ -197,8 +199,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, held, found);
     const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
-    const bool theirs = !author_is_ours(engine, object->head->agency_id);
-    const bool awaits = (expires || theirs) && held.count == 0 && !passed_on && older_may_come(engine, object);
+    const bool awaits = held.count == 0 && !passed_on && older_may_come(engine, object);
     if (held.err == OK && ending->uncovered.size == before && !awaits) return;
     ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
     struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};

@@ -46,6 +46,8 @@ struct ending {
     struct buf uncovered; /* cursors of older versions that may become current when a removal is on disk */
     bool fence_due;       /* hidden versions have returned, so consumers must start over */
     uint64_t fenced_ms;   /* when the fences so far are paid off */
+    /* A search that could not read all pages is repeated at this time, with growing pauses; 0: none has to be. */
+    uint64_t search_again_ms, search_pause_ms;
 };
 MODULE_STATE(ending);
 

@@ -22,10 +22,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define JOBS_MAX     4096 /* in one step */
 #define SEARCH_ITEMS 4096 /* in one round */
 #define RETRY_MS     10000
+#define PAUSE_MAX_MS (24ull * 3600 * 1000)
 #define SOON_MS      50
 #define FENCES_FREE  3 /* after these, one in FENCE_MS */
 #define FENCE_MS     (10 * 60 * 1000ull)
@@ -312,17 +314,28 @@ static void own_end(struct engine *engine) {
 static void search_go_on(struct engine *engine) {
     struct ending *ending = ending_of(engine);
     struct object_view view;
-    if (ending->search_at == 0) engine_settle(engine); /* what arrives from now on is compared on arrival */
+    if (ending->search_at == 0) {
+        engine_settle(engine); /* what arrives from now on is compared on arrival */
+        ending->search_again_ms = 0;
+    }
     struct store_batch *batch = store_batch_new(engine->store);
     struct walk walk = {.engine = engine, .after = ending->search_at, .past_damage = true, .items_max = SEARCH_ITEMS};
     const uint64_t jobs = ending->next;
     if (!batch) return;
     while (walk_next(&walk, &view)) ending_arrived(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
+    if (walk.missed != 0 && ending->search_again_ms == 0) {
+        ending->search_pause_ms = MIN(2 * ending->search_pause_ms + RETRY_MS, PAUSE_MAX_MS);
+        ending->search_again_ms = engine_monotonic_ms(engine) + ending->search_pause_ms;
+    }
     walk_leave(&walk);
     ending->search_at = walk.done ? 0 : walk.after;
     ending->searches -= walk.done;
-    if (ending->searches == 0) store_batch_meta_delete(batch, META_ENDING_SEARCH);
-    if (ending->searches == 0 || ending->next > jobs)
+    const bool over = ending->searches == 0 && ending->search_again_ms == 0;
+    if (over) {
+        store_batch_meta_delete(batch, META_ENDING_SEARCH);
+        ending->search_pause_ms = 0;
+    }
+    if (over || ending->next > jobs)
         store_commit(engine->store, batch, 0);
     else
         store_batch_free(batch);
@@ -358,6 +371,8 @@ void ending_work(struct engine *engine) {
     if (ending->retry_ms > now_ms) engine_wake_at(engine, ending->retry_ms);
     if (ending->retry_ms != 0 && ending->retry_ms <= now_ms && !ending->task.active)
         ending->retry_ms = ending->failed = ending->removed = ending->recalled = 0;
+    if (ending->search_again_ms > now_ms) engine_wake_at(engine, ending->search_again_ms);
+    if (ending->searches == 0 && ending->search_again_ms != 0 && ending->search_again_ms <= now_ms) ending->searches = 1;
     if (ending->searches > 0) search_go_on(engine);
     if ((ending->fence_due || ending->uncovered.size > 0) && !recalls_of(engine)->writing) fence_set(engine);
     if (ending->removed < ending->next && !recalls_of(engine)->writing) {

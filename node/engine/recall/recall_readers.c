@@ -122,6 +122,9 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
 static enum err unpinned_readers_add(struct listing *listing, struct own_block block) {
     struct sent_readers sent = {0};
     enum err err = sent_readers(listing->engine, block.node_id, block.seq, &sent);
+    if (err == ERR_NOT_FOUND) /* a replacement that was made after the backup has the readers of its first block */
+        err = sent_readers(listing->engine, block.node_id, recall_first_block(listing->engine, block.node_id, block.seq, NULL),
+                           &sent);
     for (const struct sent_reader *reader = sent.list; err == OK && reader < sent.list + sent.count; reader++) {
         const struct agency *agency = agency_of(listing->engine, reader->node_id);
         const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;

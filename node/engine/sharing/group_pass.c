@@ -76,12 +76,14 @@ static uint64_t published_by(const struct passing *passing, const struct object_
     return written_by(passing->engine, written_ms);
 }
 
-/* Is there a stricter version, or a later one for the group? A member that may not have that one has lost this one too. */
-static bool is_replaced(const struct passing *passing) {
+/* Is there a stricter version, or a later one for the group? A member that may not have that one has lost this one too. Only a
+   version that arrived before the cursor `until` counts. */
+static bool is_replaced(const struct passing *passing, uint64_t until) {
     const struct sharing *sharing = &passing->sharing;
     const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
-    if (current && current->version.tlp > sharing->item.tlp) return true;
-    if (!current || !current->grouped || memcmp(current->group_id, passing->known->id, HASH_BYTES) != 0) return false;
+    if (!current || current->cursor >= until) return false;
+    if (current->version.tlp > sharing->item.tlp) return true;
+    if (!current->grouped || memcmp(current->group_id, passing->known->id, HASH_BYTES) != 0) return false;
     return current->version.modified_ms > sharing->item.modified_ms || current->version.tlp != sharing->item.tlp;
 }
 
@@ -144,7 +146,8 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     }
     const bool old = cursor < passing->known->pass_old_until;
     passing->first_ms = err == OK ? published_by(passing, &view) : 0;
-    size_t count = err == OK && !(old && is_replaced(passing)) ? readers_find(passing, &view, old, readers, &carriage) : 0;
+    const bool due = err == OK && !is_replaced(passing, old ? UINT64_MAX : cursor);
+    size_t count = due ? readers_find(passing, &view, old, readers, &carriage) : 0;
     if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
     if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
     if (err == OK && !versions_single(engine, &sharing->item))

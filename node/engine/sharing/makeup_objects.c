@@ -383,7 +383,8 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         const bool self = memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0;
         /* A lost node is revoked only after its restore. */
-        const bool lost = node->revoked || (agency == own && !sibling_linked(engine, node->id));
+        const bool back = node_id && memcmp(node->id, node_id, NODE_ID_BYTES) == 0;
+        const bool lost = node->revoked || (agency == own && !back && !sibling_linked(engine, node->id));
         if ((self || lost) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
     }
     if (!whole || returned.failed)

@@ -148,24 +148,25 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
     }
 }
 
-/* Finds the item in which this node passed an object on. The index lists that item under the id of the object inside it.
-   ERR_NOT_FOUND: it is gone, or another node of this agency sent it; *elsewhere then gets the cursor of that node's item. */
-static enum err carrier_find(struct engine *engine, const struct share_row *row, uint64_t *cursor, struct page_head *head,
-                             struct item *item, uint64_t *elsewhere) {
+/* Is the item at `cursor` one in which this agency passed the row's object on? */
+static bool is_carrier(struct engine *engine, const struct share_row *row, uint64_t cursor, struct page_head *head,
+                       struct item *item) {
+    struct bytes encoded;
+    return store_item(engine->store, cursor, head, item, &encoded) == OK && bytes_equal(item->id, row->share_id) &&
+           memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+/* Finds such an item. The index lists it under the id of the object inside. `any`: also another own node's. */
+static bool carrier_find(struct engine *engine, const struct share_row *row, bool any, struct page_head *head, struct item *item) {
     uint64_t *cursors;
     size_t count;
-    enum err err = store_find_id_all(engine->store, row->object_id, &cursors, &count);
-    *cursor = 0;
-    for (size_t i = 0; err == OK && i < count && *cursor == 0; i++) {
-        struct bytes encoded;
-        if (store_item(engine->store, cursors[i], head, item, &encoded) != OK || !bytes_equal(item->id, row->share_id)) continue;
-        if (memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0)
-            *cursor = cursors[i];
-        else if (memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
-            *elsewhere = cursors[i];
-    }
+    bool found = false;
+    if (store_find_id_all(engine->store, row->object_id, &cursors, &count) != OK) count = 0;
+    for (size_t i = 0; i < count && !found; i++)
+        found =
+            is_carrier(engine, row, cursors[i], head, item) && (any || memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0);
     free(cursors);
-    return err == OK && *cursor == 0 ? ERR_NOT_FOUND : err;
+    return found;
 }
 
 /* Recalls another own node's share in its place, if that node is lost. ERR_BUSY: it may still do so itself. */
@@ -180,13 +181,20 @@ static enum err lost_carrier_end(struct engine *engine, const struct share_row *
     return OK;
 }
 
+/* Adds every item with the row's share: after a crash a statement may stand in the log twice. */
 static enum err carrier_add(struct engine *engine, struct recall_task *task, const struct share_row *row) {
-    struct page_head head;
-    struct item item;
-    uint64_t cursor, elsewhere = 0;
-    enum err err = carrier_find(engine, row, &cursor, &head, &item, &elsewhere);
-    if (err == ERR_NOT_FOUND && elsewhere != 0) return lost_carrier_end(engine, row, elsewhere);
-    return err == OK ? recall_task_add(engine, task, cursor) : err;
+    uint64_t *cursors;
+    size_t count;
+    enum err err = store_find_id_all(engine->store, row->object_id, &cursors, &count);
+    for (size_t i = 0; err == OK && i < count; i++) {
+        struct page_head head;
+        struct item item;
+        if (!is_carrier(engine, row, cursors[i], &head, &item)) continue;
+        const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
+        err = here ? recall_task_add(engine, task, cursors[i]) : lost_carrier_end(engine, row, cursors[i]);
+    }
+    free(cursors);
+    return err;
 }
 
 /* Deletes this node's records of the shares (objects that it passed on) that it has now recalled. */
@@ -282,14 +290,10 @@ static bool row_passed(struct engine *engine, size_t index, const uint8_t *autho
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
-    struct bytes encoded;
-    uint64_t cursor, elsewhere = 0;
     if (!share_row_read(row, records_at(share_rows_of(engine), index)) || row->gone || !bytes_equal(row->object_id, id))
         return false;
     if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0) return false;
-    enum err err = carrier_find(engine, row, &cursor, &head, &item, &elsewhere);
-    if (err == ERR_NOT_FOUND && any && elsewhere != 0) err = store_item(engine->store, elsewhere, &head, &item, &encoded);
-    if (err != OK || share_read(&facts, &original, item.text) != OK) return false;
+    if (!carrier_find(engine, row, any, &head, &item) || share_read(&facts, &original, item.text) != OK) return false;
     *modified_ms = original.modified_ms;
     const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
     buf_clear(agencies);

@@ -132,6 +132,17 @@ const struct known allowed_histories[] = {
     {"`only-node`: an author serves a restored reader before it is lost",
      "group a1 history; admit a1 c; admit a1 d; backup c1; backup d1; settle; publish c1 o2 amber group plain; lose "
      "d1; stop c1; restore d1; lose c1", false},
+    {"a new member of a hidden group keeps the stricter of two forms",
+     "group b1 hidden-history; admit b1 c; settle; publish c1 o1 amber a plain; publish c1 o1 green group tied; "
+     "settle; admit b1 a", false},
+    {"an added node publishes only when it has caught up",
+     "publish c1 o2 amber+strict ad plain; wait 1500; correct c1 o2; add a3 copy; publish a3 o6 amber c plain; settle;"
+     " recall a2 o6 id", false},
+    {"a recall crosses a sibling's new version after a publication's recall",
+     "group a1 history; admit a1 b; settle; publish a2 o12 amber group plain; publish a1 o1 green all value; recall a2"
+     " o2 filter; wait 15; publish a2 o1 green all plain; withdraw a1 o2; recall a1 o1 id", false},
+    {"a copy of the stricter form crosses a sibling's weaker one",
+     "publish a2 o13 amber all plain; unpin a2 c; settle; erase a1 o1 newest; pin a1 c; publish a1 o3 green cd tied", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -351,6 +351,35 @@ const struct known known_histories[] = {
     {"history waits half a minute for the first message from an added sibling",
      "group a1 hidden-history; admit a1 b; settle; publish a2 o0 green group plain; add a3 empty; settle; admit a1 d; "
      "settle; leave d1", CURED},
+    {"an acknowledged object is dropped for all because one reader is barred",
+     "publish a1 o2 green all plain; agree a1 b; crash a1 0; start a1; publish a1 o2 red bcd retained", CURED},
+    {"a value that crossed a removal hides the same value for all",
+     "group b1 history; admit b1 a; publish a1 o3 green all list; settle; resend a2 o3 group first; remove b1 a", CURED},
+    {"a member that is removed at once gets an old version alone",
+     "group b1 history; admit b1 c; publish b1 o01 amber group plain; publish b1 o1 amber+strict group value; settle; "
+     "publish b1 o1 amber group plain; admit b1 a; remove b1 a; publish b1 o0 red group value", CURED},
+    {"the search for a sibling's end skips unreadable pages",
+     "edition a1 o34 bd first; settle; crash a2 5; unreadable a1 pages; edition a2 o3 bcd first; settle", CURED},
+    {"a copy keeps a value on its list",
+     "edition a2 o3 d first; unpin a2 c; stop a2; days 76; edition a1 o1 b first; cut a2 a1; start a2; settle", CURED},
+    {"an admin that passed an object on twice never confirms its recall",
+     "group a1 hidden-history; admit a1 b; admit a1 d; settle; publish b1 o012 amber+strict group plain; wait 250; "
+     "wait 35; crash a1 6; publish b1 o1 red group value; settle; withdraw b1 o0", CURED},
+    {"a share that a crash has doubled survives an erasure",
+     "group b1 history; admit b1 d; publish b1 o2 red ad plain; settle; crash d1 12; request b1 o2 d; share d1 o2 c; "
+     "start d1; settle; erase b1 o2 first", CURED},
+    {"the readers of a recalled original count as having its copy",
+     "edition a1 o45 bc first; settle; stop a1; days 76; edition a2 o4 cd first; start a1; edition a1 o5 bcd first; "
+     "edition a2 o45 cd first", CURED},
+    {"a value stays only in the form of a group that its author has left",
+     "group a1 history; admit a1 b; admit a1 c; publish b1 o4 green all list; settle; resend b1 o4 group newest; "
+     "resend b1 o4 c newest; leave b1; withdraw b1 o4", CURED},
+    {"an admin passes on a version that was replaced",
+     "group b1 hidden-history; admit b1 a; admit b1 d; settle; publish a2 o6 amber group plain; agree a1 b; publish a2"
+     " o6 amber group plain; settle; terminate b1 a; resend a1 o6 group first; wait 35", CURED},
+    {"an old version is published again after the end of a group",
+     "group b1 history; admit b1 a; settle; publish a1 o1 red group plain; stop a2; wait 250; start a2; publish a2 o1 "
+     "amber group revoked; close b1; settle; resend a2 o1 bcd first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

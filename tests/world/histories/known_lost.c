@@ -272,6 +272,12 @@ const struct known lost_histories[] = {
     {"an erasure at a restored author brings back the version before an expired one",
      "backup c1; publish c1 o13 amber a plain; publish c1 o1 green abd expiring; lose c1; restore c1; erase a2 o3 "
      "newest; erase c1 o3 first", CURED},
+    {"a restored author forgets an unpinned reader of a replacement",
+     "group b1 hidden-history; admit b1 c; publish b1 o01 amber ad plain; backup b1; publish b1 o0 red group value; "
+     "lose b1; restore b1; unpin b1 d; recall b1 o1 filter; settle", CURED},
+    {"a share brings back what an expired version had replaced",
+     "settle; backup c1; settle; publish c1 o1 amber+strict ab plain; settle; settle; backup b1; settle; publish c1 o1"
+     " amber abd expiring; lose c1; restore c1; lose b1; restore b1; share b1 o1 a", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

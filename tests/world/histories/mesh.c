@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/base/folder.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 
 #include <assert.h>
@@ -154,6 +155,13 @@ static bool facts_arriving(const struct run *run) {
     return false;
 }
 
+/* A restored node publishes only when it has caught up. */
+static bool outbox_replaying(struct run *run) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (mesh_links(run, slot) && mesh_node(run, slot)->engine->replaying && mesh_outbox(run, slot)) return true;
+    return false;
+}
+
 /* Waits for the links that can be, and then for some exchanges over them. Only links that lasted that long count. */
 void mesh_settle(struct run *run) {
     unsigned links[SLOTS];
@@ -165,6 +173,7 @@ void mesh_settle(struct run *run) {
         if (links[slot] && mesh_node(run, slot)->slow_ms > slowest_ms) slowest_ms = mesh_node(run, slot)->slow_ms;
     }
     for (int i = 0; i < 40 && facts_arriving(run); i++) world_run(run->world, SECOND);
+    for (int i = 0; i < 90 && outbox_replaying(run); i++) world_run(run->world, SECOND);
     world_run(run->world, 6 * SECOND + 30 * slowest_ms);
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         links[slot] &= disk_harmed(run, slot) ? 0 : mesh_links(run, slot);

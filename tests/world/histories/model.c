@@ -128,6 +128,9 @@ void model_publish(struct model *model, unsigned slot, unsigned number, const st
     address(model, slot, version->fact, version, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     enum exemption doubt = informed(model, BIT(slot), object) ? version->claims[object->author].unsure : EXEMPT_RACE;
     if (version->how == HOW_TIED) doubt = EXEMPT_SAME_DATE;
+    EACH_AGENCY (agency) /* a new pin makes the node of the earlier form send it once more */
+        if (version->how == HOW_TIED && version->label < version[-1].label && version[-1].slot != slot)
+            version->outranked |= !model_informed(model, BIT(version[-1].slot), TOPIC_PIN(object->author, agency), object->author);
     for (struct version *older = object->versions; older < version; older++)
         EACH_AGENCY (agency) {
             struct claim *claim = &older->claims[agency];
@@ -248,6 +251,9 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
         const struct claim *admin = &version->claims[model->group.admin];
         if (way == WAY_GROUP && relayed(model, object->author) && admin->unsure && !(admin->slots & slots_of(model->group.admin)))
             exemption = admin->unsure;
+        if (way == WAY_GROUP && relayed(model, object->author) && version->how == HOW_TIED && version->label < version[-1].label &&
+            version[-1].claims[whom].ways)
+            exemption = EXEMPT_SAME_DATE;
         if (version->how == HOW_TIED && !all_know) exemption = EXEMPT_RACE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);

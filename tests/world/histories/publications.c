@@ -74,7 +74,8 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
             if (keeps) claim->sent = fact;
         }
         if (keepers == 0) version->claims[object->author].may_end = doubt ? doubt : EXEMPT_SHARED_PART;
-        version->claims[object->author].sent = version->fact = fact;
+        version->claims[object->author].sent = fact;
+        if (HAS(seen, slot)) version->fact = fact;
         version->again = true; /* it may go and come back */
         version->slot = slot;
     }
