@@ -18,7 +18,8 @@ static void sent_put(struct buf *out, struct bytes sent, struct bytes to, bool a
     buf_put_text(out, bytes_equal_text(sent, "no") ? "Not published to " : "Published to ");
     put_safe(out, to);
     if (bytes_equal_text(sent, "waits"))
-        buf_put_text(out, ", which is offline or lacks a required key: it receives this later (`comity matter list`)");
+        buf_put_text(out, allow ? ", which is offline: it receives this when it is back"
+                                : ", but not sent yet: it goes there only if the policy allows that by then");
     if (bytes_equal_text(sent, "no") && allow) {
         buf_put_text(out, ": publish its file again with --to ");
         put_safe(out, to);

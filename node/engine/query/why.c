@@ -304,7 +304,8 @@ static enum err answer(struct engine *engine, struct client *client, const struc
     if (rows.count > 0) return OK;
     return server_refuse(client, ERR_NOT_FOUND, "%s",
                          stixid_type(id).size > 0
-                             ? "no object with this id is stored here; `comity get ID` shows whether it was recalled"
+                             ? "no object with this id is stored here; `comity get ID` shows whether it was recalled, and "
+                               "`comity status` whether objects still wait in the outbox"
                              : "this is not an object id, and names no object that fits here; `comity search VALUE` shows ids");
 }
 
