@@ -380,6 +380,14 @@ const struct known known_histories[] = {
     {"an old version is published again after the end of a group",
      "group b1 history; admit b1 a; settle; publish a1 o1 red group plain; stop a2; wait 250; start a2; publish a2 o1 "
      "amber group revoked; close b1; settle; resend a2 o1 bcd first", CURED},
+    {"only one node gets the object of an author that was long away",
+     "publish b1 o0 green all plain; stop b1; days 76; settle; days 31; start b1; settle; settle; days 76", OPEN},
+    {"a corrected version goes to a new reader after a crash in the correction",
+     "publish a2 o0 amber c plain; settle; crash a1 2; correct a1 o0; settle; resend a2 o0 b first", OPEN},
+    {"a pin stays removed at a sibling after a crash",
+     "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", OPEN},
+    {"an added node gets a corrected version that is published again",
+     "publish a1 o5 green all plain; settle; correct a2 o5; add a3 empty; settle; resend a2 o5 d first", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -278,6 +278,21 @@ const struct known lost_histories[] = {
     {"a share brings back what an expired version had replaced",
      "settle; backup c1; settle; publish c1 o1 amber+strict ab plain; settle; settle; backup b1; settle; publish c1 o1"
      " amber abd expiring; lose c1; restore c1; lose b1; restore b1; share b1 o1 a", CURED},
+    {"a group's object stays after a crash in its closing",
+     "two-persons a1; group a1 hidden-history; admit a1 b; publish a1 o0 red group plain; crash a1 4; close a1", OPEN},
+    {"a reader that is restored twice lacks the rest of a group's block",
+     "group b1 history; admit b1 a; publish b1 o23 red group plain; backup d1; plant d1; admit b1 d; lose d1; restore "
+     "d1; recall b1 o3 value; lose d1", OPEN},
+    {"a reader that is restored twice lacks a list's value",
+     "edition a1 o6 bd first; edition a1 o56 d first; publish c1 o1 green d plain; backup b1; stop a1; lose b1; "
+     "edition a1 o0156 bc first; restore b1; lose b1; edition a1 o1 cd first; crash a1 4; recall c1 o1 filter; restore"
+     " b1", OPEN},
+    {"a node that is restored twice while unpinned lacks the rest of a block",
+     "backup c1; add b2 empty; lose c1; publish b1 o123 red ac plain; backup a2; unpin b2 a; restore c1; recall b1 o2 "
+     "id; lose a2; restore a2; lose a2; publish b2 o3 green c value", OPEN},
+    {"a recall in a revoked node's name is complete without a restored reader",
+     "publish a1 o5 green all plain; revoke a1; backup d1; lose d1; recall a2 o5 id; stop a2; restore d1; settle; stop"
+     " d1; start a2; edition a2 o5 b first; settle", OPEN},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
