@@ -1,4 +1,5 @@
 """live: what the stories of the live feed share: nodes with one, a client that speaks the protocol word by word, and those that ship."""
+import contextlib
 import json
 import os
 import re
@@ -70,7 +71,9 @@ class Session:
             self.say("hello", 1, subscription, list(position) if position is not None else None, credit)
 
     def say(self, *words):
-        self.socket.send(msgpack.packb(list(words)))
+        """After a refused handshake the socket has no peer and never dials again: a send that may wait would wait for ever."""
+        with contextlib.suppress(zmq.Again):
+            self.socket.send(msgpack.packb(list(words)), zmq.NOBLOCK)
 
     def next(self, seconds=20):
         """The next message, or None."""

@@ -77,6 +77,22 @@ def steady(place):
 
 
 @story
+def admitted_late(place):
+    """Both clients that ship try again after a refusal."""
+    if zmq is None:
+        skip("python3-zmq or python3-msgpack is not installed")
+    a, b = live_mesh(place, "agency.a", "agency.b")
+    a.publish_good([indicator("early.example")], "TLP:GREEN", [b])
+    clients = [Client(b, Keys(b, language), language).start() for language in ("python", "c")]
+    must(lambda: b.status()["live"]["refused"] >= 2, 20, "both are refused", b.status)
+    for client in clients:
+        client.keys.admit(b)
+    for client in clients:
+        must(client.ids, 30, "once admitted, a client gets the object", client.said)
+        client.kill()
+
+
+@story
 def strangers(place):
     """Nobody enters without a key that was let in, or says what is no message; a client is bound to its subscriptions."""
     if zmq is None:

@@ -4,7 +4,7 @@
 live_client.py tcp://HOST:PORT SERVER-KEY KEY-FILE SUBSCRIPTION POSITION-FILE
 SERVER-KEY: as `comity client show` prints it. KEY-FILE: made by `comity client keygen`. SUBSCRIPTION: "" for all that may be seen.
 """
-import json, os, sys, time
+import contextlib, json, os, sys, time
 import msgpack, zmq, zmq.auth
 
 CREDIT, QUIET_MS, DEAD = 1000, 3000, 5  # messages at a time; after so long a sign of life; after so many the server is gone
@@ -26,13 +26,18 @@ def line(kind, fields):
     return {"at": fields[:2], "author": fields[4], "label": fields[3], **told}
 
 
+def say(socket, *words):
+    with contextlib.suppress(zmq.Again):  # refused: ZeroMQ does not dial again, so a send that may wait would wait for ever
+        socket.send(msgpack.packb(words), zmq.NOBLOCK)
+
+
 def follow(socket):
     position = json.load(open(position_file)) if os.path.exists(position_file) else [0, 0]  # from the beginning
-    socket.send(msgpack.packb(["hello", 1, subscription, position, CREDIT]))
+    say(socket, "hello", 1, subscription, position, CREDIT)
     taken, quiet, said = 0, 0, time.monotonic()
     while quiet < DEAD:
         if not socket.poll(QUIET_MS):
-            socket.send(msgpack.packb(["still"]))
+            say(socket, "still")
             quiet += 1
             continue
         kind, *fields = msgpack.unpackb(socket.recv())
@@ -44,7 +49,7 @@ def follow(socket):
         position_save(fields[:2])
         quiet, taken = 0, taken + (kind in ("object", "withdrawn"))
         if taken >= CREDIT // 2 or kind == "still" or time.monotonic() - said > QUIET_MS / 1000:  # a sign of life in a slow flow
-            socket.send(msgpack.packb(["ack", fields[0], fields[1], taken]))
+            say(socket, "ack", fields[0], fields[1], taken)
             taken, said = 0, time.monotonic()
     return True
 

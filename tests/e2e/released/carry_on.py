@@ -1,10 +1,14 @@
 """carry_on FILE [ARGUMENT...]: runs a file of stories with the lib.py of its own tree. A failed check whose text is in the JSON
 list COMITY_ACCEPTED is printed as failed, but does not end its story, so the checks behind it still count."""
+import contextlib
+import faulthandler
 import importlib
 import json
 import os
 import runpy
 import sys
+
+STUCK_SECONDS = 900
 
 sys.argv.pop(0)
 sys.path[0:1] = [os.path.dirname(os.path.abspath(sys.argv[0])), os.path.abspath("tests/e2e")]
@@ -20,5 +24,15 @@ def check(condition, text, *details):
             raise
 
 
+def say(session, *words):
+    """As today's live.Session.say. The old one waits for ever if a stranger is refused before it has said hello."""
+    with contextlib.suppress(live.zmq.Again):
+        session.socket.send(live.msgpack.packb(list(words)), live.zmq.NOBLOCK)
+
+
 setattr(lib, "check", check)
+with contextlib.suppress(ImportError):  # without pyzmq those stories skip
+    live = importlib.import_module("live")
+    live.Session.say = say
+faulthandler.dump_traceback_later(STUCK_SECONDS, exit=True)
 runpy.run_path(sys.argv[0], run_name="__main__")
