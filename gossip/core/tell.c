@@ -83,7 +83,8 @@ void tell_trust_compare(struct gossip *gossip, struct link *link) {
     if (!link->trust_heard) return;
     trust_sum(gossip, link, false, sum);
     bool same = memcmp(sum, link->trust_sum, WIRE_DIGEST_BYTES) == 0;
-    if (!same && link->generation_tags != gossip->peers.generation) tags_send(gossip, link);
+    /* TAGS that overtook their TRUST would be answered with a digest that this node ignores. */
+    if (!same && !link->trust_due_ms && link->generation_tags != gossip->peers.generation) tags_send(gossip, link);
     if (same) link->generation_heard = link->trust_heard;
     link->same = same;
     if (!tables_keep(gossip, link)) gossip->actions->failed = true;

@@ -385,7 +385,7 @@ const struct known known_histories[] = {
     {"a corrected version goes to a new reader after a crash in the correction",
      "publish a2 o0 amber c plain; settle; crash a1 2; correct a1 o0; settle; resend a2 o0 b first", OPEN},
     {"a pin stays removed at a sibling after a crash",
-     "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", OPEN},
+     "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", CURED},
     {"an added node gets a corrected version that is published again",
      "publish a1 o5 green all plain; settle; correct a2 o5; add a3 empty; settle; resend a2 o5 d first", OPEN},
 };
