@@ -387,7 +387,7 @@ const struct known known_histories[] = {
     {"a pin stays removed at a sibling after a crash",
      "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", CURED},
     {"an added node gets a corrected version that is published again",
-     "publish a1 o5 green all plain; settle; correct a2 o5; add a3 empty; settle; resend a2 o5 d first", OPEN},
+     "publish a1 o5 green all plain; settle; correct a2 o5; add a3 empty; settle; resend a2 o5 d first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
