@@ -346,7 +346,8 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const struct secrecy secrecy = found ? act_secrecy(out) : secrecy_unknown();
     if (!found || over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse(client, ERR_NOT_FOUND,
-                             "no such action waits for a second person: `comity matter list` shows those that do");
+                             "no such action waits for a second person: `comity matter list` shows those that do. "
+                             "A confirmation counts once: if the node stopped during it, ask for the action again");
     if (looks) return act_answer(engine, client, frame, out);
     enum err err = refuses ? OK : other_person_check(engine, client, out);
     if (err != OK) return err;

@@ -48,8 +48,9 @@ bool step_member(struct run *run, const struct step *step) {
 
 bool step_close(struct run *run, const struct step *step) {
     if (!knows_roster(run, step->slot) || agency_of(step->slot) != run->model.group.admin) return false;
-    if (mesh_ready(run, step->slot) && done(run, guarded_ask(run, step->slot, "group close ring")))
-        model_close(&run->model, step->slot);
+    if (!mesh_ready(run, step->slot) || !done(run, guarded_ask(run, step->slot, "group close ring"))) return true;
+    if (strstr(world_blamed(run->world), "ask for the action again")) (void)guarded_ask(run, step->slot, "group close ring");
+    model_close(&run->model, step->slot);
     return true;
 }
 

@@ -383,7 +383,7 @@ const struct known known_histories[] = {
     {"only one node gets the object of an author that was long away",
      "publish b1 o0 green all plain; stop b1; days 76; settle; days 31; start b1; settle; settle; days 76", OPEN},
     {"a corrected version goes to a new reader after a crash in the correction",
-     "publish a2 o0 amber c plain; settle; crash a1 2; correct a1 o0; settle; resend a2 o0 b first", OPEN},
+     "publish a2 o0 amber c plain; settle; crash a1 2; correct a1 o0; settle; resend a2 o0 b first", CURED},
     {"a pin stays removed at a sibling after a crash",
      "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", CURED},
     {"an added node gets a corrected version that is published again",

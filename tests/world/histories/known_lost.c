@@ -279,7 +279,7 @@ const struct known lost_histories[] = {
      "settle; backup c1; settle; publish c1 o1 amber+strict ab plain; settle; settle; backup b1; settle; publish c1 o1"
      " amber abd expiring; lose c1; restore c1; lose b1; restore b1; share b1 o1 a", CURED},
     {"a group's object stays after a crash in its closing",
-     "two-persons a1; group a1 hidden-history; admit a1 b; publish a1 o0 red group plain; crash a1 4; close a1", OPEN},
+     "two-persons a1; group a1 hidden-history; admit a1 b; publish a1 o0 red group plain; crash a1 4; close a1", CURED},
     {"a reader that is restored twice lacks the rest of a group's block",
      "group b1 history; admit b1 a; publish b1 o23 red group plain; backup d1; plant d1; admit b1 d; lose d1; restore "
      "d1; recall b1 o3 value; lose d1", OPEN},

@@ -150,6 +150,9 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
     const bool dated_anew =
         version->how == HOW_LIST && (slot != version->slot || to == TO_GROUP || (before.claims[object->author].ways & WAY_GROUP) ||
                                      model_was(model, TOPIC_CHAIN(object->author)));
+    bool replaced = false; /* not if the commands for all later versions failed midway */
+    for (const struct version *newer = version + 1; newer <= newest(object); newer++)
+        replaced |= knows && newer->claims[object->author].unsure != EXEMPT_UNANSWERED;
     const size_t fact = model_fact(model, slot, number, true);
     address(model, slot, fact, version, to, doubt);
     if (to == TO_GROUP && !(before.claims[object->author].ways & WAY_GROUP)) version->claims[object->author].sent = fact;
@@ -158,8 +161,8 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
         bool has_newer = false;
         for (const struct version *newer = version + 1; newer <= newest(object); newer++)
             has_newer |= newer->claims[agency].ways != 0;
-        if (knows && !current && !has_newer && agency != object->author) *claim = before.claims[agency];
-        if (knows && !current && !before.claims[agency].ways && claim->ways) end(claim, END_REPLACED, EXEMPT_NONE);
+        if (replaced && !has_newer && agency != object->author) *claim = before.claims[agency];
+        if (replaced && !before.claims[agency].ways && claim->ways) end(claim, END_REPLACED, EXEMPT_NONE);
         if (claim->ended == END_CLOSED && to != TO_GROUP) reopen(claim, EXEMPT_TWO_AUDIENCES);
         bool erased_there = claim->ended == END_ERASED && agency != object->author;
         if (erased_there && dated_anew) reopen(claim, EXEMPT_NOT_SHOWN);
