@@ -1,3 +1,4 @@
+#include "node/base/ids.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/ownlog/owed.h"
@@ -56,7 +57,9 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
     buf_clear(&readers->node_ids);
     if (readers_put(engine, block, &readers->node_ids) != OK) return SIZE_MAX;
     snprintf(name, sizeof name, META_RECALL_CARRIER "%016llx", (unsigned long long)block);
-    if (meta_numbers(engine->store, name, &carrier, 1) == OK) (void)readers_put(engine, carrier, &readers->node_ids);
+    const bool replaced = meta_numbers(engine->store, name, &carrier, 1) == OK;
+    readers->replaced = replaced ? readers->node_ids.size : 0;
+    if (replaced) (void)readers_put(engine, carrier, &readers->node_ids);
     readers->block = block;
     return place;
 }
@@ -171,9 +174,10 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
     for (size_t at = publisher->same.size; at > 0; at -= 16) {
         if (copies && !is_fresh_copy(engine, get_be64(publisher->same.data + at - 16))) continue;
         size_t place = readers_of(engine, get_be64(publisher->same.data + at - 8));
-        struct bytes ids = place == SIZE_MAX ? bytes_of(NULL, 0) : bytes_of_buf(&publisher->readers[place].node_ids);
-        for (size_t i = 0; i + NODE_ID_BYTES <= ids.size; i += NODE_ID_BYTES)
-            if (memcmp(ids.data + i, node_id, NODE_ID_BYTES) == 0) return true;
+        if (place == SIZE_MAX) continue;
+        const struct buf *ids = &publisher->readers[place].node_ids;
+        const size_t gone = copies ? publisher->readers[place].replaced : 0; /* nobody can fetch a replaced block */
+        if (gone < ids->size && ids_have_node(bytes_of(ids->data + gone, ids->size - gone), node_id)) return true;
     }
     return false;
 }

@@ -79,7 +79,7 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
                      uint64_t since_ms);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
-/* Does the same for all recalls that a reader missed, which was unpinned at `unpinned_ms`, and queues what has expired since. */
+/* Queues what a reader that was unpinned at `unpinned_ms` can no longer fetch. */
 enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency,
                          uint64_t unpinned_ms) MUST_USE;
 void makeup_matters(struct engine *engine, const struct matter_visitor *visitor);

@@ -11,14 +11,12 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
-#include "node/store/keys.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/queued.h"
 
-#include <stdlib.h>
 #include <string.h>
 #include <sys/param.h>
 
@@ -289,26 +287,6 @@ void makeup_recalled(struct engine *engine, struct store_batch *batch, const uin
     buf_free(&replaced.after);
 }
 
-struct repinned {
-    struct engine *engine;
-    struct store_batch *batch;
-    const struct agency *agency;
-    uint64_t fetched_ms;
-    struct replaced replaced;
-};
-
-static enum err carrier_compare(void *context, const char *key, struct bytes value) {
-    struct repinned *repinned = context;
-    struct engine *engine = repinned->engine;
-    struct replaced *replaced = &repinned->replaced;
-    const uint64_t holder = strtoull(key + strlen(META_RECALL_CARRIER), NULL, 16),
-                   carrier = value.size == 8 ? get_be64(value.data) : 0;
-    if (recall_place_find(engine, engine->node_id, carrier, &replaced->place) && replaced->place.holder == holder &&
-        replaced_read(engine, replaced, holder, carrier) && missed(replaced, repinned->agency, repinned->fetched_ms))
-        recall_remains_owe(engine, repinned->batch, &replaced->place, NULL, repinned->agency->id, OWED_ANEW);
-    return OK;
-}
-
 /* --- what one node has missed --- */
 
 /* A block that was recalled in a lost node's name has no replacement, and may still have objects. */
@@ -341,6 +319,7 @@ struct returned {
     struct engine *engine;
     struct store_batch *batch;
     const uint8_t *agency_id, *node_id;
+    uint64_t since_ms;
     struct recall_place place;
     bool failed;
 };
@@ -355,20 +334,27 @@ static bool can_open(struct engine *engine, const uint8_t *node_id, uint64_t seq
     return reads;
 }
 
+/* Did the objects at returned->place first go to the agency, so lately that it may not have fetched them? */
+static bool was_first_reader(const struct returned *returned, const uint8_t *node_id) {
+    struct engine *engine = returned->engine;
+    struct page_head head;
+    if (!sent_to_agency(engine, &address_of(engine, node_id, returned->place.holder)->readers, returned->agency_id)) return false;
+    return store_page_head(engine->store, returned->place.cursor, &head) != OK || head.arrived_ms >= returned->since_ms;
+}
+
+/* Queues a block's objects if they are meant for the agency, and the block cannot bring them there. */
 static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
     struct returned *returned = context;
     struct engine *engine = returned->engine;
-    const struct sent_readers *readers = &address_of(engine, node_id, seq)->readers;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    const bool sealed = !returned->node_id || can_open(engine, node_id, seq, returned->node_id);
-    if ((!own && !sent_to_agency(engine, readers, returned->agency_id)) ||
-        (sealed && publisher_fetchable(engine, body->expires_ms)))
-        return;
-    if (!recall_place_find(engine, node_id, seq, &returned->place) ||
-        (own && !sealed && owed_is_copy(engine, returned->place.cursor)))
-        return;
-    /* A node that was left out of a replacement may be a reader of the first block, which is gone. */
-    const bool anew = sealed || !returned->place.own;
+    const bool named = own || sent_to_agency(engine, &address_of(engine, node_id, seq)->readers, returned->agency_id);
+    const bool sealed = named && (!returned->node_id || can_open(engine, node_id, seq, returned->node_id));
+    if (sealed && publisher_fetchable(engine, body->expires_ms)) return;
+    if (!recall_place_find(engine, node_id, seq, &returned->place) || !(named || was_first_reader(returned, node_id))) return;
+    const bool copy = owed_is_copy(engine, returned->place.cursor);
+    if (own && !sealed && copy) return;
+    /* A node that was left out of a replacement or a copy may be a reader of the first block, which is gone. */
+    const bool anew = sealed || copy || !returned->place.own;
     recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_ANEW : 0);
     if (!own && reshare_again(engine, returned->batch, &returned->place, returned->agency_id) != OK) returned->failed = true;
 }
@@ -376,7 +362,7 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
                      uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id};
+    struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id, .since_ms = since_ms};
     if (node_id && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     bool whole = agency == own || lost_recall_repeat(engine, batch, agency, since_ms) == OK;
     if (node_id && group_pass_missed(engine, batch, agency->id, since_ms) != OK) whole = false;
@@ -395,12 +381,8 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
 enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
     /* A reader that had not fetched a block for this long counted as away. */
     const uint64_t fetched_ms = unpinned_ms > PUBLISHER_EXPIRE_MS ? unpinned_ms - PUBLISHER_EXPIRE_MS : 0;
-    struct repinned repinned = {.engine = engine, .batch = batch, .agency = agency, .fetched_ms = fetched_ms};
-    enum err err = meta_load(engine->store, META_RECALL_CARRIER, carrier_compare, &repinned);
-    if (err == OK) err = group_pass_missed(engine, batch, agency->id, unpinned_ms);
+    enum err err = group_pass_missed(engine, batch, agency->id, unpinned_ms);
     if (err == OK) err = recall_due_load(engine);
     if (err == OK) makeup_returned(engine, batch, agency, NULL, fetched_ms);
-    buf_free(&repinned.replaced.before);
-    buf_free(&repinned.replaced.after);
     return err;
 }

@@ -381,7 +381,7 @@ const struct known known_histories[] = {
      "group b1 history; admit b1 a; settle; publish a1 o1 red group plain; stop a2; wait 250; start a2; publish a2 o1 "
      "amber group revoked; close b1; settle; resend a2 o1 bcd first", CURED},
     {"only one node gets the object of an author that was long away",
-     "publish b1 o0 green all plain; stop b1; days 76; settle; days 31; start b1; settle; settle; days 76", OPEN},
+     "publish b1 o0 green all plain; stop b1; days 76; settle; days 31; start b1; settle; settle; days 76", CURED},
     {"a corrected version goes to a new reader after a crash in the correction",
      "publish a2 o0 amber c plain; settle; crash a1 2; correct a1 o0; settle; resend a2 o0 b first", CURED},
     {"a pin stays removed at a sibling after a crash",

@@ -282,14 +282,14 @@ const struct known lost_histories[] = {
      "two-persons a1; group a1 hidden-history; admit a1 b; publish a1 o0 red group plain; crash a1 4; close a1", CURED},
     {"a reader that is restored twice lacks the rest of a group's block",
      "group b1 history; admit b1 a; publish b1 o23 red group plain; backup d1; plant d1; admit b1 d; lose d1; restore "
-     "d1; recall b1 o3 value; lose d1", OPEN},
+     "d1; recall b1 o3 value; lose d1", CURED},
     {"a reader that is restored twice lacks a list's value",
      "edition a1 o6 bd first; edition a1 o56 d first; publish c1 o1 green d plain; backup b1; stop a1; lose b1; "
      "edition a1 o0156 bc first; restore b1; lose b1; edition a1 o1 cd first; crash a1 4; recall c1 o1 filter; restore"
-     " b1", OPEN},
+     " b1", CURED},
     {"a node that is restored twice while unpinned lacks the rest of a block",
      "backup c1; add b2 empty; lose c1; publish b1 o123 red ac plain; backup a2; unpin b2 a; restore c1; recall b1 o2 "
-     "id; lose a2; restore a2; lose a2; publish b2 o3 green c value", OPEN},
+     "id; lose a2; restore a2; lose a2; publish b2 o3 green c value", CURED},
     {"a recall in a revoked node's name is complete without a restored reader",
      "publish a1 o5 green all plain; revoke a1; backup d1; lose d1; recall a2 o5 id; stop a2; restore d1; settle; stop"
      " d1; start a2; edition a2 o5 b first; settle", OPEN},
