@@ -373,6 +373,66 @@ static void test_the_queue_of_a_stolen_node_is_void(void **state) {
     world_close(scene.world);
 }
 
+/* C comes back while it is suspended. One more object has waited for it since its publication. */
+static struct scene refusal_open(uint64_t seed) {
+    const struct scene scene = scene_open(seed);
+    struct world *world = scene.world;
+    world_must(world, scene.second, "publish %s --tlp red --to b,c", world_file(world, "red.json", OBJECT("4", "red.example")));
+    world_must(world, scene.second, "trust suspend c");
+    c_return(world);
+    world_must(world, scene.second, "trust resume c");
+    world_run(world, 5 * SECOND);
+    return scene;
+}
+
+static void test_no_correction_follows_a_refused_copy(void **state) {
+    (void)state;
+    for (int at_sibling = 0; at_sibling < 2; at_sibling++) {
+        const struct scene scene = refusal_open(7);
+        const size_t node = at_sibling ? A : scene.second;
+        world_must(scene.world, node, "correct " ID("2") " --set name=mended --reason wrong");
+        world_must(scene.world, node, "correct " ID("4") " --set name=righted --reason wrong");
+        world_run(scene.world, 5 * SECOND);
+        assert_true(world_holds(scene.world, B, "mended") && world_holds(scene.world, B, "righted"));
+        assert_false(world_holds(scene.world, C, "mended") || world_holds(scene.world, C, "righted"));
+        world_close(scene.world);
+    }
+}
+
+static void test_the_recall_of_another_publication_sends_no_refused_copy(void **state) {
+    (void)state;
+    static const char key[] = "\"publication\":\"";
+    const struct scene scene = refusal_open(9);
+    struct world *world = scene.world;
+    char id[17] = "";
+    const char *said =
+        strstr(world_must(world, scene.second, "publish %s --tlp red --to b --json", world_file(world, "one.json", WANTED)), key);
+    assert_non_null(said);
+    memcpy(id, said + strlen(key), sizeof id - 1);
+    world_must(world, scene.second, "publication recall %s --reason wrong", id);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "wanted.example"));
+    assert_false(world_finds(world, C, "wanted.example"));
+    world_close(world);
+}
+
+static void test_a_refused_copy_waits_only_if_it_is_published_again(void **state) {
+    (void)state;
+    for (int again = 0; again < 2; again++) {
+        const struct scene scene = refusal_open(8);
+        struct world *world = scene.world;
+        world_stop(world, C);
+        for (size_t i = 0; i < 8; i++) world_sleep(world, 10 * DAY);
+        if (again) world_must(world, scene.second, "publish %s --tlp amber --to c", world_file(world, "one.json", WANTED));
+        world_run(world, MINUTE);
+        second_revoke(scene, "");
+        c_return(world);
+        assert_int_equal(world_finds(world, C, "wanted.example"), again);
+        assert_false(world_finds(world, C, "red.example"));
+        world_close(world);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_table),
@@ -388,6 +448,9 @@ int main(void) {
         world_test(test_a_sibling_explains_what_waits_and_what_was_copied),
         world_test(test_a_lost_nodes_recall_waits_for_no_absent_partner),
         world_test(test_the_queue_of_a_stolen_node_is_void),
+        world_test(test_no_correction_follows_a_refused_copy),
+        world_test(test_the_recall_of_another_publication_sends_no_refused_copy),
+        world_test(test_a_refused_copy_waits_only_if_it_is_published_again),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -88,8 +88,6 @@ const struct command cmd_correct = {
         "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"
         "pass the correction on too. Whoever may not or cannot get it loses the wrong version by a recall. FILE holds the whole\n"
         "corrected object in JSON. Any node of the agency that knows its recipients can correct an object.\n"
-        "A recipient for which the object had to wait gets the correction if the policy allows it now, even if the object itself\n"
-        "was refused in the end. To leave that recipient out, publish a new version instead.\n"
         "Of a person from a table or from MISP, --set takes the fields name, alias, date_of_birth, phone, email, iban, wallet,\n"
         "plate, vin, passport and others. It replaces all values of the field; write several as '[\"one\", \"two\"]'.\n"
         "After the correction of a person, the command lists the alerts, tasks, requests, own records and other objects that\n"

@@ -51,9 +51,11 @@ static void readers_add(const struct engine *engine, struct holders *holders, co
     }
 }
 
-static void waiting_add(const struct engine *engine, struct holders *holders, const struct address *address, uint64_t cursor) {
+static void waiting_add(const struct engine *engine, struct holders *holders, const struct address *address,
+                        const struct item_place *first, uint64_t cursor) {
     const struct owed *owed = owed_of(engine);
-    for (size_t at = 0; at + 8 <= address->away.size; at += 8) agency_add(engine, holders, address->away.data + at);
+    for (size_t at = 0; at + 8 <= address->away.size; at += 8)
+        if (!queued_refused(engine, first, address->away.data + at, 0)) agency_add(engine, holders, address->away.data + at);
     for (const struct owed_list *list = owed->lists; list < owed->lists + owed->count; list++)
         if (!owed_is_set(list) && spans_has(&list->spans, cursor)) agency_add(engine, holders, list->agency_id);
     holders->everybody |= address->everybody || owed_has(engine, OWED_EVERYBODY, cursor);
@@ -73,6 +75,11 @@ static struct item_place first_place(const struct engine *engine, const struct h
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
     return recall_first_place(engine, place);
+}
+
+bool holders_refused(const struct engine *engine, const struct held_version *version, const uint8_t *agency_id) {
+    const struct item_place first = first_place(engine, version);
+    return queued_refused(engine, &first, agency_id, 0);
 }
 
 enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
@@ -155,7 +162,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
         out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
         readers_add(engine, out, block);
-        waiting_add(engine, out, &block->address, version->cursor);
+        waiting_add(engine, out, &block->address, &first, version->cursor);
         out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
         if (version->shown) shown_note(engine, out, version, block, first.index);
         copies_add(engine, out, held, version);

@@ -1,13 +1,15 @@
 /* queued: a node's own objects that a user has published again there for a further agency. They wait in that node's queue
    (ownlog/owed.h), perhaps for weeks. By these facts the other nodes count that agency as a reader from the start, and send the
-   objects if that node is lost. gossip/AGENCY.md 6.3 */
+   objects if that node is lost. Further facts say which waiting objects the policy has refused in the end: their agency is no
+   reader. gossip/AGENCY.md 6.3 */
 #ifndef NODE_QUEUED_H
 #define NODE_QUEUED_H
 
 #include "node/base/spans.h"
 #include "node/engine/memory/copied.h"
 
-#define FACT_QUEUED 23 /* a block, a hash of the value: a struct queued */
+#define FACT_QUEUED  23 /* a block, a hash of the value: a struct queued */
+#define FACT_REFUSED 24 /* likewise */
 /* A statement that says nothing. It gives the act a place in the log, before or after the cut of a revocation. */
 #define QUEUED_TYPE "comity-queued"
 
@@ -24,7 +26,13 @@ bool queued_has(const struct queued *queued, uint32_t index);
 /* Records that the objects at these cursors wait here for the agency. */
 enum err queued_keep(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
                      const struct span *runs, size_t count) MUST_USE;
-/* Visits what other nodes have queued: the facts with this item, or all if it is null. */
+/* Records that they have left this node's queue unsent. */
+enum err queued_refuse(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                       const struct spans *cursors) MUST_USE;
+/* Was the item, at its first place, refused to the agency with these first 8 bytes since it was queued at `head`? That is 0 for
+   what has waited since its publication. What cannot be read counts as refused. */
+bool queued_refused(const struct engine *engine, const struct item_place *item, const uint8_t *agency_id, uint64_t head);
+/* Visits what other nodes have queued: the facts by which this item waits or was sent, or all if it is null. */
 typedef void queued_visit(void *context, const struct queued *queued);
 enum err queued_each(const struct engine *engine, const struct item_place *item, queued_visit *visit, void *context) MUST_USE;
 

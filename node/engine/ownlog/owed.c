@@ -207,6 +207,7 @@ void owed_free(struct engine *engine) {
     buf_free(&owed->sending.row);
     buf_free(&owed->sending.page);
     buf_free(&owed->sending.holding);
+    spans_free(&owed->sending.barred);
     free(owed->sending.runs);
     free(owed->sending.lacks);
     *owed = (struct owed){0};

@@ -104,6 +104,7 @@ struct owed_sending {
     /* labels (bits of enum tlp) of the objects that cannot be sent until the agency has an ML-KEM key */
     unsigned held;
     char refused_why[POLICY_REASON_BYTES];
+    struct spans barred; /* the cursors of the current batch that the policy has refused */
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
     struct publication publication;
 };

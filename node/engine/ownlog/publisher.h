@@ -225,7 +225,7 @@ struct publisher {
     struct block_readers {
         uint64_t block;
         struct buf node_ids;
-        size_t replaced; /* so many bytes of them are the readers of a block that has a replacement */
+        size_t replaced;              /* so many bytes of them are the readers of a block that has a replacement */
     } readers[PUBLISHER_READERS_MAX]; /* cache of the recipient nodes of this node's blocks, replaced round-robin */
     size_t readers_next;
 };

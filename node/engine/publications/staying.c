@@ -140,7 +140,9 @@ static bool keeps(const struct weighing *weighing, const struct claim *claim, co
 
 /* The holders do not tell of a copy that a sibling sealed to one partner alone, but the register does. */
 static bool was_sent(const struct weighing *weighing, const struct shown *shown, const uint8_t *agency_id) {
-    if (weighing->ended && !holders_agency(&shown->holders, agency_id)) return false;
+    if (!holders_agency(&shown->holders, agency_id) &&
+        (weighing->ended || holders_refused(weighing->engine, shown->held, agency_id)))
+        return false;
     for (const struct claim *claim = weighing->claims; claim < weighing->claims + weighing->claim_count; claim++)
         if (keeps(weighing, claim, shown) && publication_reaches(&claim->head, agency_id, NULL) == REACH_NAMED) return true;
     return false;

@@ -4,6 +4,7 @@
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/queued.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
@@ -115,6 +116,7 @@ static bool part_begin(struct engine *engine, unsigned flags, struct bytes word)
     struct publication *publication = &sending->publication;
     publisher_drop(engine, publication);
     if (!readers_resolve(engine, sending)) return false;
+    spans_free(&sending->barred);
     sending->flags = flags;
     publication->named = flags & OWED_NAMED;
     publication->exception = flags & OWED_EXCEPTION;
@@ -295,7 +297,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     }
     refusal_count(sending, verdict.reason);
     narrow_refused(engine, item, sending->agency_id);
-    return OK;
+    return spans_add(&sending->barred, cursor, cursor + 1);
 }
 
 /* Sends the stored version at `cursor` to the nodes that lack it. */
@@ -435,6 +437,10 @@ static void part_end(struct engine *engine, bool over) {
     owed_left(engine, batch, sending->number, bytes_of_buf(&sending->row), sending->runs + sending->run,
               over ? 0 : sending->run_count - sending->run);
     held_keep(engine, batch);
+    if (queued_refuse(engine, batch, sending->agency_id, &sending->barred) != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL,
+                     "it cannot be recorded that objects were kept from %s: corrections may go there",
+                     engine_agency_name(engine, sending->agency_id));
     store_commit(engine->store, batch, 0);
     sending->rows += over;
     sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && part_begin(engine, row.flags, row.word);

@@ -162,6 +162,18 @@ void makeup_matters(struct engine *engine, const struct matter_visitor *visitor)
 
 /* --- what a retired node leaves --- */
 
+static void waiting_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                          const struct address *address, const uint8_t *agency_id) {
+    struct spans waiting = {0};
+    for (uint64_t cursor = head->cursor; cursor < head->cursor + head->item_count; cursor++) {
+        const struct item_place first = recall_first_place(engine, item_place_of(head, cursor));
+        if (!queued_refused(engine, &first, agency_id, 0) && spans_add(&waiting, cursor, cursor + 1) != OK)
+            engine_fail(engine, "out of memory for the objects owed to an agency");
+    }
+    owed_add(engine, batch, agency_id, address->everybody ? 0 : OWED_NAMED, address->withheld, waiting.list, waiting.count);
+    spans_free(&waiting);
+}
+
 void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                        const struct address *address) {
     const struct span run = {head->cursor, head->cursor + head->item_count};
@@ -174,8 +186,7 @@ void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const s
             struct gossip_log_view log;
             if (memcmp(agency->id, address->away.data + at, 8) != 0 || owed_has(engine, agency->id, run.from)) continue;
             const bool last = gossip_log_find(engine->gossip, head->node_id, &log) && log.head < head->seq + COPY_ENTRIES;
-            if (last || recipients_unreachable(engine, agency->id))
-                owed_add(engine, batch, agency->id, address->everybody ? 0 : OWED_NAMED, address->withheld, &run, 1);
+            if (last || recipients_unreachable(engine, agency->id)) waiting_adopt(engine, batch, head, address, agency->id);
         }
 }
 
@@ -201,12 +212,13 @@ struct queue_adopting {
     struct recall_place place;
 };
 
-/* What cannot be read counts as not copied, and is sent once more. */
-static bool was_copied(struct engine *engine, const struct queued *queued, uint32_t index) {
+/* Was the item copied or refused? If copies cannot be read, it is sent once more. */
+static bool has_left_queue(struct engine *engine, const struct queued *queued, uint32_t index) {
     struct item_place place = {.seq = queued->seq, .index = index};
     struct buf places = {0};
     bool copied = false;
     memcpy(place.node_id, queued->node_id, NODE_ID_BYTES);
+    if (queued_refused(engine, &place, queued->agency_id, queued->head)) return true;
     if (copied_to(engine, &place, &places) != OK) buf_clear(&places);
     for (size_t at = 0; at < places.size && !copied; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
@@ -222,7 +234,7 @@ static void queued_adopt(void *context, const struct queued *queued) {
     struct recall waiting = {.block = queued->seq}, others = {0};
     if (memcmp(queued->node_id, adopting->node_id, NODE_ID_BYTES) != 0) return;
     for (uint32_t i = 0; i < 8 * queued->map.size; i++)
-        if (queued_has(queued, i) && !was_copied(engine, queued, i)) recall_mark(&waiting, i);
+        if (queued_has(queued, i) && !has_left_queue(engine, queued, i)) recall_mark(&waiting, i);
     if (!withdraw_today(engine, queued->node_id, &waiting)) return;
     if (!recall_place_find(engine, queued->node_id, waiting.block, &adopting->place)) return;
     for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
@@ -362,7 +374,8 @@ static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, cons
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
                      uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    struct returned returned = {.engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id, .since_ms = since_ms};
+    struct returned returned = {
+        .engine = engine, .batch = batch, .agency_id = agency->id, .node_id = node_id, .since_ms = since_ms};
     if (node_id && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     bool whole = agency == own || lost_recall_repeat(engine, batch, agency, since_ms) == OK;
     if (node_id && group_pass_missed(engine, batch, agency->id, since_ms) != OK) whole = false;
