@@ -137,6 +137,7 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_PUBLICATION, register_learned},
     {FACT_PUBLICATION_PARTS, register_learned},
     {FACT_PUBLICATION_RECALLED, register_learned},
+    {FACT_PUBLICATION_RECALLED, whole_recalls_learned},
     {0},
 };
 

@@ -182,6 +182,7 @@
 #define META_END               "secret/end/"              /* per keyed hash of author and id, and a mark: an end of that object */
 #define META_LEFT              "left/"                    /* followed by NODE/BLOCK; stores the items that have left a list */
 #define META_ENDING_SEARCH     "ending-search"            /* a flag that the store is to be searched for ended versions */
+#define META_WHOLE_KEPT        "secret/whole-kept/"       /* per publication: recalled parts stay for it */
 #define META_WHOLE_RECALL      "secret/whole-recall/"     /* per publication: how far its recall has come */
 #define META_ENDING            "secret/ending/"           /* followed by a serial number; stores an end that is to be carried out */
 /* followed by a serial number; stores an ended item that another node of this agency has yet to recall */

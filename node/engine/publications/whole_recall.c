@@ -1,7 +1,9 @@
 #include "node/engine/publications/whole_recall.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/base/ids.h"
 #include "node/control/requests_publications.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/exclusion.h"
@@ -28,10 +30,15 @@
 #define RETRY_MS    10000
 #define LACKS_PARTS "this node was added later, and lacks parts of this publication; nothing was recalled. "
 
-SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX));
+SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX),
+       BOOL(unclaimed));
 
 static void job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t id) {
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_WHOLE_RECALL "%016" PRIx64, id);
+}
+
+static void kept_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t id) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_WHOLE_KEPT "%016" PRIx64, id);
 }
 
 static enum err job_keep(struct store_batch *batch, const struct whole_job *job) {
@@ -51,6 +58,14 @@ static bool is_part(struct engine *engine, uint64_t publication, struct bytes id
     return false;
 }
 
+/* False for a version that came in another way, such as by a list's edition. */
+static bool is_registered(struct engine *engine, const struct item *item) {
+    const struct inclusions found = register_of_object(engine, item->id);
+    for (size_t i = 0; i < found.count; i++)
+        if (found.list[i].version == part_version(item)) return true;
+    return false;
+}
+
 /* --- a step of a job --- */
 
 struct step {
@@ -61,6 +76,7 @@ struct step {
     struct staying staying;
     struct buf *records; /* for the outbox, one for each set of readers */
     size_t record_count, record_capacity;
+    struct buf keepers; /* the ids of the publications that keepers_note has stored */
 };
 
 /* Takes no record before number *first, and moves that behind its own, so that an object's versions keep their order. */
@@ -109,6 +125,18 @@ static void end_put(struct step *step, struct bytes id, uint64_t modified_ms, en
     ending_put(step->engine, step->batch, name, &end, (struct ending_reason){step->job->reason, step->head.source});
 }
 
+static void keepers_note(struct step *step, struct bytes id) {
+    const struct inclusions found = register_of_object(step->engine, id);
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    for (const struct inclusion *each = found.list; each < found.list + found.count; each++) {
+        const struct registered *row = register_find(step->engine, each->id, NULL);
+        if (!row || row->recalled_ms != 0 || ids_have(bytes_of_buf(&step->keepers), (const uint8_t *)&row->id, 8)) continue;
+        buf_put_raw(&step->keepers, &row->id, 8);
+        kept_name(name, row->id);
+        meta_numbers_put(step->batch, name, &row->id, 1);
+    }
+}
+
 static enum err part_end(struct step *step, struct bytes id) {
     struct engine *engine = step->engine;
     const struct staying *staying = &step->staying;
@@ -117,10 +145,12 @@ static enum err part_end(struct step *step, struct bytes id) {
     struct bytes encoded;
     enum err err = staying_find(&step->staying, engine,
                                 (struct recalled_publication){step->job->id, &step->head, step->job->erasure}, id, NULL);
+    if (err == OK && staying->claimed) keepers_note(step, id);
     if (err != OK || staying->fate == FATE_GONE || staying->fate == FATE_UNCHANGED) return err;
+    if (step->job->unclaimed && (staying->claimed || staying->fate != FATE_ENDS)) return OK;
     for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
     if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
-    if (err != OK) return err;
+    if (err != OK || (step->job->unclaimed && !is_registered(engine, &item))) return err;
     if (staying->fate == FATE_NARROWS || staying->claimed)
         end_put(step, id, staying->modified_ms, END_DROPPED, 0);
     else
@@ -175,11 +205,52 @@ static bool job_first(void *context, const char *key, struct bytes value) {
     return false;
 }
 
+/* --- a sibling's recall --- */
+
+void whole_recalls_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    (void)batch;
+    (void)fact;
+    whole_recalls_of(engine)->heard = true;
+}
+
+static enum err keeper_look(void *context, const char *key, struct bytes value) {
+    struct engine *engine = context;
+    if (value.size != 8) return ERR_CORRUPT;
+    const struct whole_job job = {.id = get_be64(value.data),
+                                  .before = store_cursor_end(engine->store),
+                                  .reason = bytes_of_text("all its publications were recalled"),
+                                  .unclaimed = true};
+    enum err err = memory_get(engine, FACT_PUBLICATION_RECALLED, value, NULL);
+    if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    err = job_keep(batch, &job);
+    if (err == OK) store_batch_meta_delete(batch, key);
+    store_commit(engine->store, batch, 0);
+    whole_recalls_of(engine)->due = true;
+    return err;
+}
+
+/* Waits for what was to stay, which a job finds only in the store, and for the sibling's other publications. */
+static void keepers_look(struct engine *engine) {
+    if (engine->replaying || outbox_of(engine)->first < outbox_of(engine)->urgent_end) return;
+    if (memory_lagging(engine, MEMORY_ARRIVING, NULL) > 0) return;
+    whole_recalls_of(engine)->heard = false;
+    engine_settle(engine);
+    const enum err err = meta_load(engine->store, META_WHOLE_KEPT, keeper_look, engine);
+    if (err != OK)
+        engine_event(engine, LOG_RECALL_FAILED, NULL, "parts of recalled publications may stay until the next start: %s",
+                     err_text(err));
+}
+
+/* --- the module --- */
+
 void whole_recalls_work(struct engine *engine) {
     struct whole_recalls *recalls = whole_recalls_of(engine);
     struct step step = {.engine = engine};
     struct whole_job job;
     struct buf value = {0};
+    if (recalls->heard && !recalls->due) keepers_look(engine);
     if (!recalls->due) return;
     engine_wake_at(engine, recalls->retry_ms);
     if (engine_monotonic_ms(engine) < recalls->retry_ms) return;
@@ -201,14 +272,17 @@ void whole_recalls_work(struct engine *engine) {
     recalls->retry_ms = err == OK ? 0 : engine_monotonic_ms(engine) + RETRY_MS;
     for (size_t i = 0; i < step.record_count; i++) buf_free(&step.records[i]);
     free(step.records);
+    buf_free(&step.keepers);
     staying_free(&step.staying);
     buf_free(&value);
 }
 
 enum err whole_recalls_load(struct engine *engine) {
     struct buf value = {0};
-    const enum err err = store_meta_each(engine->store, META_WHOLE_RECALL, job_first, &value);
+    enum err err = store_meta_each(engine->store, META_WHOLE_RECALL, job_first, &value);
     whole_recalls_of(engine)->due = value.size > 0;
+    if (err == OK) err = store_meta_each(engine->store, META_WHOLE_KEPT, job_first, &value);
+    whole_recalls_of(engine)->heard = value.size > 0;
     buf_free(&value);
     return err;
 }
@@ -253,7 +327,7 @@ static enum err job_begin(struct engine *engine, struct client *client, const st
                           struct publication_head head) {
     struct publication_asking *asking = publication_asking_of(client);
     struct whole_recalls *recalls = whole_recalls_of(engine);
-    char id[REGISTER_ID_CHARS + 1];
+    char id[REGISTER_ID_CHARS + 1], kept[STORE_META_KEY_BYTES_MAX + 1];
     uint64_t waited = 0;
     if (asking->id == 0) {
         asking->id = register_id_new(engine);
@@ -262,12 +336,14 @@ static enum err job_begin(struct engine *engine, struct client *client, const st
     }
     memory_work(engine); /* the register is on disk before the job that reads it */
     engine_settle(engine);
-    const struct whole_job job = {asking->id, 0, store_cursor_end(engine->store), ask->erasure, ask->reason};
+    const struct whole_job job = {asking->id, 0, store_cursor_end(engine->store), ask->erasure, ask->reason, false};
     struct step step = {.engine = engine, .job = &job, .head = head, .batch = store_batch_new(engine->store)};
     if (!step.batch) return ERR_MEMORY;
     if (!recalls->due && ending_done(engine, recalls->wait) != ERR_BUSY)
         recalls->wait = (struct ending_wait){ending_of(engine)->next, ending_of(engine)->next, true};
     register_recall(engine, step.batch, asking->id);
+    kept_name(kept, asking->id);
+    store_batch_meta_delete(step.batch, kept);
     enum err err = job_keep(step.batch, &job);
     if (err == OK) err = outbox_take_back(engine, step.batch, waiting_take, &step, &waited);
     register_id_text(id, asking->id);

@@ -388,6 +388,9 @@ const struct known known_histories[] = {
      "crash a2 0; start a2; wait 35; unpin a2 c; publish c1 o2 green all value", CURED},
     {"an added node gets a corrected version that is published again",
      "publish a1 o5 green all plain; settle; correct a2 o5; add a3 empty; settle; resend a2 o5 d first", CURED},
+    {"a part stays for two publications that were recalled at two nodes at once",
+     "publish a2 o5 amber all list; agree b1 c; resend a1 o5 bd newest; settle; cut a1 a2; withdraw a2 o5; withdraw a1"
+     " o5", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
