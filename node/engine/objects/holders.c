@@ -44,6 +44,8 @@ static void readers_add(const struct engine *engine, struct holders *holders, co
             agency_add(engine, holders, log.agency_id);
         else
             holders->stranger = true;
+        /* The heir of an heir may lack the secret. For this node's blocks, publisher_reads tells who has it. */
+        if (reader->heir && memcmp(block->node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         /* A restored node gets an epoch's secret from its author, if that is still there. */
         if (!reader->heir || !address_retired(engine, block->node_id) ||
             sent_heir_before(engine, reader->node_id, block->node_id, UINT64_MAX))
