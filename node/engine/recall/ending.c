@@ -199,7 +199,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, held, found);
     const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
-    const bool awaits = held.count == 0 && !passed_on && older_may_come(engine, object);
+    const bool awaits = (held.count == 0 || (found && found->current)) && !passed_on && older_may_come(engine, object);
     if (held.err == OK && ending->uncovered.size == before && !awaits) return;
     ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
     struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};

@@ -391,6 +391,9 @@ const struct known known_histories[] = {
     {"a part stays for two publications that were recalled at two nodes at once",
      "publish a2 o5 amber all list; agree b1 c; resend a1 o5 bd newest; settle; cut a1 a2; withdraw a2 o5; withdraw a1"
      " o5", CURED},
+    {"an older version comes late to a reader that had shared the recalled one",
+     "publish a1 o0 red bc value; resend a2 o0 bd newest; crash a2 0; publish a1 o0 green bd plain; settle; start a2; "
+     "crash c1 12; stop d1; publish a1 o0 amber d plain; share b1 o0 c; wait 1500", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
