@@ -198,6 +198,7 @@ MUTANTS = [
     ("world/test_memory", "a refusal bars a later publication", " && refused.head > refusal->head", ""),
     ("world/test_memory", "a revoked node's refused copy is sent", "!queued_refused(engine, &first, agency_id, 0)", "first.seq"),
     ("world/test_memory", "why overlooks a sibling's queue", "found->waits |= holders_agency(", "found->waits &= holders_agency("),
+    ("world/test_memory", "an old version stays at an added node", "!holders_node(later, older->nodes.data + at)", "false"),
     ("world/test_grants", "a restart ends two_persons", "enforce(engine, state->in_force | state->in_file)",
      "enforce(engine, state->in_file)"),
     ("world/test_grants", "one person erases at the other nodes", "needs_two_persons(engine) && !by_two_persons(question.by)",

@@ -433,6 +433,21 @@ static void test_a_refused_copy_waits_only_if_it_is_published_again(void **state
     }
 }
 
+static void test_an_added_node_revives_no_corrected_version(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 10);
+    world_must(world, A, "publish %s --tlp green --to b", world_file(world, "one.json", WANTED));
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "correct " ID("2") " --set pattern=[domain-name:value='right.example'] --reason wrong");
+    world_run(world, 5 * MINUTE);
+    const size_t added = police_sibling(world, A), partners = police_sibling(world, B);
+    world_must(world, added, "publish %s --tlp green --to b", world_file(world, "one.json", WANTED));
+    world_run(world, MINUTE);
+    assert_false(world_finds(world, added, "wanted.example") || world_finds(world, partners, "wanted.example"));
+    assert_true(world_finds(world, B, "right.example"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_table),
@@ -451,6 +466,7 @@ int main(void) {
         world_test(test_no_correction_follows_a_refused_copy),
         world_test(test_the_recall_of_another_publication_sends_no_refused_copy),
         world_test(test_a_refused_copy_waits_only_if_it_is_published_again),
+        world_test(test_an_added_node_revives_no_corrected_version),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -70,10 +70,16 @@ static bool group_left_out(const struct engine *engine, const struct held_versio
     return later->withheld.size > 0 && !bytes_equal(bytes_of_buf(&older->withheld), bytes_of_buf(&later->withheld));
 }
 
+static bool came_afterwards(const struct holders *older, const struct holders *later) {
+    return older->addressed && older->shown->cursor > later->shown->cursor;
+}
+
 static bool leaves_out(const struct engine *engine, struct held_versions held, const struct holders *older,
                        const struct holders *later) {
     for (size_t at = 0; at < older->agencies.size; at += 8)
         if (!holders_agency(later, older->agencies.data + at)) return true;
+    for (size_t at = 0; came_afterwards(older, later) && at < older->nodes.size; at += NODE_ID_BYTES)
+        if (!holders_node(later, older->nodes.data + at)) return true;
     for (size_t i = (size_t)(older->shown - held.list) + 1; i-- > 0;) {
         const struct held_version *form = &held.list[i];
         if (form->version.modified_ms != older->shown->version.modified_ms) break;
@@ -96,7 +102,7 @@ static bool say_the_same(struct engine *engine, uint64_t cursor, uint64_t other)
 }
 
 static bool replaces(struct engine *engine, const struct holders *older, const struct holders *later) {
-    const bool afterwards = older->addressed && older->shown->cursor > later->shown->cursor;
+    const bool afterwards = came_afterwards(older, later);
     if (afterwards && older->effect == EFFECT_AGAIN) return false;
     const bool converted = later->effect == EFFECT_CONVERTED || (afterwards && older->effect == EFFECT_CONVERTED);
     return !converted || !say_the_same(engine, older->shown->cursor, later->shown->cursor);

@@ -1,7 +1,7 @@
 /* narrow: an older version of this agency's object ends when a later one leaves out somebody who got it or waits for it: an
-   agency, new partners, or a group's new members. Those would show the older version for ever. The other readers keep the object
-   in its later version. Any node that holds both versions and knows their readers (objects/holders.h) decides so, in whatever
-   order it learns.
+   agency, new partners, a group's new members, or a node that was added before the older one was published again. Those would show
+   the older version for ever. The other readers keep the object in its later version. Any node that holds both versions and knows
+   their readers (objects/holders.h) decides so, in whatever order it learns.
 
    Meta key "secret/narrowed/BLOCK": cursors (8 bytes each) of older versions that release 0.3.0 had yet to recall. */
 #ifndef NODE_NARROW_H

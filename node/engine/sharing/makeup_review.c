@@ -201,22 +201,6 @@ static bool may_have_stayed(struct engine *engine, const struct item *item) {
     return false;
 }
 
-/* An old version that is published here after the current one may reach nodes that lack that. The queue sends it after it. */
-static void successor_owe(struct reviewing *reviewing, const struct item *item, uint64_t cursor) {
-    struct engine *engine = reviewing->engine;
-    if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0) return;
-    const struct held_version *current = held_current(held_rivals(engine, item->id), engine->agency_id);
-    if (!current || current->cursor >= reviewing->head.cursor || current->version.modified_ms <= item->modified_ms) return;
-    const struct sent_readers *readers = &address_of(engine, engine->node_id, reviewing->head.seq)->readers;
-    const unsigned flags = owed_has(engine, OWED_EVERYBODY, cursor) ? 0 : OWED_NAMED;
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        if (agency->node_count > 1 && sent_to_agency(engine, readers, agency->id))
-            owed_add(engine, reviewing->batch, agency->id, flags, bytes_of_buf(&reviewing->withheld),
-                     &(struct span){cursor, cursor + 1}, 1);
-    }
-}
-
 /* `files`: this node serves the page's objects. `judges`: they may end other versions. */
 static enum err items_review(struct reviewing *reviewing, bool files, bool judges) {
     struct engine *engine = reviewing->engine;
@@ -232,7 +216,6 @@ static enum err items_review(struct reviewing *reviewing, bool files, bool judge
     for (uint64_t cursor = reviewing->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (encoded.size == 0 || item_decode(&item, encoded) != OK || statement_is(item.type)) continue;
         if (files) item_file(reviewing, &item, cursor);
-        if (judges) successor_owe(reviewing, &item, cursor);
         if ((judges || may_have_stayed(engine, &item)) && !narrow_judge(engine, reviewing->batch, &item))
             spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
     }
