@@ -394,6 +394,9 @@ const struct known known_histories[] = {
     {"an older version comes late to a reader that had shared the recalled one",
      "publish a1 o0 red bc value; resend a2 o0 bd newest; crash a2 0; publish a1 o0 green bd plain; settle; start a2; "
      "crash c1 12; stop d1; publish a1 o0 amber d plain; share b1 o0 c; wait 1500", CURED},
+    {"a hidden group's member returns while its admin has unpinned the author",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; stop c1; publish b1 o0 amber group plain; days 26; days 26; "
+     "days 26; unpin a2 b", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
