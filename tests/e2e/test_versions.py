@@ -159,6 +159,33 @@ def sealed_with(author, readers, partner, prefix):
 
 
 @story
+def copy_before_the_upgrade(place):
+    """Release 0.3.0 has told its sibling of no copy, so the sibling does not deny one."""
+    old = Version(place, "old", builds([COMMIT])[0])
+    first, later = [Version(place, name, COMITY) for name in ("first", "later")]
+    sibling = Version(place, "sibling", COMITY, old)
+    with open(old.card_path, "wb") as file:
+        file.write(sibling("card").out)
+    for own, partner in ((old, first), (sibling, later)):
+        own.trust(first, later)
+        partner.trust(old)
+    place.start(old, sibling, first, later, link=False)
+    for node in (sibling, first, later):
+        node.publish_good([indicator(node.name + ".example")], "TLP:GREEN", [first if node is sibling else old])
+        must(lambda: old.finds(node.name + ".example"), 60, "the old node has its log, and so its keys", old.log_tail)
+    made = indicator("copied.example")
+    for partner in (first, later):
+        old.publish_good([made], "TLP:GREEN", [partner])
+        must(lambda: partner.finds("copied.example") and sibling.finds("copied.example"), 60, "it arrives", old.log_tail)
+    old.stop()
+    old.program = COMITY
+    old.start()
+    must(lambda: "Published to" in sibling("why", made["id"], first.name).text, 60, "the sibling learns the first reader")
+    said = sibling("why", made["id"], later.name, "--json")
+    check("sent_known_at" in said.text, "and names the node that knows of others", said)
+
+
+@story
 def older_own_nodes(place):
     """An agency has a node of each release. All read and publish, also under `ml_kem` and with a pre-shared key, and the newest
     node says how much the older ones weaken its seal."""

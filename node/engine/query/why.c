@@ -24,6 +24,7 @@
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/formats/table/generate.h"
 
@@ -152,6 +153,15 @@ static void siblings_add(struct engine *engine, const uint8_t *agency_id, struct
     holders_free(&holders);
 }
 
+/* Whether the block went to the agency. Only its own node knows the copies of a block of release 0.3.0, which has no address. */
+static enum sent_state block_sent(struct engine *engine, const struct page_head *head, const uint8_t *agency_id) {
+    const enum sent_state state = sent_block(engine, head->node_id, head->seq, agency_id);
+    if (state != SENT_NO || memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0) return state;
+    const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
+    const bool told = address_of(engine, head->node_id, first)->has_address || copied_block(engine, head->node_id, first);
+    return told ? SENT_NO : SENT_UNKNOWN;
+}
+
 /* "waits": one of the agency's nodes will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are
    those that protect the weakest epoch that carries the object. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
@@ -171,7 +181,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, id) ||
             (item.modified_ms != modified_ms && !listed) || memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
             continue;
-        const enum sent_state state = sent_block(engine, head.node_id, head.seq, agency_id);
+        const enum sent_state state = block_sent(engine, &head, agency_id);
         const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         found.waits = found.waits || owed_has(engine, agency_id, cursors[i]);
         found.strength &= strength_of(engine, &head);
@@ -180,7 +190,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
         if (state == SENT_YES && here && sent.block == 0) sent.block = head.seq;
     }
     free(cursors);
-    if (found.best == SENT_NO) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
+    if (found.best != SENT_YES) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
     if (found.best == SENT_UNKNOWN) {
         sent.sealed_with = "not known here: another node of this agency sealed it";
         return sent;
