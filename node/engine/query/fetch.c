@@ -10,6 +10,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/query/query.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/visibility.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/sharing/history.h"
 #include "node/engine/objects/held.h"
@@ -409,7 +410,7 @@ void fetch_pump(struct engine *engine, struct client *client) {
     uint64_t turn = take->looked + TURN_ITEMS;
     if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
     if (!verdict_reader_turn(&reader, engine, &client->principal, &verdicts)) return;
-    if (!take->placed && (!terms_stand(engine, take) || !place_take(engine, client))) return;
+    if (!take->placed && (!visibility_settle(engine) || !terms_stand(engine, take) || !place_take(engine, client))) return;
     if (take->at.gone < take->tombstone_last) tombstone_go_on(engine, client, turn);
     if (take->err == OK) take->err = server_missed(client);
     if (take->err == OK && !take->more && (take->looked >= turn || !objects_take(&reader, client, turn - take->looked))) return;

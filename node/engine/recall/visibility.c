@@ -336,15 +336,22 @@ static bool told_read(struct engine *engine) {
     return gone->terms_read;
 }
 
+bool visibility_settle(struct engine *engine) {
+    struct present present;
+    if (!told_read(engine)) return false;
+    const bool made = present_make(engine, &present);
+    const bool told = made && bytes_equal(bytes_of_buf(&tombstones_of(engine)->terms), bytes_of_buf(&present.written));
+    if (made && !told && !recalls_of(engine)->writing) tell(engine, &present);
+    present_free(&present);
+    return told;
+}
+
 void visibility_pump(struct engine *engine) {
     struct tombstones *gone = tombstones_of(engine);
     uint64_t now = engine_monotonic_ms(engine);
-    struct present present;
-    if (now >= gone->terms_due_ms && !recalls_of(engine)->writing && told_read(engine)) {
+    if (now >= gone->terms_due_ms && !recalls_of(engine)->writing) {
         gone->terms_due_ms = now + EVERY_MS;
-        if (present_make(engine, &present) && !bytes_equal(bytes_of_buf(&gone->terms), bytes_of_buf(&present.written)))
-            tell(engine, &present);
-        present_free(&present);
+        (void)visibility_settle(engine);
     }
     engine_wake_at(engine, gone->terms_due_ms);
 }

@@ -44,6 +44,9 @@ struct visibility {
 enum err visibility_load(struct engine *engine) MUST_USE;
 /* Checks once a second whether the settings that decide which objects are shown have changed. */
 void visibility_pump(struct engine *engine);
+/* The same check, before a consumer is served: terms that last less than a second would otherwise set no fence. False: they have
+   changed, so ask again in a later turn. */
+bool visibility_settle(struct engine *engine);
 
 /* Records that a stored object stays hidden until the agency with this `id` is pinned, or the group with this `id` is known.
    `batch`: the one that stores the object. */

@@ -397,6 +397,8 @@ const struct known known_histories[] = {
     {"a hidden group's member returns while its admin has unpinned the author",
      "group a1 hidden; admit a1 b; admit a1 c; settle; stop c1; publish b1 o0 amber group plain; days 26; days 26; "
      "days 26; unpin a2 b", OPEN},
+    {"a follower polls while an author is unpinned for less than a second",
+     "publish a2 o2 green d plain; agree a1 b; share d1 o2 b; wait 250; unpin b1 a; poll; pin b1 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
