@@ -399,6 +399,9 @@ const struct known known_histories[] = {
      "days 26; unpin a2 b", OPEN},
     {"a follower polls while an author is unpinned for less than a second",
      "publish a2 o2 green d plain; agree a1 b; share d1 o2 b; wait 250; unpin b1 a; poll; pin b1 a", CURED},
+    {"the recall of its neighbour takes an object that was also sent to a group",
+     "group a1 plain; admit a1 b; admit a1 c; admit a1 d; settle; publish b1 o012 green all plain; resend b1 o1 group "
+     "newest; settle; resend b1 o1 c newest; remove a2 c; settle; erase b1 o0 newest; withdraw b1 o2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
