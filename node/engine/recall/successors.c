@@ -77,6 +77,22 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
     return found.newest != 0 ? found : (struct successors){0};
 }
 
+void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor) {
+    const struct held_versions held = held_rivals(engine, item->id);
+    const struct held_version *current = held_at(held, item->modified_ms, cursor);
+    if (!current || !current->current) return;
+    for (size_t i = (size_t)(current - held.list); i-- > 0 && held.list[i].version.modified_ms == item->modified_ms;) {
+        const struct held_version *copy = &held.list[i];
+        if (copy->version.written_ms < current->version.written_ms || !owed_is_copy(engine, copy->cursor)) continue;
+        const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
+        for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
+            const struct agency *agency = gossip_agency(engine->gossip, index);
+            if (sealed_to(engine, copy->node_id, copy->seq, agency) && went_to(engine, held, current, agency))
+                owed_add(engine, batch, agency->id, OWED_ANEW | named, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
+        }
+    }
+}
+
 /* Looks at the version that this agency stored last. True if it has the same date as the item, and other terms. Usually this
    reads one item, however many versions there are. */
 static bool last_differs(struct engine *engine, const struct item *item) {

@@ -10,6 +10,7 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/narrow.h"
+#include "node/engine/recall/successors.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
@@ -216,8 +217,10 @@ static enum err items_review(struct reviewing *reviewing, bool files, bool judge
     for (uint64_t cursor = reviewing->head.cursor; block_frame_next(&walk, &encoded); cursor++) {
         if (encoded.size == 0 || item_decode(&item, encoded) != OK || statement_is(item.type)) continue;
         if (files) item_file(reviewing, &item, cursor);
-        if ((judges || may_have_stayed(engine, &item)) && !narrow_judge(engine, reviewing->batch, &item))
-            spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
+        if (!judges && !may_have_stayed(engine, &item)) continue;
+        if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
+            successors_restate(engine, reviewing->batch, &item, cursor);
+        if (!narrow_judge(engine, reviewing->batch, &item)) spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
     }
     run_file(reviewing);
     return OK;

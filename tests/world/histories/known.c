@@ -402,6 +402,9 @@ const struct known known_histories[] = {
     {"the recall of its neighbour takes an object that was also sent to a group",
      "group a1 plain; admit a1 b; admit a1 c; admit a1 d; settle; publish b1 o012 green all plain; resend b1 o1 group "
      "newest; settle; resend b1 o1 c newest; remove a2 c; settle; erase b1 o0 newest; withdraw b1 o2", CURED},
+    {"history crosses a sibling's stricter form with the same date",
+     "group a1 hidden-history; admit a1 d; settle; wait 250; publish a1 o3 green group plain; settle; publish a2 o3 "
+     "red bd tied; admit a2 b", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
