@@ -197,6 +197,14 @@ void sync_offers(struct gossip *gossip, struct link *link) {
     }
 }
 
+void gossip_direct_again(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]) {
+    struct peer *peer = peers_find(&gossip->peers, node_id);
+    for (size_t i = 0; peer && i < peer->log.missing_count; i++) {
+        struct missing *missing = &peer->log.missing[i];
+        if (missing->body.carriage == CARRIAGE_DIRECT) missing->retry_ms = MIN(missing->retry_ms, gossip->monotonic_ms);
+    }
+}
+
 struct wanting {
     struct wire_pair pairs[LIMIT_LINKS][LIMIT_WANTS_IN_FLIGHT];
     uint32_t counts[LIMIT_LINKS];

@@ -348,6 +348,7 @@ void grants_taken(struct engine *engine, struct store_batch *batch, const struct
     struct grant grant;
     if (!grant_read(&grant, seen->item->text)) return;
     gaps_granted(engine, batch, seen->node_id);
+    gossip_direct_again(engine->gossip, seen->node_id); /* it serves a restored node only from now on */
     for (size_t at = 0; at + GRANT_BYTES <= grant.epochs.size; at += GRANT_BYTES)
         grants_keep(engine, batch, seen->node_id, get_be64(grant.epochs.data + at), grant.epochs.data + at + 8);
 }

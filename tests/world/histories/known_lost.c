@@ -296,6 +296,9 @@ const struct known lost_histories[] = {
     {"the second heir of a copied node lacks an object that has two versions",
      "add a3 copy; backup a3; plant a3; lose a3; restore a3; publish b1 o4 green c plain; publish b1 o4 green acd "
      "value; lose a3", CURED},
+    {"a restored node has asked for a RED payload before its author took it for an heir",
+     "group a1 plain; admit a1 b; admit a1 c; admit a1 d; publish b1 o0 green all plain; settle; backup a1; publish b1"
+     " o5 red group plain; lose a1; restore a1; remove a1 b", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
