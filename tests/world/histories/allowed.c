@@ -143,6 +143,14 @@ const struct known allowed_histories[] = {
      " o2 filter; wait 15; publish a2 o1 green all plain; withdraw a1 o2; recall a1 o1 id", false},
     {"a copy of the stricter form crosses a sibling's weaker one",
      "publish a2 o13 amber all plain; unpin a2 c; settle; erase a1 o1 newest; pin a1 c; publish a1 o3 green cd tied", false},
+    {"two nodes recall one publication, and each seals another version of a part again",
+     "publish a2 o01 green all plain; settle; publish a1 o1 amber bd plain; publish a2 o1 amber bd retained; withdraw "
+     "a1 o1; withdraw a2 o0", false},
+    {"a later backup does not bring back a recall that was made in a lost node's name",
+     "backup b1; publish b1 o2 amber+strict ac plain; lose b1; restore b1; recall b1 o2 id; lose b1; restore b1; "
+     "backup-anew b1", false},
+    {"a value that crossed its recall is published --again for other readers",
+     "publish a2 o1 green bc list; settle; recall a2 o1 value; resend a1 o1 all newest; settle; resend a1 o1 c again", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -76,7 +76,13 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     }
     const struct claim *claim = &object->versions[now].claims[agency_of(slot)];
     /* `same-date`: the forms that stay after the recall of a publication go out one after the other. */
-    const bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
+    bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
+    /* `race`: so do two versions that stay at different nodes. */
+    if (now < highest && object->shared && object->versions[now].again && object->versions[highest].again &&
+        claim->may_end == EXEMPT_RACE && (object->withdrawers & (object->withdrawers - 1))) {
+        run->outcome->exempt[EXEMPT_RACE]++;
+        resealed = true;
+    }
     /* `removal`: what crossed its author's removal is hidden until the author is a member again. */
     const bool crossed =
         (claim->ways & WAY_GROUP) && claim->unsure == EXEMPT_REMOVAL && HAS(run->model.group.removed, object->author);
@@ -132,7 +138,7 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
     (void)mesh_look(run, slot, line);
     if (at_rest && HAS(run->forgetful, object->author) && strstr(world_blamed(run->world), "was lost may have recalled")) {
         run->outcome->exempt[EXEMPT_ONLY_NODE]++;
-        if (!HAS(run->model.facts[last->fact].backed_up, slot) && HAS(run->unnoticed, number)) return;
+        if ((last->after_backup || !HAS(run->model.facts[last->fact].backed_up, slot)) && HAS(run->unnoticed, number)) return;
         for (unsigned reader = 0; reader < SLOTS; reader++)
             if (HAS(run->model.living & ~slots_of(object->author), reader) && run->places[reader].highest[number] != NOTHING)
                 run_fault(run, FAULT_NEVER, "%s knows no recall of o%u, which %s had", slot_names[slot], number,

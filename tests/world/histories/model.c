@@ -182,6 +182,8 @@ void model_again(struct model *model, unsigned slot, unsigned number, unsigned t
     address(model, slot, version->fact, &fresh, to, sure ? EXEMPT_NONE : EXEMPT_UNANSWERED);
     EACH_AGENCY (agency) {
         struct claim *claim = &version->claims[agency];
+        const bool crossed = claim->ways && !claim->ended && claim->may_end == EXEMPT_RACE; /* it may have outlasted the recall */
+        if (crossed && !fresh.claims[agency].ways) continue;
         if (claim->erased) fresh.claims[agency].may_end = EXEMPT_NOT_SHOWN;
         if (!fresh.claims[agency].ways) fresh.claims[agency] = (struct claim){.may_end = fresh.claims[agency].may_end};
         fresh.claims[agency].erased = claim->erased;
@@ -498,6 +500,7 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             if (missing && agency == model->group.admin &&
                 (model_was(model, TOPIC_CHAIN(object->author)) || version->modified_ms + PAYLOAD_MS < now_ms))
                 model_sealed_anew(model, version);
+            version->after_backup |= own && only && !seen(model, version->fact, slot);
             version->unaddressed |= own && only && !informed_by_backup(model, slot, object);
             if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);

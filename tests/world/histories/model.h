@@ -82,6 +82,7 @@ struct version {
     bool unaddressed;   /* whom it was meant for was lost with an only node */
     size_t fact;
     struct claim claims[AGENCIES];
+    bool after_backup; /* its author's only node was restored from a backup without it */
 };
 
 struct object {
@@ -89,6 +90,7 @@ struct object {
     bool taken_back;                           /* a recall or an erasure may have met it */
     bool shared;                               /* a recall of one of its publications may have left it to some readers */
     struct version versions[VERSIONS_MAX + 1]; /* an empty one follows the last */
+    unsigned withdrawers;                      /* the slots at which a publication of it was recalled */
 };
 
 /* A publication (publications.c). */

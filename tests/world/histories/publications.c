@@ -80,6 +80,7 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
         version->slot = slot;
     }
     object->taken_back = object->shared = true;
+    object->withdrawers |= BIT(slot);
 }
 
 /* Recalls the oldest standing publication of the step's object. */
