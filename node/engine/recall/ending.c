@@ -148,13 +148,15 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     if (!engine->replaying || !inherited_from(engine, head->node_id)) return;
     /* It may only have left its list. A RECALL entry does not tell, but its notice does (inherited.h). */
     const bool meant = ending_of(engine)->recall_for_lost && ending_of(engine)->recall_written_ms != 0;
-    if (!meant && list_set(list_of_block(engine, head->node_id, head->seq))) return;
+    const struct list_id list = list_of_block(engine, head->node_id, head->seq);
+    if (!meant && list_set(list)) return;
     const struct object_name name = {engine->agency_id, object->item->id};
     const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
     const struct ends ends = ends_of(engine, name);
     for (const struct end *known = ends.list; known < ends.list + ends.count; known++)
         if (known->kind == END_ALONE || (known->kind != END_IMPLIED && known->modified_ms >= end.modified_ms)) return;
     ends_add(engine, batch, name, &end);
+    if (list_set(list)) inherited_bar(engine, batch, head->node_id, list, name.id);
 }
 
 static bool is_first_version(const struct item *item) {

@@ -25,7 +25,9 @@ bool inherited_from(const struct engine *engine, const uint8_t node_id[static NO
 static bool has_witness(const struct engine *engine, const uint8_t *lost) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
-        if (sibling_index(engine, node->id) != SIZE_MAX && memcmp(node->id, lost, NODE_ID_BYTES) != 0) return true;
+        if (sibling_index(engine, node->id) != SIZE_MAX && memcmp(node->id, lost, NODE_ID_BYTES) != 0 &&
+            (memcmp(node->id, memory_sync_of(engine)->former, NODE_ID_BYTES) != 0 || sibling_linked(engine, node->id)))
+            return true;
     return false;
 }
 
@@ -37,15 +39,19 @@ static bool is_by_person(const struct recall_notice *notice) {
     return notice->cause != RECALL_BY_EXPIRY && !bytes_equal_text(reason, RECALL_REASON_LEFT) && !closed;
 }
 
-/* A value that a person has recalled stays out of the next edition, and out of the other lists if its own is known. */
-static void values_bar(struct engine *engine, struct store_batch *batch, const uint8_t *lost, const struct recall_notice *notice) {
+void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct list_id list,
+                   struct bytes id) {
     const struct end bar = {.kind = END_RECALLED, .at_ms = END_UNDATED, .said = END_SAID_NOTHING};
+    char text[ITEM_ID_BYTES_MAX + 1];
+    if (list_kept(list) || has_witness(engine, lost)) return;
+    ends_add(engine, batch, (struct object_name){engine->agency_id, relatives_turn(text, id, list)}, &bar);
+}
+
+static void values_bar(struct engine *engine, struct store_batch *batch, const uint8_t *lost, const struct recall_notice *notice) {
     const struct list_id list = list_of_block(engine, lost, notice->block);
     struct pack_reader ids = pack_reader_of(notice->ids.values);
-    char text[ITEM_ID_BYTES_MAX + 1];
-    if (!is_by_person(notice) || list_kept(list) || has_witness(engine, lost)) return;
-    for (uint32_t i = 0; i < notice->ids.count; i++)
-        ends_add(engine, batch, (struct object_name){engine->agency_id, relatives_turn(text, pack_read_str(&ids), list)}, &bar);
+    if (!is_by_person(notice)) return;
+    for (uint32_t i = 0; i < notice->ids.count; i++) inherited_bar(engine, batch, lost, list, pack_read_str(&ids));
 }
 
 void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,

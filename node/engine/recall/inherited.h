@@ -3,10 +3,15 @@
 #ifndef NODE_INHERITED_H
 #define NODE_INHERITED_H
 
+#include "gossip/records/list_id.h"
 #include "node/engine/recall/recalled.h"
 
 /* Is this another node of the agency, whose facts may never come? */
 bool inherited_from(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Keeps a value that a person has recalled from a lost node's block out of the next edition, and out of the other lists if its own
+   is known. */
+void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct list_id list,
+                   struct bytes id);
 /* Call for each notice of a recall: it names the objects. */
 void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct recall_notice *notice);

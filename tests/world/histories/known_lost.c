@@ -299,6 +299,8 @@ const struct known lost_histories[] = {
     {"a restored node has asked for a RED payload before its author took it for an heir",
      "group a1 plain; admit a1 b; admit a1 c; admit a1 d; publish b1 o0 green all plain; settle; backup a1; publish b1"
      " o5 red group plain; lose a1; restore a1; remove a1 b", CURED},
+    {"a value that was recalled in a revoked node's name returns in another list after a restore",
+     "edition a2 o1 bcd self; edition a2 o1 bd first; revoke a2; backup a1; unlist a1 o1; lose a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
