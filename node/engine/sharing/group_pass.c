@@ -37,6 +37,21 @@ static bool passes(const struct engine *engine, const struct group_known *known)
 }
 
 #define MISSED_BYTES (AGENCY_ID_BYTES + 8)
+#define UNPROVEN     UINT64_MAX /* in place of a row's time: objects of this member were left out, because it was not pinned */
+
+static void missed_put(struct group_known *known, const uint8_t *agency_id, uint64_t since_ms) {
+    buf_put_raw(&known->pass_missed, agency_id, AGENCY_ID_BYTES);
+    buf_put_u64(&known->pass_missed, since_ms);
+}
+
+/* The offset of that row for the author, or for any if it is null; SIZE_MAX: there is none. */
+static size_t unproven_at(const struct group_known *known, const uint8_t *author) {
+    for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
+        const uint8_t *row = known->pass_missed.data + at;
+        if (get_be64(row + AGENCY_ID_BYTES) == UNPROVEN && (!author || memcmp(row, author, AGENCY_ID_BYTES) == 0)) return at;
+    }
+    return SIZE_MAX;
+}
 
 static bool has_missed(const struct group_known *known, const uint8_t *agency_id, uint64_t arrived_ms) {
     for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
@@ -124,6 +139,28 @@ static void older_take_back(struct passing *passing, const uint8_t (*readers)[AG
     }
 }
 
+/* A proof needs its author's chain, so these readers miss the object until the author is pinned again. */
+static enum err unproven_note(struct passing *passing, const uint8_t *readers, size_t count, uint64_t arrived_ms) {
+    struct group_known *known = passing->known;
+    if (unproven_at(known, passing->sharing.author) == SIZE_MAX) missed_put(known, passing->sharing.author, UNPROVEN);
+    for (const uint8_t *id = readers; id < readers + count * AGENCY_ID_BYTES; id += AGENCY_ID_BYTES)
+        if (!has_missed(known, id, arrived_ms)) missed_put(known, id, arrived_ms);
+    return buf_result(&known->pass_missed);
+}
+
+static void unproven_resume(const struct engine *engine, struct group_known *known) {
+    struct buf *rows = &known->pass_missed;
+    for (size_t i = rows->size / MISSED_BYTES; i-- > 0;) {
+        uint8_t *row = rows->data + i * MISSED_BYTES;
+        if (get_be64(row + AGENCY_ID_BYTES) != UNPROVEN) continue;
+        const bool member = group_place(known->group, row) == ROSTER_MEMBER;
+        if (member && !engine_agency(engine, row)) continue;
+        if (member) group_pass_again(engine, known);
+        rows->size -= MISSED_BYTES;
+        memmove(row, rows->data + rows->size, MISSED_BYTES);
+    }
+}
+
 /* Passes on one object of the group. After an error it is tried again later. */
 static enum err object_pass(struct passing *passing, uint64_t cursor) {
     struct object_view view;
@@ -148,8 +185,10 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     passing->first_ms = err == OK ? published_by(passing, &view) : 0;
     const bool due = err == OK && !is_replaced(passing, old ? UINT64_MAX : cursor);
     size_t count = due ? readers_find(passing, &view, old, readers, &carriage) : 0;
-    if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
-    if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
+    if (count > 0 && !engine_agency(engine, sharing->author))
+        err = unproven_note(passing, readers[0], count, view.head.arrived_ms);
+    else if (count > 0 && (err = prove_item(engine, cursor, &sharing->proof, &facts)) == OK)
+        err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
     if (err == OK && !versions_single(engine, &sharing->item))
         older_take_back(passing, (const uint8_t(*)[AGENCY_ID_BYTES])readers, count, old);
     sharing_free(sharing);
@@ -191,7 +230,7 @@ static void walk(struct passing *passing) {
         if (err == OK) known->pass_cursor = end;
     }
     if (known->pass_cursor == before) return;
-    if (known->pass_cursor >= known->pass_old_until) buf_clear(&known->pass_missed);
+    if (known->pass_cursor >= known->pass_old_until && unproven_at(known, NULL) == SIZE_MAX) buf_clear(&known->pass_missed);
     enum err kept = group_keep(passing->batch, known);
     if (kept != OK) engine_fail(engine, "a group cannot be stored: %s", err_text(kept));
     store_commit(engine->store, passing->batch, 0);
@@ -214,8 +253,7 @@ static enum err missed_note(struct engine *engine, struct store_batch *batch, st
     if (known->pass_cursor <= before + 1 && has_missed(known, agency_id, since_ms)) return OK;
     known->pass_old_until = MAX(known->pass_old_until, known->pass_cursor);
     known->pass_cursor = MIN(known->pass_cursor, before + 1);
-    buf_put_raw(&known->pass_missed, agency_id, AGENCY_ID_BYTES);
-    buf_put_u64(&known->pass_missed, since_ms);
+    missed_put(known, agency_id, since_ms);
     return known->pass_missed.failed ? ERR_MEMORY : group_keep(batch, known);
 }
 
@@ -248,6 +286,7 @@ bool group_pass_pump(struct engine *engine) {
     bool more = false;
     for (size_t i = 0; i < groups->count && !more; i++) {
         struct group_known *known = groups->list[i];
+        if (known->pass_missed.size > 0 && passes(engine, known)) unproven_resume(engine, known);
         if (known->pass_cursor >= next || !passes(engine, known) || store_pending(engine->store) > 4) continue;
         struct passing *passing = calloc(1, sizeof *passing);
         if (!passing) return false;

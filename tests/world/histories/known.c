@@ -396,7 +396,7 @@ const struct known known_histories[] = {
      "crash c1 12; stop d1; publish a1 o0 amber d plain; share b1 o0 c; wait 1500", CURED},
     {"a hidden group's member returns while its admin has unpinned the author",
      "group a1 hidden; admit a1 b; admit a1 c; settle; stop c1; publish b1 o0 amber group plain; days 26; days 26; "
-     "days 26; unpin a2 b", OPEN},
+     "days 26; unpin a2 b", CURED},
     {"a follower polls while an author is unpinned for less than a second",
      "publish a2 o2 green d plain; agree a1 b; share d1 o2 b; wait 250; unpin b1 a; poll; pin b1 a", CURED},
     {"the recall of its neighbour takes an object that was also sent to a group",
