@@ -342,7 +342,9 @@ static void test_a_sibling_explains_what_waits_and_what_was_copied(void **state)
     (void)state;
     struct world *world = scene_open(5).world;
     assert_non_null(strstr(world_must(world, A, "why " ID("2") " c --json"), "\"sent\":\"waits\""));
+    assert_non_null(strstr(world_must(world, A, "publication show " ID("2") " --json"), "\"state\":\"waits\""));
     c_return(world);
+    assert_null(strstr(world_must(world, A, "publication show " ID("2") " --json"), "\"state\":\"waits\""));
     assert_non_null(strstr(world_must(world, A, "why " ID("2") " c --json"), "\"sent\":\"yes\""));
     assert_non_null(strstr(world_must(world, A, "why " ID("3") " c --json"), "\"sent\":\"no\""));
     world_close(world);

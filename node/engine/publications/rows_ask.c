@@ -240,7 +240,7 @@ struct answers {
         const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
         bool awaited;
         enum recall_state reached;
-        bool received, seen;
+        bool received, seen, waits;
     } * by_name;
 };
 
@@ -321,6 +321,7 @@ static void progress_note(struct answers *answers, const struct sorting *sorting
         const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
         const struct sent sent = why_sent(engine, agency_id, name, &view);
         answers->by_name[i].received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
+        answers->by_name[i].waits = strcmp(sent.state, "waits") == 0; /* perhaps at a sibling */
     }
 }
 
@@ -341,7 +342,8 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
             publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
         const char *state = answers.by_name[i].state;
         if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
-        if (!state) state = recalled ? "nothing recalled" : is_waiting(engine, sorting, agency_id) ? "waits" : "sent";
+        if (!state && recalled) state = "nothing recalled";
+        if (!state) state = answers.by_name[i].waits || is_waiting(engine, sorting, agency_id) ? "waits" : "sent";
         document_row(out, KEY("agency", engine->names[i].name),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
                      KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state));
