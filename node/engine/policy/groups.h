@@ -60,6 +60,7 @@ struct group_known {
     uint64_t pass_old_until;
     /* members that were unpinned here, and are among those as well: id (32 bytes) and since when (8) each */
     struct buf pass_missed;
+    uint64_t pass_look_ms; /* monotonic: when a proof that was lacking is tried again */
     /* This agency alone leads the hidden group, and has told its members of this version of the roster, which this node lacks: it
        was lost with its node. Nothing goes to the group until the version arrives or a person confirms the members. 0: not so. */
     uint64_t lost_version;

@@ -20,6 +20,7 @@
    copies from several admins as one object by its leaf. PROTOCOL.md 5.7 */
 
 #define PAGES_MAX 16 /* pages per step */
+#define LOOK_MS 2000
 /* Allowed difference between an admin's clock and this node's. Some members then receive an object twice, but see it once. */
 #define CLOCKS_MS 60000
 
@@ -37,7 +38,8 @@ static bool passes(const struct engine *engine, const struct group_known *known)
 }
 
 #define MISSED_BYTES (AGENCY_ID_BYTES + 8)
-#define UNPROVEN     UINT64_MAX /* in place of a row's time: objects of this member were left out, because it was not pinned */
+/* With a cursor, in place of a row's time: the last of this member's objects that were left out for want of a proof. */
+#define UNPROVEN (1ull << 63)
 
 static void missed_put(struct group_known *known, const uint8_t *agency_id, uint64_t since_ms) {
     buf_put_raw(&known->pass_missed, agency_id, AGENCY_ID_BYTES);
@@ -48,7 +50,7 @@ static void missed_put(struct group_known *known, const uint8_t *agency_id, uint
 static size_t unproven_at(const struct group_known *known, const uint8_t *author) {
     for (size_t at = 0; at + MISSED_BYTES <= known->pass_missed.size; at += MISSED_BYTES) {
         const uint8_t *row = known->pass_missed.data + at;
-        if (get_be64(row + AGENCY_ID_BYTES) == UNPROVEN && (!author || memcmp(row, author, AGENCY_ID_BYTES) == 0)) return at;
+        if (get_be64(row + AGENCY_ID_BYTES) >= UNPROVEN && (!author || memcmp(row, author, AGENCY_ID_BYTES) == 0)) return at;
     }
     return SIZE_MAX;
 }
@@ -139,22 +141,41 @@ static void older_take_back(struct passing *passing, const uint8_t (*readers)[AG
     }
 }
 
-/* A proof needs its author's chain, so these readers miss the object until the author is pinned again. */
-static enum err unproven_note(struct passing *passing, const uint8_t *readers, size_t count, uint64_t arrived_ms) {
+/* A proof needs the author's pin and, after a recall from the object's block, the replacement. */
+static bool proof_may_come(enum err err) { return err == ERR_UNKNOWN_AUTHOR || err == ERR_NOT_FOUND; }
+
+static void unproven_note(struct passing *passing, const uint8_t *readers, size_t count, const struct object_view *view) {
     struct group_known *known = passing->known;
-    if (unproven_at(known, passing->sharing.author) == SIZE_MAX) missed_put(known, passing->sharing.author, UNPROVEN);
+    const size_t at = unproven_at(known, passing->sharing.author);
+    if (at == SIZE_MAX)
+        missed_put(known, passing->sharing.author, UNPROVEN | view->cursor);
+    else
+        put_be64(known->pass_missed.data + at + AGENCY_ID_BYTES, UNPROVEN | view->cursor);
     for (const uint8_t *id = readers; id < readers + count * AGENCY_ID_BYTES; id += AGENCY_ID_BYTES)
-        if (!has_missed(known, id, arrived_ms)) missed_put(known, id, arrived_ms);
-    return buf_result(&known->pass_missed);
+        if (!has_missed(known, id, view->head.arrived_ms)) missed_put(known, id, view->head.arrived_ms);
+    if (known->pass_missed.failed) engine_fail(passing->engine, "out of memory for a group");
 }
 
-static void unproven_resume(const struct engine *engine, struct group_known *known) {
+static bool is_unproven(struct engine *engine, uint64_t cursor) {
+    struct object_view view;
+    struct proof_facts facts;
+    struct buf proof = {0};
+    const bool unproven = object_view_at(engine, &view, cursor) == OK && proof_may_come(prove_item(engine, cursor, &proof, &facts));
+    buf_free(&proof);
+    return unproven;
+}
+
+/* Goes through the group's objects again once such an object can be proven, or has gone. */
+static void unproven_resume(struct engine *engine, struct group_known *known) {
     struct buf *rows = &known->pass_missed;
+    if (engine_monotonic_ms(engine) < known->pass_look_ms) return;
+    known->pass_look_ms = engine_monotonic_ms(engine) + LOOK_MS;
     for (size_t i = rows->size / MISSED_BYTES; i-- > 0;) {
         uint8_t *row = rows->data + i * MISSED_BYTES;
-        if (get_be64(row + AGENCY_ID_BYTES) != UNPROVEN) continue;
+        const uint64_t number = get_be64(row + AGENCY_ID_BYTES);
+        if (number < UNPROVEN) continue;
         const bool member = group_place(known->group, row) == ROSTER_MEMBER;
-        if (member && !engine_agency(engine, row)) continue;
+        if (member && (!engine_agency(engine, row) || is_unproven(engine, number - UNPROVEN))) continue;
         if (member) group_pass_again(engine, known);
         rows->size -= MISSED_BYTES;
         memmove(row, rows->data + rows->size, MISSED_BYTES);
@@ -185,11 +206,10 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     passing->first_ms = err == OK ? published_by(passing, &view) : 0;
     const bool due = err == OK && !is_replaced(passing, old ? UINT64_MAX : cursor);
     size_t count = due ? readers_find(passing, &view, old, readers, &carriage) : 0;
-    if (count > 0 && !engine_agency(engine, sharing->author))
-        err = unproven_note(passing, readers[0], count, view.head.arrived_ms);
-    else if (count > 0 && (err = prove_item(engine, cursor, &sharing->proof, &facts)) == OK)
-        err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
-    if (err == OK && !versions_single(engine, &sharing->item))
+    if (count > 0) err = prove_item(engine, cursor, &sharing->proof, &facts);
+    if (count > 0 && proof_may_come(err)) unproven_note(passing, readers[0], count, &view);
+    if (count > 0 && err == OK) err = sharing_say(sharing, engine, passing->batch, bytes_of(NULL, 0), readers[0], count, carriage);
+    if ((err == OK || (count > 0 && proof_may_come(err))) && !versions_single(engine, &sharing->item))
         older_take_back(passing, (const uint8_t(*)[AGENCY_ID_BYTES])readers, count, old);
     sharing_free(sharing);
     if (err == ERR_FULL || err == ERR_MEMORY) return err;

@@ -405,6 +405,9 @@ const struct known known_histories[] = {
     {"history crosses a sibling's stricter form with the same date",
      "group a1 hidden-history; admit a1 d; settle; wait 250; publish a1 o3 green group plain; settle; publish a2 o3 "
      "red bd tied; admit a2 b", CURED},
+    {"a hidden group's history is due while its admin awaits the replacement of a block",
+     "group c1 hidden-history; admit c1 b; settle; publish b1 o012 red group plain; settle; cut b1 c1; recall b1 o2 "
+     "id; settle; admit c1 d; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
