@@ -151,6 +151,12 @@ const struct known allowed_histories[] = {
      "backup-anew b1", false},
     {"a value that crossed its recall is published --again for other readers",
      "publish a2 o1 green bc list; settle; recall a2 o1 value; resend a1 o1 all newest; settle; resend a1 o1 c again", false},
+    {"a revocation goes out, and its node crashes before it has named the publication",
+     "group a1 hidden-history; admit a1 d; publish a1 o1 amber group plain; suspend a2 c; crash a1 10; publish a1 o1 "
+     "green all revoked", false},
+    {"a value that another node publishes to the group again is recalled from a removed member",
+     "group b1 hidden-history; admit b1 a; admit b1 d; settle; add a3 copy; publish a1 o4 amber+strict group list; "
+     "settle; remove b1 d; resend a3 o4 group newest", false},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -165,6 +165,10 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
         if (replaced && !before.claims[agency].ways && claim->ways) end(claim, END_REPLACED, EXEMPT_NONE);
         if (claim->ended == END_CLOSED && to != TO_GROUP) reopen(claim, EXEMPT_TWO_AUDIENCES);
         bool erased_there = claim->ended == END_ERASED && agency != object->author;
+        /* Rule 10: it may be a later version, which a removed member does not get. */
+        if (dated_anew && to == TO_GROUP && (claim->ways & WAY_GROUP) && agency != object->author &&
+            HAS(model->group.removed, agency) && member_for(model, slot, agency) != SURELY_ON)
+            claim->may_end = EXEMPT_REMOVAL;
         if (erased_there && dated_anew) reopen(claim, EXEMPT_NOT_SHOWN);
         if (!knows && claim->ended && claim->ways && !erased_there) reopen(claim, EXEMPT_RACE);
     }

@@ -123,10 +123,12 @@ bool step_publish(struct run *run, const struct step *step) {
         run_fault(run, FAULT_REFUSED, "%s o%u: %s%s", slot_names[step->slot], first_of(objects), world_blamed(run->world),
                   world_said(run->world));
     /* A revocation that may not go out recalls the object. */
-    if (step->how == HOW_REVOKED && result == DONE && refusable(run, step) && !mesh_said(run, "\"publication\":"))
+    const bool unnamed = step->how == HOW_REVOKED && result == DONE && refusable(run, step) && !mesh_said(run, "\"publication\":");
+    const bool cut_off = unnamed && mesh_node(run, step->slot)->crashed; /* then a publication has no name either */
+    if (unnamed && !cut_off)
         for (unsigned object = 0; object < OBJECTS; object++) versions[object].until_ms = world_now_ms(run->world);
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
-        if (HAS(objects, object)) model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE);
+        if (HAS(objects, object)) model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE && !cut_off);
     if (result != REFUSED) publication_note(run, step, objects, VERSIONS_MAX, result == DONE);
     return true;
 }
