@@ -408,6 +408,12 @@ const struct known known_histories[] = {
     {"a hidden group's history is due while its admin awaits the replacement of a block",
      "group c1 hidden-history; admit c1 b; settle; publish b1 o012 red group plain; settle; cut b1 c1; recall b1 o2 "
      "id; settle; admit c1 d; settle", CURED},
+    {"a version expires in the outbox of an added node, and the older one stays",
+     "group a1 history; admit a1 b; settle; add a3 empty; publish a2 o6 amber+strict group plain; stop a1; publish a3 "
+     "o6 amber+strict bcd expiring; settle", OPEN},
+    {"a share of the earlier of two forms counts, after a copy that waited",
+     "publish c1 o3 amber+strict a plain; crash c1 0; start c1; resend c1 o3 all newest; publish c1 o3 amber a tied; "
+     "settle; share d1 o3 a", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
