@@ -128,7 +128,8 @@ bool step_publish(struct run *run, const struct step *step) {
     if (unnamed && !cut_off)
         for (unsigned object = 0; object < OBJECTS; object++) versions[object].until_ms = world_now_ms(run->world);
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
-        if (HAS(objects, object)) model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE && !cut_off);
+        if (HAS(objects, object))
+            model_publish(&run->model, step->slot, object, &versions[object], step->to, result == DONE && !cut_off);
     if (result != REFUSED) publication_note(run, step, objects, VERSIONS_MAX, result == DONE);
     return true;
 }
