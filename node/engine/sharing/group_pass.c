@@ -20,7 +20,7 @@
    copies from several admins as one object by its leaf. PROTOCOL.md 5.7 */
 
 #define PAGES_MAX 16 /* pages per step */
-#define LOOK_MS 2000
+#define LOOK_MS   2000
 /* Allowed difference between an admin's clock and this node's. Some members then receive an object twice, but see it once. */
 #define CLOCKS_MS 60000
 
