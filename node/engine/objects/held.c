@@ -11,6 +11,7 @@
 #include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
 
+#include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -38,6 +39,14 @@ static uint64_t moment_now(const struct engine *engine) {
 
 /* --- reading --- */
 
+/* Only items of one log are compared by it, and their author decides their order anyway. So it needs no key. */
+static uint64_t form_of(struct bytes encoded) {
+    static const uint8_t key[crypto_shorthash_KEYBYTES];
+    uint8_t hash[crypto_shorthash_BYTES];
+    crypto_shorthash(hash, encoded.data, encoded.size, key);
+    return get_be64(hash);
+}
+
 /* ERR_NOT_FOUND: the item is gone, or has another id. */
 static enum err version_read(struct engine *engine, struct held_version *out, struct bytes id, uint64_t cursor) {
     struct page_head head;
@@ -53,7 +62,7 @@ static enum err version_read(struct engine *engine, struct held_version *out, st
     const struct item *object = passed_on ? &inside : &item;
     if (!bytes_equal(object->id, id)) return ERR_NOT_FOUND;
     kept_head(engine, &head, &item);
-    *out = (struct held_version){.cursor = cursor, .seq = head.seq};
+    *out = (struct held_version){.cursor = cursor, .seq = head.seq, .form = form_of(passed_on ? facts.encoded : encoded)};
     memcpy(out->node_id, head.node_id, NODE_ID_BYTES);
     memcpy(out->author, passed_on ? facts.object.entry.agency_id : head.agency_id, AGENCY_ID_BYTES);
     out->grouped = object->marks.size > 0 && marks_decode(&marks, object->marks) == OK && marks.group.size == HASH_BYTES;
@@ -143,6 +152,20 @@ static void ranks_restore(struct engine *engine, struct version *versions, size_
     }
 }
 
+/* A node publishes each form once. So a share of an item that stands earlier in the same log is of a copy, and takes that rank. */
+static void shares_rank(const struct held_slot *slot, const size_t *places, struct version *versions, size_t count) {
+    size_t first = count;
+    while (first > 0 && versions[first - 1].modified_ms == versions[count - 1].modified_ms) first--;
+    for (size_t i = first; i < count; i++) {
+        for (size_t k = first; versions[i].passed_on && k < count; k++) {
+            if (slot->list[places[k]].form != slot->list[places[i]].form || versions[k].seq >= versions[i].seq) continue;
+            if (memcmp(versions[k].node_id, versions[i].node_id, NODE_ID_BYTES) != 0) continue;
+            versions[i] = versions[k];
+            versions[i].passed_on = true;
+        }
+    }
+}
+
 /* Judges the versions of the author of the one at `first`, which is that author's first. */
 static void author_judge(struct engine *engine, struct held_slot *slot, struct bytes id, size_t first, bool *judged) {
     struct version *versions = calloc(slot->count, sizeof *versions);
@@ -160,6 +183,7 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
         count += held->shown && !is_crossed_twin(engine, slot, held);
     }
     ranks_restore(engine, versions, count);
+    shares_rank(slot, places, versions, count);
     const size_t current = standing_current((struct ends){0}, versions, count); /* none of them has ended */
     if (current < count) slot->list[places[current]].current = true;
     free(versions);

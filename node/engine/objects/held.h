@@ -14,6 +14,7 @@
 struct held_version {
     struct version version;
     uint64_t cursor;
+    uint64_t form; /* a hash of the item, with its label and marks */
     uint8_t author[AGENCY_ID_BYTES];
     /* The node in whose log it stands, and that block: the version's own, unless it was passed on. */
     uint8_t node_id[NODE_ID_BYTES];
