@@ -97,6 +97,7 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
     const struct held_versions held = versions_none(engine, item->id) ? (struct held_versions){0} : held_versions(engine, item->id);
     const struct held_version *current = held_current(held, author);
     if (held.err != OK) return false;
+    if (!current && publication->acknowledged) return ending_older_elsewhere(engine, engine->agency_id, engine->node_id, item);
     /* An outbox that flows is waited for (route.h). Only a login is sure to see what is in it. */
     if (!current) return ends && !sender_limited(&publication->user) && !outbox_flows(engine) && outbox_has(engine, item->id);
     if (current->version.modified_ms >= item->modified_ms + item->revoked) return false;

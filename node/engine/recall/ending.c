@@ -165,22 +165,25 @@ static bool is_first_version(const struct item *item) {
                        jsonpick_string(item->text, "modified", modified, sizeof modified));
 }
 
-/* Does this version count, and may an older one still arrive from a node of its agency that is out of reach? The author itself
-   must not publish an older one later, so there a sibling's may always be on its way. */
-static bool older_may_come(struct engine *engine, const struct arrived *object) {
-    const struct page_head *head = object->head;
-    const struct item *item = object->item;
-    const struct agency *author = engine_agency(engine, head->agency_id);
+bool ending_older_elsewhere(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                            const uint8_t node_id[static NODE_ID_BYTES], const struct item *item) {
+    const struct agency *author = engine_agency(engine, agency_id);
     struct gossip_log_view log;
-    const bool own = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
+    const bool own = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0;
     bool unreached = false;
     for (size_t i = 0; author && i < author->node_count && !unreached; i++) {
         const struct agency_node *node = &author->nodes[i];
-        if (memcmp(node->id, head->node_id, NODE_ID_BYTES) == 0 || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
+        if (memcmp(node->id, node_id, NODE_ID_BYTES) == 0 || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         unreached = !node->revoked && (own || !(gossip_log_find(engine->gossip, node->id, &log) && log.linked));
     }
-    if (!unreached || list_set(kept_list(item)) || is_first_version(item) || generate_made(head->agency_id, item)) return false;
-    return !revocation_hides(engine, head->node_id, head->seq) && !object_ended(engine, head, object->cursor, item);
+    return unreached && !list_set(kept_list(item)) && !is_first_version(item) && !generate_made(agency_id, item);
+}
+
+/* Does this version count, and may an older one still arrive? */
+static bool older_may_come(struct engine *engine, const struct arrived *object) {
+    const struct page_head *head = object->head;
+    return ending_older_elsewhere(engine, head->agency_id, head->node_id, object->item) &&
+           !revocation_hides(engine, head->node_id, head->seq) && !object_ended(engine, head, object->cursor, object->item);
 }
 
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause) {
