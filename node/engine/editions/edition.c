@@ -3,6 +3,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/recall/ending.h"
@@ -120,21 +121,7 @@ void edition_note(struct client *client, struct bytes encoded, const struct item
     edition->failed |= !inflight_has(&edition->seen, mark);
 }
 
-/* Counts the object if it is not in the edition. */
-static bool has_left(struct edition *edition, struct bytes id, bool *first) {
-    const uint64_t mark = inflight_mark_of(&edition->seen, id);
-    if (inflight_has(&edition->seen, mark)) return false;
-    *first = inflight_add(&edition->gone, mark);
-    return true;
-}
-
 /* --- the objects that have left --- */
-
-static bool waiting_leaves(void *context, const struct item *item, const struct outbox_record *record) {
-    struct edition *edition = context;
-    bool first;
-    return list_same(record->list, edition->list) && has_left(edition, item->id, &first);
-}
 
 /* Does another publication have the object? Raises *at_ms above the dates of its versions. */
 static bool is_shared(struct engine *engine, struct list_id list, struct object_name name, uint64_t *at_ms) {
@@ -151,20 +138,22 @@ static bool is_shared(struct engine *engine, struct list_id list, struct object_
     return shared;
 }
 
-/* The object ends. If another publication has it under the same id, this list's item is recalled alone. */
-static void object_leave(struct engine *engine, struct edition *edition, struct store_batch *batch,
-                         const struct object_view *view) {
-    const struct object_name name = {view->author, view->item.id};
+/* The object ends. If another publication has it under the same id, this list's item is recalled alone. `cursor` is 0 for an item
+   in the outbox, which needs its end as well: a backup may have it. False: it is in the edition. */
+static bool object_leave(struct engine *engine, struct edition *edition, struct store_batch *batch, struct object_name name,
+                         uint64_t cursor) {
     const struct ending_reason reason = {.text = bytes_of_text(RECALL_REASON_LEFT)};
+    const uint64_t mark = inflight_mark_of(&edition->seen, name.id);
+    if (inflight_has(&edition->seen, mark)) return false;
+    const bool first = inflight_add(&edition->gone, mark);
     struct end end = ends_now(engine, name, END_LEFT, END_ALL);
-    bool first;
-    if (!has_left(edition, name.id, &first)) return;
     /* One time for the whole edition keeps the word to the readers short. */
     if (end.at_ms <= engine_wall_ms(engine) + 1) end.at_ms = edition->at_ms;
     const bool shared = is_shared(engine, edition->list, name, &end.at_ms);
     edition->shared += shared && first;
-    if (batch && shared) ending_one(engine, batch, name, view->cursor, RECALL_BY_AUTHOR, reason);
+    if (batch && shared && cursor != 0) ending_one(engine, batch, name, cursor, RECALL_BY_AUTHOR, reason);
     if (batch && !shared) ending_put(engine, batch, name, &end, reason);
+    return true;
 }
 
 static enum err block_compare(struct engine *engine, struct edition *edition, struct store_batch *batch, uint64_t *looked) {
@@ -183,7 +172,8 @@ static enum err block_compare(struct engine *engine, struct edition *edition, st
                         .past_damage = true};
     while (walk_next(&walk, &view)) {
         if (statement_is(view.item.type) || inflight_has(&edition->seen, inflight_mark_of(&edition->seen, view.item.id))) continue;
-        if (!object_ended(engine, &view.head, view.cursor, &view.item)) object_leave(engine, edition, batch, &view);
+        if (object_ended(engine, &view.head, view.cursor, &view.item)) continue;
+        (void)object_leave(engine, edition, batch, (struct object_name){view.author, view.item.id}, view.cursor);
     }
     *looked += walk.looked;
     return walk_end(&walk);
@@ -256,13 +246,28 @@ static enum err end_go_on(struct engine *engine, struct client *client) {
     return OK;
 }
 
+struct leaving {
+    struct engine *engine;
+    struct edition *edition;
+    struct store_batch *batch;
+};
+
+static bool waiting_leaves(void *context, const struct item *item, const struct outbox_record *record) {
+    const struct leaving *leaving = context;
+    uint8_t author[AGENCY_ID_BYTES];
+    kept_author(author, leaving->engine, item);
+    return list_same(record->list, leaving->edition->list) &&
+           object_leave(leaving->engine, leaving->edition, leaving->batch, (struct object_name){author, item->id}, 0);
+}
+
 /* Objects of earlier editions may still wait for the log. */
 static enum err waiting_end(struct engine *engine, struct edition *edition) {
     uint64_t dropped;
     if (outbox_of(engine)->first == outbox_of(engine)->next) return OK;
     struct store_batch *batch = edition->lint ? NULL : store_batch_new(engine->store);
     if (!batch && !edition->lint) return ERR_MEMORY;
-    const enum err err = outbox_take_back(engine, batch, waiting_leaves, edition, &dropped);
+    const enum err err = outbox_take_back(engine, batch, waiting_leaves, &(struct leaving){engine, edition, batch}, &dropped);
+    edition->wait.end = ending_of(engine)->next;
     if (batch) store_commit(engine->store, batch, 0);
     engine_settle(engine); /* the outbox reads its records again */
     return err;

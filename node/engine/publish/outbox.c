@@ -161,6 +161,7 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
             if (err == ERR_NOT_FOUND) err = OK;
             continue;
         }
+        record.number = number;
         size_t head = value.size - record.items.size;
         buf_put_raw(&kept, value.data, head);
         uint64_t count = items_leave(&kept, &record, takes, context);

@@ -33,6 +33,7 @@ struct outbox_record {
     struct list_id list;
     uint64_t valid_for_ms; /* as in struct publication */
     struct bytes items;    /* node/control/items_body.h; always the last bytes of the record */
+    uint64_t number;       /* from its key; only outbox_take_back sets it */
 };
 
 void outbox_record_name(char out[static OUTBOX_NAME_BYTES], uint64_t number);               /* its key in the store */

@@ -345,7 +345,7 @@ const struct known known_histories[] = {
      "group a1 plain; admit a1 c; publish a1 o012 red cd plain; unpin a1 d; publish a1 o1 green bc value; resend a1 o2"
      " group newest; publish a2 o0 amber+strict c plain", CURED},
     {"a share of the earlier of two forms counts at one node, after 76 days",
-     "publish c1 o0 amber all plain; publish c1 o0 green ad tied; days 76; share b1 o0 a", OPEN},
+     "publish c1 o0 amber all plain; publish c1 o0 green ad tied; days 76; share b1 o0 a", CURED},
     {"a correction at a sibling misses a reader that is away and waits for a second sending",
      "stop b1; days 76; publish a2 o0 green c plain; settle; resend a2 o0 b newest; settle; correct a1 o0", CURED},
     {"history waits half a minute for the first message from an added sibling",
@@ -410,10 +410,10 @@ const struct known known_histories[] = {
      "id; settle; admit c1 d; settle", CURED},
     {"a version expires in the outbox of an added node, and the older one stays",
      "group a1 history; admit a1 b; settle; add a3 empty; publish a2 o6 amber+strict group plain; stop a1; publish a3 "
-     "o6 amber+strict bcd expiring; settle", OPEN},
+     "o6 amber+strict bcd expiring; settle", CURED},
     {"a share of the earlier of two forms counts, after a copy that waited",
      "publish c1 o3 amber+strict a plain; crash c1 0; start c1; resend c1 o3 all newest; publish c1 o3 amber a tied; "
-     "settle; share d1 o3 a", OPEN},
+     "settle; share d1 o3 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

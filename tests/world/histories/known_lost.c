@@ -302,7 +302,7 @@ const struct known lost_histories[] = {
     {"a value that was recalled in a revoked node's name returns in another list after a restore",
      "edition a2 o1 bcd self; edition a2 o1 bd first; revoke a2; backup a1; unlist a1 o1; lose a1", CURED},
     {"an edition in a backup's outbox brings back a value that has left the list",
-     "crash a2 0; start a2; edition a2 o01 bd first; backup a2; edition a2 o0 bc first; lose a2", OPEN},
+     "crash a2 0; start a2; edition a2 o01 bd first; backup a2; edition a2 o0 bc first; lose a2", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

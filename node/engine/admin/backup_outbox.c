@@ -1,0 +1,180 @@
+#include "node/engine/admin/backup_outbox.h"
+
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/policy/kept.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/recall/inherited.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/recall/successors.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* --- what the backup knew --- */
+
+static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id) {
+    char hex[2 * NODE_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_REPLAY "%s", hex);
+}
+
+/* When the waiting item last left its list; 0: never. */
+static uint64_t left_ms(struct engine *engine, const struct item *item, const struct outbox_record *record) {
+    uint8_t author[AGENCY_ID_BYTES];
+    uint64_t last_ms = 0;
+    if (!list_set(record->list)) return 0;
+    kept_author(author, engine, item);
+    const struct ends ends = ends_of(engine, (struct object_name){author, item->id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind == END_LEFT && ends.list[i].at_ms > last_ms) last_ms = ends.list[i].at_ms;
+    return last_ms;
+}
+
+struct backup_outbox {
+    struct engine *engine;
+    uint64_t end;     /* the records from this number on were made since the restore */
+    uint64_t left_ms; /* the latest left_ms of its items that the backup knew: those have returned since */
+};
+
+static bool left_note(void *context, const struct item *item, const struct outbox_record *record) {
+    struct backup_outbox *backup = context;
+    const uint64_t item_ms = left_ms(backup->engine, item, record);
+    if (item_ms > backup->left_ms) backup->left_ms = item_ms;
+    return false;
+}
+
+void backup_outbox_note(struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct backup_outbox backup = {engine, outbox_of(engine)->next, 0};
+    uint64_t none;
+    if (outbox_take_back(engine, NULL, left_note, &backup, &none) != OK) backup.left_ms = UINT64_MAX;
+    for (size_t i = 0; batch && i < own->node_count; i++) {
+        struct gossip_log_view log;
+        struct buf held = {0};
+        char name[STORE_META_KEY_BYTES_MAX + 1];
+        end_name(name, own->nodes[i].id);
+        bool noted = store_meta(engine->store, name, &held) == OK;
+        buf_free(&held);
+        if (noted) continue;
+        const uint64_t head = gossip_log_find(engine->gossip, own->nodes[i].id, &log) ? log.head : 0;
+        if (memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0)
+            meta_numbers_put(batch, name, (uint64_t[]){backup.end, backup.left_ms}, 2);
+        else
+            meta_numbers_put(batch, name, &head, 1);
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+}
+
+/* --- what has happened since --- */
+
+struct behind {
+    struct engine *engine;
+    const uint8_t *node_id;
+    uint64_t end; /* of the log in the backup */
+};
+
+static enum err behind_look(void *context, const char *key, struct bytes value) {
+    const struct behind *behind = context;
+    struct recall_row row;
+    (void)key;
+    if (recall_row_read(&row, value) != OK || row.recall.block <= behind->end) return OK;
+    return recall_first_block(behind->engine, behind->node_id, row.recall.block, NULL) > behind->end ? ERR_EXISTS : OK;
+}
+
+/* Was something recalled that the node published after `end`, by itself or in its name? */
+static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint64_t end) {
+    char prefix[RECALL_META_BYTES];
+    const struct buf *waiting = &recalls_of(engine)->lost_blocks;
+    for (size_t at = 0; at < waiting->size; at += NODE_ID_BYTES + 8)
+        if (memcmp(waiting->data + at, node_id, NODE_ID_BYTES) == 0 &&
+            recall_first_block(engine, node_id, get_be64(waiting->data + at + NODE_ID_BYTES), NULL) > end)
+            return true;
+    recall_meta_name(prefix, META_RECALL, node_id, 0);
+    strrchr(prefix, '/')[1] = '\0';
+    return meta_load(engine->store, prefix, behind_look, &(struct behind){engine, node_id, end}) != OK;
+}
+
+static bool all_read(struct engine *engine, const struct held_version *version, struct bytes agencies) {
+    const struct sent_readers *readers = &address_of(engine, version->node_id, version->seq)->readers;
+    for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES)
+        if (memcmp(agencies.data + at, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+            !sent_to_agency(engine, readers, agencies.data + at))
+            return false;
+    return true;
+}
+
+static bool is_stricter(struct engine *engine, const struct item *item, uint64_t cursor) {
+    struct page_head head;
+    struct item stored;
+    struct bytes encoded;
+    return store_item(engine->store, cursor, &head, &stored, &encoded) != OK || successors_restricts(&stored, item);
+}
+
+/* Has the waiting item gone out since the backup? A second time, it would outrank whatever came after it. */
+static bool was_sent(struct engine *engine, const struct item *item, const struct outbox_record *record) {
+    const struct held_versions held = held_versions(engine, item->id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        char name[STORE_META_KEY_BYTES_MAX + 1];
+        uint64_t end;
+        if (!holders_own(engine, each) || each->version.modified_ms != item->modified_ms || each->version.tlp != item->tlp)
+            continue;
+        end_name(name, each->node_id);
+        if (each->grouped == record->group_set && meta_numbers(engine->store, name, &end, 1) == OK && each->seq > end &&
+            all_read(engine, each, record->agencies) && !is_stricter(engine, item, each->cursor))
+            return true;
+    }
+    return false;
+}
+
+static bool is_outdated(void *context, const struct item *item, const struct outbox_record *record) {
+    const struct backup_outbox *backup = context;
+    return (record->number < backup->end && left_ms(backup->engine, item, record) > backup->left_ms) ||
+           was_sent(backup->engine, item, record);
+}
+
+/* Is it the lost node, or perhaps an earlier restore of the same backup, whose log is empty there? A sibling has its own outbox. */
+static bool may_have_had_outbox(const struct engine *engine, const uint8_t *node_id, uint64_t end) {
+    const uint8_t *former = memory_sync_of(engine)->former;
+    const bool restarted = memcmp(former, engine->node_id, NODE_ID_BYTES) == 0;
+    if (!restarted && memcmp(node_id, former, NODE_ID_BYTES) == 0) return true;
+    return (restarted || end == 0) && inherited_from(engine, node_id);
+}
+
+/* Publications are sent in the order of their arrival. So if the lost node recalled an object that it published after the backup,
+   it had already published the whole outbox of the backup, and the recalled object may be from that outbox. Partners already have
+   the objects that were not recalled. Publishing the outbox again could disclose the recalled object again. */
+void backup_outbox_settle(struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    uint64_t noted[2];
+    end_name(name, engine->node_id);
+    struct backup_outbox backup = {engine, outbox_of(engine)->settled, UINT64_MAX};
+    if (meta_numbers(engine->store, name, noted, 2) == OK) backup = (struct backup_outbox){engine, noted[0], noted[1]};
+    const bool waits = outbox_of(engine)->first < backup.end;
+    struct store_batch *batch = store_batch_new(engine->store);
+    bool recalled = false;
+    for (size_t i = 0; i < own->node_count; i++) {
+        uint64_t end;
+        end_name(name, own->nodes[i].id);
+        if (waits && !recalled && meta_numbers(engine->store, name, &end, 1) == OK)
+            recalled = may_have_had_outbox(engine, own->nodes[i].id, end) && recalled_behind(engine, own->nodes[i].id, end);
+        if (batch) store_batch_meta_delete(batch, name);
+    }
+    if (recalled) {
+        unsigned long long dropped = outbox_drop(engine, backup.end);
+        engine_notice(engine,
+                      "%llu object%s of the backup's outbox had been sent before the old node was lost, which then recalled a part "
+                      "of it: not published again",
+                      dropped, dropped == 1 ? "" : "s");
+    } else if (waits && batch) {
+        uint64_t dropped;
+        store_wait(engine->store);
+        if (outbox_take_back(engine, batch, is_outdated, &backup, &dropped) != OK)
+            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the backup's outbox cannot be read: its objects may be published twice");
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+}
