@@ -39,7 +39,7 @@ static uint64_t moment_now(const struct engine *engine) {
 
 /* --- reading --- */
 
-/* Only items of one log are compared by it, and their author decides their order anyway. So it needs no key. */
+/* Only items of one author are compared by it, who decides their order anyway. So it needs no key. */
 static uint64_t form_of(struct bytes encoded) {
     static const uint8_t key[crypto_shorthash_KEYBYTES];
     uint8_t hash[crypto_shorthash_BYTES];

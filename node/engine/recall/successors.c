@@ -30,6 +30,15 @@ static bool went_to(struct engine *engine, struct held_versions held, const stru
     return went;
 }
 
+/* May the agency have the current form with this version's date? A copy of another form would then take its place. */
+static bool is_beaten_at(struct engine *engine, struct held_versions held, const struct held_version *version,
+                         const struct agency *agency) {
+    const struct held_version *current = held_current(held, engine->agency_id);
+    if (!current || current->version.modified_ms != version->version.modified_ms || current->form == version->form) return false;
+    const bool untold = !address_of(engine, current->node_id, current->seq)->has_readers;
+    return (untold && !address_retired(engine, current->node_id)) || went_to(engine, held, current, agency);
+}
+
 static bool marks_stricter(struct bytes earlier, struct bytes later) {
     struct marks old, new;
     if (bytes_equal(earlier, later)) return false;
@@ -71,7 +80,9 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         if (original && !later) break;
         if (original && found.newest == 0)
             found = (struct successors){version->cursor, successors_restricts(item, &other), same_date, found.read};
-        if (later && agency && found.read == 0 && went_to(engine, held, version, agency)) found.read = version->cursor;
+        if (later && agency && found.read == 0 && went_to(engine, held, version, agency) &&
+            !is_beaten_at(engine, held, version, agency))
+            found.read = version->cursor;
         if (found.newest != 0 && (!agency || found.read != 0)) break;
     }
     return found.newest != 0 ? found : (struct successors){0};

@@ -414,6 +414,8 @@ const struct known known_histories[] = {
     {"a share of the earlier of two forms counts, after a copy that waited",
      "publish c1 o3 amber+strict a plain; crash c1 0; start c1; resend c1 o3 all newest; publish c1 o3 amber a tied; "
      "settle; share d1 o3 a", CURED},
+    {"a sibling copies the stricter form of a correction for a reader of both",
+     "publish a2 o0 amber bcd plain; settle; publish a1 o0 green b tied; settle; cut a1 a2; correct a2 o0; days 76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
