@@ -157,6 +157,8 @@ const struct known allowed_histories[] = {
     {"a value that another node publishes to the group again is recalled from a removed member",
      "group b1 hidden-history; admit b1 a; admit b1 d; settle; add a3 copy; publish a1 o4 amber+strict group list; "
      "settle; remove b1 d; resend a3 o4 group newest", false},
+    {"the notice of a list value's recall expires before its only node is restored",
+     "revoke a2; edition a1 o6 b first; backup a1; unlist a1 o6; lose a1; days 76", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

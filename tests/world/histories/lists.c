@@ -27,6 +27,7 @@ static bool may_act(const struct run *run, unsigned slot) {
 static bool act_note(struct run *run, unsigned slot) {
     const bool informed = model_informed(&run->model, BIT(slot), TOPIC_LISTS, AUTHOR);
     (void)model_fact(&run->model, slot, TOPIC_LISTS, true);
+    run->lists.acted_ms = run->world->now_ms;
     return informed;
 }
 
@@ -71,14 +72,14 @@ bool step_unlist(struct run *run, const struct step *step) {
     return true;
 }
 
-/* `only-node`: a kept list is as it was at the backup, and of several recalls only the last need be known. */
+/* `only-node`: a kept list is as it was at the backup, and of several recalls only the last need be known, for 75 days. */
 void lists_restored(struct run *run, unsigned slot) {
     unsigned acts = 0;
     for (const struct fact *fact = run->model.facts; fact < run->model.facts + run->model.fact_count; fact++)
         acts += fact->topic == TOPIC_LISTS && !HAS(fact->backed_up, slot);
     if (agency_of(slot) != AUTHOR || acts == 0) return;
     if (run->lists.each[LISTS - 1].slots) run->lists.each[LISTS - 1].lingering = BIT(OBJECTS) - 1;
-    run->lists.raced |= acts > 1;
+    run->lists.raced |= acts > 1 || run->world->now_ms > run->lists.acted_ms + PAYLOAD_MS;
     run->lists.lost = true;
 }
 

@@ -51,6 +51,7 @@ struct lists_model {
         unsigned slots;     /* that have published it */
     } each[LISTS];
     unsigned recalled;
+    uint64_t acted_ms; /* of the last edition or recall */
     bool raced; /* a recall may have missed an edition, or the other way round */
 };
 
