@@ -452,6 +452,28 @@ static void seen_here_catches_up(void **unused) {
     world_close(world);
 }
 
+/* b's object goes through c and a to d. c takes its share back while a cannot look up its own. */
+static void a_share_ends_with_its_source(void **unused) {
+    (void)unused;
+    struct world *world = world_sound(4, 9);
+    char id[64];
+    world_publish(world, B, "evil.example", "green", "c");
+    world_run(world, 5 * SECOND);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, C, "evil.example"));
+    world_must(world, C, "share %s --to a", id);
+    world_run(world, 5 * SECOND);
+    world_must(world, A, "share %s --to d", id);
+    world_run(world, 5 * SECOND);
+    assert_true(world_finds(world, D, "evil.example"));
+    disk.harm = INDEX;
+    world_must(world, C, "ledger erase evil.example --reason order");
+    world_run(world, 10 * SECOND);
+    mend(world);
+    assert_false(world_finds(world, A, "evil.example"));
+    assert_false(world_finds(world, D, "evil.example"));
+    world_close(world);
+}
+
 /* --- crowds --- */
 
 static size_t lines_said(const struct world *world) {
@@ -531,13 +553,10 @@ static void crowds_cost_linear_work(void **unused) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(walks_equal_single_reads),
-                                       world_test(commands_say_what_they_missed),
-                                       world_test(positions_wait_in_front_of_damage),
-                                       world_test(lists_are_whole_or_an_error),
-                                       world_test(followers_equal_new_ones),
-                                       world_test(seen_here_catches_up),
-                                       world_test(crowds_cost_linear_work)};
+    const struct CMUnitTest tests[] = {world_test(walks_equal_single_reads),          world_test(commands_say_what_they_missed),
+                                       world_test(positions_wait_in_front_of_damage), world_test(lists_are_whole_or_an_error),
+                                       world_test(followers_equal_new_ones),          world_test(seen_here_catches_up),
+                                       world_test(a_share_ends_with_its_source),      world_test(crowds_cost_linear_work)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

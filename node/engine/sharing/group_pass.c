@@ -10,6 +10,7 @@
 #include "gossip/records/recall.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -191,7 +192,9 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     const struct group *group = passing->known->group;
     struct proof_facts facts;
     enum carriage carriage = CARRIAGE_RELAY;
-    if (object_view_at(engine, &view, cursor) != OK || view.via || statement_is(view.item.type)) return OK;
+    const struct read_mark reads = store_read_mark(engine->store);
+    if (object_view_at(engine, &view, cursor) != OK) return store_read_since(engine->store, reads);
+    if (view.via || statement_is(view.item.type)) return OK;
     if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine))) return OK;
     /* Admins seal to the members themselves, and objects of non-members are not passed on. */
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;

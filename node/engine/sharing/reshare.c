@@ -283,6 +283,17 @@ bool reshare_any(struct engine *engine, struct bytes id) {
     return false;
 }
 
+/* Gets the row at `index` if it is about this object, and not yet taken back. */
+static bool row_about(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, struct share_row *row) {
+    return share_row_read(row, records_at(share_rows_of(engine), index)) && !row->gone && bytes_equal(row->object_id, id) &&
+           memcmp(row->author, author, AGENCY_ID_BYTES) == 0;
+}
+
+static void row_take_back(struct engine *engine, struct store_batch *batch, size_t index, struct share_row *row) {
+    row->gone = exchanges_of(engine)->withdrawing = true;
+    exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, index, share_row_schema(), row, NULL));
+}
+
 /* If the row at `index` is about a version of the object that this node passed on, gets the row, that version's `modified` and the
    agencies that received it, pinned or not. `any`: also if another own node did. */
 static bool row_passed(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, bool any, struct share_row *row,
@@ -290,9 +301,7 @@ static bool row_passed(struct engine *engine, size_t index, const uint8_t *autho
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
-    if (!share_row_read(row, records_at(share_rows_of(engine), index)) || row->gone || !bytes_equal(row->object_id, id))
-        return false;
-    if (memcmp(row->author, author, AGENCY_ID_BYTES) != 0) return false;
+    if (!row_about(engine, index, author, id, row)) return false;
     if (!carrier_find(engine, row, any, &head, &item) || share_read(&facts, &original, item.text) != OK) return false;
     *modified_ms = original.modified_ms;
     const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
@@ -333,8 +342,7 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
         uint64_t passed_ms;
         if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &agencies) || passed_ms >= modified_ms) continue;
         if (pinned && !ids_have_agency(bytes_of_buf(&agencies), reader)) continue;
-        row.gone = exchanges_of(engine)->withdrawing = true;
-        exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, i, share_row_schema(), &row, NULL));
+        row_take_back(engine, batch, i, &row);
     }
     buf_free(&agencies);
 }
@@ -356,6 +364,11 @@ void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const s
     const struct item *item = object->item;
     if (memcmp(via, object->author, AGENCY_ID_BYTES) == 0 || memcmp(via, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
     if (!reshare_any(engine, item->id)) return;
+    /* This does not come again. So a share whose source cannot be told goes too. */
+    struct share_row row;
+    const bool unknown = !held_readable(engine, item->id);
+    for (size_t i = 0; unknown && i < share_rows_of(engine)->count; i++)
+        if (row_about(engine, i, object->author, item->id, &row)) row_take_back(engine, batch, i, &row);
     if (copy_of(engine, object->author, item, true, 0) && !copy_of(engine, object->author, item, false, object->cursor))
         reshare_take_back(engine, batch, object->author, item->id, item->modified_ms + 1, NULL);
 }
