@@ -107,7 +107,8 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
     ending_put(engine, batch, name, &end, reason_of("expired"));
 }
 
-/* An end for the versions before `last`. Of those with its date, one with its label is the same version, sent once more. */
+/* An end for the versions before `last`. Of those with its date, one with its label is the same version, sent once more. If
+   they cannot be read, all earlier ones end. */
 static struct end end_before(struct engine *engine, struct object_name name, const struct version *last) {
     struct end end = ends_now(engine, name, END_IMPLIED, last->modified_ms - 1);
     const struct held_versions held = held_versions(engine, name.id);
@@ -117,6 +118,10 @@ static struct end end_before(struct engine *engine, struct object_name name, con
         if (version->modified_ms != last->modified_ms || version->tlp == last->tlp) continue;
         if (end.modified_ms != last->modified_ms || version->written_ms > end.written_ms) end.written_ms = version->written_ms;
         end.modified_ms = last->modified_ms;
+    }
+    if (held.err != OK && last->written_ms > 0) {
+        end.modified_ms = last->modified_ms;
+        end.written_ms = last->written_ms - 1;
     }
     return end;
 }

@@ -19,6 +19,8 @@ static void key_of(char key[static RECALL_META_BYTES], const uint8_t *node_id, u
     (void)snprintf(key + strlen(key), sizeof "/0000", "/%04x", index & UINT16_MAX);
 }
 
+static uint32_t index_of(const char *key) { return (uint32_t)strtoul(strrchr(key, '/') + 1, NULL, 16); }
+
 /* False: the author has recalled the item. */
 static bool key_today(struct engine *engine, char key[static RECALL_META_BYTES], const struct share_facts *share) {
     uint64_t block = share->object.entry.seq;
@@ -78,7 +80,7 @@ struct following {
 static enum err row_follow(void *context, const char *key, struct bytes value) {
     const struct following *following = context;
     const struct recall *recall = following->recall;
-    const uint32_t index = (uint32_t)strtoul(strrchr(key, '/') + 1, NULL, 16);
+    const uint32_t index = index_of(key);
     char moved[RECALL_META_BYTES];
     if (value.size != 8) return ERR_CORRUPT;
     if (!recall_marked(recall, index) && recall->replacement == 0) return OK;
@@ -90,6 +92,23 @@ static enum err row_follow(void *context, const char *key, struct bytes value) {
     key_of(moved, following->node_id, recall->replacement, recall_index_behind(recall, index));
     store_batch_meta(following->batch, moved, value);
     return OK;
+}
+
+static enum err row_try(void *context, const char *key, struct bytes value) {
+    const struct following *following = context;
+    struct object_view view;
+    struct item original;
+    if (value.size != 8 || !recall_marked(following->recall, index_of(key))) return OK;
+    if (store_item(following->engine->store, get_be64(value.data), &view.head, &view.item, &view.encoded) != OK) return OK;
+    return share_read(&view.facts, &original, view.item.text) == OK ? held_rivals(following->engine, original.id).err : OK;
+}
+
+bool secondhand_readable(struct engine *engine, const uint8_t *node_id, const struct recall *recall) {
+    char prefix[RECALL_META_BYTES];
+    const struct read_mark reads = store_read_mark(engine->store);
+    recall_meta_name(prefix, META_SECONDHAND, node_id, recall->block);
+    return meta_load(engine->store, prefix, row_try, &(struct following){engine, NULL, node_id, recall}) == OK &&
+           store_read_since(engine->store, reads) == OK;
 }
 
 void secondhand_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {

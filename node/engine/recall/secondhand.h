@@ -11,6 +11,8 @@
 struct arrived;
 
 void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+/* Can the shares of the recalled items be read, and their other versions? The recall stays open until then. */
+bool secondhand_readable(struct engine *engine, const uint8_t *node_id, const struct recall *recall);
 void secondhand_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Call before a share leaves its page. */
 void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor);

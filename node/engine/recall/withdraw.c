@@ -7,6 +7,7 @@
 #include "node/engine/recall/receipts.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/secondhand.h"
 #include "node/store/health.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/ending.h"
@@ -300,7 +301,8 @@ static bool is_readable(struct engine *engine, const struct recall_waiting *wait
         if (each->again_ms != 0 && each->replacement == waiting->block && !memcmp(each->node_id, waiting->node_id, NODE_ID_BYTES))
             return false;
     const enum err err = recall_row_get(engine, waiting->node_id, waiting->block, &row);
-    return err == OK ? withdraw_readable(engine, waiting->node_id, &row.recall) : err == ERR_NOT_FOUND;
+    if (err != OK) return err == ERR_NOT_FOUND;
+    return withdraw_readable(engine, waiting->node_id, &row.recall) && secondhand_readable(engine, waiting->node_id, &row.recall);
 }
 
 /* Removes the recalled items. If some cannot be read, it removes the others; the recall then stays open, and sends no receipt. */

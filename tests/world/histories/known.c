@@ -416,6 +416,18 @@ const struct known known_histories[] = {
      "settle; share d1 o3 a", CURED},
     {"a sibling copies the stricter form of a correction for a reader of both",
      "publish a2 o0 amber bcd plain; settle; publish a1 o0 green b tied; settle; cut a1 a2; correct a2 o0; days 76", CURED},
+    {"the earlier of two forms returns if the later is recalled while the index cannot be read",
+     "publish a2 o1 red b plain; settle; publish a1 o1 green b tied; settle; stop a2; unreadable b1 index; recall a1 "
+     "o1 id; settle; mend b1; settle", CURED},
+    {"an older share returns if the later is recalled while pages cannot be read",
+     "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
+     "c1 pages; recall a1 o5 id; settle; stop c1; mend c1; start c1; settle", CURED},
+    {"an older share returns if the later is recalled while the index cannot be read",
+     "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
+     "c1 index; recall a1 o5 id; settle; stop c1; mend c1; start c1; settle", CURED},
+    {"an older share is shown in the second after the disk can be read again",
+     "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
+     "c1 pages; recall a1 o5 id; settle; mend c1; settle", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
