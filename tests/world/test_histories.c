@@ -8,6 +8,7 @@
        HISTORY_COMMAND=LINE       the step `reload` runs this command instead, to look into a node
        HISTORY_LIST=1             only prints the steps of each seed
        HISTORY_IGNORE=FAULT,...   leaves these kinds of fault out
+       HISTORY_TWINS=1            runs the acts with and without hindered nodes, and compares the ends (histories/twins.c)
        HISTORY_TWICE=1            runs each history twice, and compares all messages */
 #include "node/base/dir.h"
 #include "tests/world/histories/known.h"
@@ -31,7 +32,7 @@ static void shrink_as_asked(const struct history *history, const struct outcome 
     for (unsigned fault = 0; asked && fault < FAULT_COUNT; fault++) {
         if (!HAS(outcome->faults, fault) || (strcmp(asked, "1") != 0 && strcmp(asked, fault_names[fault]) != 0)) continue;
         struct history shrunk = *history;
-        history_shrink(&shrunk, outcome, (enum fault)fault);
+        history_shrink(&shrunk, outcome, (enum fault)fault, getenv("HISTORY_TWINS") != NULL);
         printf("    %s, shrunk: ", fault_names[fault]);
         history_print(stdout, &shrunk);
         return;
@@ -41,7 +42,7 @@ static void shrink_as_asked(const struct history *history, const struct outcome 
 static void tell(struct totals *totals, const char *name, const struct history *history, bool twice) {
     struct outcome outcome, second;
     const char *trace = getenv("HISTORY_TRACE"), *ignored = getenv("HISTORY_IGNORE");
-    struct trial trial = {.trace = trace ? (int)strtol(trace, NULL, 10) : 0};
+    struct trial trial = {.trace = trace ? (int)strtol(trace, NULL, 10) : 0, .twins = getenv("HISTORY_TWINS") != NULL};
     for (unsigned fault = 0; ignored && fault < FAULT_COUNT; fault++)
         if (strstr(ignored, fault_names[fault])) trial.ignored |= BIT(fault);
     outcome_of(&outcome, history, trial);
@@ -177,6 +178,16 @@ static void test_seeds(void **state) {
             fail_msg("the exemption %s covers %u of %u answers", exemption_names[i], totals.exempt[i], totals.answers);
 }
 
+static void test_twins(void **state) {
+    (void)state;
+    struct history history;
+    struct outcome outcome;
+    assert_true(history_parse(&history, "publish a2 o01 red b plain; publish a1 o1 green b tied; share b1 o0 c; recall a1 o1 id"));
+    outcome_of(&outcome, &history, (struct trial){.twins = true});
+    if (outcome.faults) fail_msg("%s", outcome.texts[first_of(outcome.faults)]);
+    assert_int_equal(outcome.shown[B1][0], 0);
+}
+
 static int begin(void **state) {
     (void)state;
     outcomes_begin();
@@ -191,7 +202,8 @@ static int end(void **state) {
 
 int main(void) {
     static struct known rows[3 * KNOWN_MAX];
-    static struct CMUnitTest tests[3 * KNOWN_MAX + 2] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds)};
+    static struct CMUnitTest tests[3 * KNOWN_MAX + 3] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds),
+                                                         cmocka_unit_test(test_twins)};
     const char *seeds = getenv("HISTORY_SEEDS"), *steps = getenv("HISTORY"), *lines = getenv("HISTORY_EACH");
     if (seeds || steps || lines) return campaign(seeds, steps, lines);
     size_t count = 0;
@@ -199,6 +211,6 @@ int main(void) {
     for (size_t i = 0; i < lost_count; i++) rows[count++] = lost_histories[i];
     for (size_t i = 0; i < allowed_count; i++) rows[count++] = allowed_histories[i];
     for (size_t i = 0; i < count; i++)
-        tests[2 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
-    return _cmocka_run_group_tests("histories", tests, 2 + count, begin, end);
+        tests[3 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
+    return _cmocka_run_group_tests("histories", tests, 3 + count, begin, end);
 }

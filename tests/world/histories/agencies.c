@@ -278,6 +278,7 @@ bool step_restore(struct run *run, const struct step *step) {
     for (unsigned other = 0; other < SLOTS; other++)
         witnessed |= other != slot && HAS(run->model.living & slots_of(agency), other) && !run->places[other].empty;
     if (!witnessed) run->forgetful |= BIT(agency);
+    run->places[slot].restored_ms = world_now_ms(run->world);
     if (only) guards_restored(run, slot);
     if (only) lists_restored(run, slot);
     for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);

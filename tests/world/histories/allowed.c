@@ -159,6 +159,8 @@ const struct known allowed_histories[] = {
      "settle; remove b1 d; resend a3 o4 group newest", false},
     {"the notice of a list value's recall expires before its only node is restored",
      "revoke a2; edition a1 o6 b first; backup a1; unlist a1 o6; lose a1; days 76", CURED},
+    {"the notice of a recall expires before its only node is restored",
+     "backup c1; publish c1 o1 green a plain; settle; recall c1 o1 id; lose c1; days 76", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -174,19 +174,23 @@ static void judge(struct run *run) {
     }
 }
 
+bool run_step(struct run *run, struct step step) {
+    announce(run, &step);
+    const bool done = functions[step.kind](run, &step);
+    if (!done && run->trace) printf("      skipped\n");
+    if (done) check_changed(run);
+    return done;
+}
+
 void run_history(struct run *run, const struct history *history) {
     mesh_open(run);
-    for (size_t i = 0; i < history->count; i++) {
-        const struct step *step = &history->steps[i];
-        announce(run, step);
-        run->outcome->skipped[i] = !functions[step->kind](run, step);
-        if (run->outcome->skipped[i] && run->trace) printf("      skipped\n");
-        if (!run->outcome->skipped[i]) check_changed(run);
-    }
+    for (size_t i = 0; i < history->count; i++)
+        run->outcome->skipped[i] = !(run->twin ? twin_step : run_step)(run, history->steps[i]);
     run_calm(run);
     for (unsigned slot = 0; slot < SLOTS; slot++)
         if (step_restore(run, &(struct step){.slot = slot})) run_calm(run);
     judge(run);
+    twin_compare(run);
     lists_check(run);
     run->outcome->digest = run->world->digest;
     /* One node is enough, in thousands of histories: the last that a step names besides a1. */

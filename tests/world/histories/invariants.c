@@ -138,7 +138,8 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
     (void)mesh_look(run, slot, line);
     if (at_rest && HAS(run->forgetful, object->author) && strstr(world_blamed(run->world), "was lost may have recalled")) {
         run->outcome->exempt[EXEMPT_ONLY_NODE]++;
-        if ((last->after_backup || !HAS(run->model.facts[last->fact].backed_up, slot)) && HAS(run->unnoticed, number)) return;
+        const bool unnoticed = HAS(run->unnoticed, number) || last->modified_ms + PAYLOAD_MS < run->places[slot].restored_ms;
+        if ((last->after_backup || !HAS(run->model.facts[last->fact].backed_up, slot)) && unnoticed) return;
         for (unsigned reader = 0; reader < SLOTS; reader++)
             if (HAS(run->model.living & ~slots_of(object->author), reader) && run->places[reader].highest[number] != NOTHING)
                 run_fault(run, FAULT_NEVER, "%s knows no recall of o%u, which %s had", slot_names[slot], number,

@@ -61,7 +61,7 @@ static void child_begin(int trace) {
 }
 
 /* Without a history, sets up the mesh. */
-static void in_child(const struct history *history, struct trial trial) {
+static void in_child(const struct history *history, struct trial trial, const struct outcome *calm) {
     static struct run run;
     int status;
     memset(shared, 0, sizeof *shared);
@@ -70,7 +70,8 @@ static void in_child(const struct history *history, struct trial trial) {
     assert(child >= 0);
     if (child == 0) {
         child_begin(trial.trace);
-        run = (struct run){.outcome = shared, .folder = folder, .trace = trial.trace, .ignored = trial.ignored};
+        run = (struct run){
+            .outcome = shared, .folder = folder, .trace = trial.trace, .ignored = trial.ignored, .twin = trial.twins, .calm = calm};
         if (history) run_history(&run, history);
         if (!history) mesh_make(&run);
         (void)fflush(NULL);
@@ -87,7 +88,7 @@ void outcomes_begin(void) {
     shared = mmap(NULL, sizeof *shared, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_ANONYMOUS, -1, 0);
     bool made = shared != MAP_FAILED && mkdtemp(folder);
     assert(made);
-    in_child(NULL, (struct trial){0});
+    in_child(NULL, (struct trial){0}, NULL);
     if (!shared->faults) return;
     (void)fprintf(stderr, "the mesh cannot be set up: %s\n", shared->texts[first_of(shared->faults)]);
     outcomes_end();
@@ -100,21 +101,27 @@ void outcomes_end(void) {
     (void)munmap(shared, sizeof *shared);
 }
 
-void outcome_of(struct outcome *outcome, const struct history *history, struct trial trial) {
+static void run_once(struct outcome *outcome, const struct history *history, struct trial trial, const struct outcome *calm) {
     char path[64];
-    in_child(history, trial);
+    in_child(history, trial, calm);
     *outcome = *shared;
     (void)snprintf(path, sizeof path, "%s/run", folder);
     enum err err = folder_remove(path);
     assert(err == OK);
 }
 
+void outcome_of(struct outcome *outcome, const struct history *history, struct trial trial) {
+    run_once(outcome, history, trial, NULL);
+    const struct outcome calm = *outcome;
+    if (trial.twins && !calm.faults) run_once(outcome, history, trial, &calm);
+}
+
 /* --- shrinking --- */
 
 /* Takes the candidate, without its skipped steps, if it has the fault. */
-static bool adopt(struct history *history, const struct history *candidate, enum fault fault) {
+static bool adopt(struct history *history, const struct history *candidate, enum fault fault, bool twins) {
     struct outcome outcome;
-    outcome_of(&outcome, candidate, (struct trial){.ignored = ~BIT(fault)});
+    outcome_of(&outcome, candidate, (struct trial){.ignored = ~BIT(fault), .twins = twins});
     if (!HAS(outcome.faults, fault)) return false;
     history->count = 0;
     for (size_t i = 0; i < candidate->count; i++)
@@ -122,7 +129,7 @@ static bool adopt(struct history *history, const struct history *candidate, enum
     return true;
 }
 
-static bool adopt_without_object(struct history *history, unsigned objects, enum fault fault) {
+static bool adopt_without_object(struct history *history, unsigned objects, enum fault fault, bool twins) {
     struct history candidate = {0};
     bool differs = false;
     for (size_t i = 0; i < history->count; i++) {
@@ -132,15 +139,15 @@ static bool adopt_without_object(struct history *history, unsigned objects, enum
         step.objects &= ~objects;
         if (!met || step.objects) candidate.steps[candidate.count++] = step;
     }
-    return differs && adopt(history, &candidate, fault);
+    return differs && adopt(history, &candidate, fault, twins);
 }
 
 /* Deletes the objects that the fault's text does not name, then single objects, then runs of steps. */
-void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault) {
+void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault, bool twins) {
     struct history candidate;
     const char *named = strstr(outcome->texts[fault], " o");
-    if (!named || named[2] < '0' || named[2] > '9' || !adopt_without_object(history, ~BIT(named[2] - '0'), fault))
-        for (unsigned object = OBJECTS; object-- > 0;) (void)adopt_without_object(history, BIT(object), fault);
+    if (!named || named[2] < '0' || named[2] > '9' || !adopt_without_object(history, ~BIT(named[2] - '0'), fault, twins))
+        for (unsigned object = OBJECTS; object-- > 0;) (void)adopt_without_object(history, BIT(object), fault, twins);
     for (size_t size = history->count > 12 ? 4 : 1; size > 0; size /= 4)
         for (size_t end = history->count; end > 0; end = end > size ? end - size : 0) {
             if (end > history->count) end = history->count;
@@ -148,6 +155,6 @@ void history_shrink(struct history *history, const struct outcome *outcome, enum
             candidate = *history;
             memmove(&candidate.steps[begin], &candidate.steps[end], (history->count - end) * sizeof *candidate.steps);
             candidate.count -= end - begin;
-            (void)adopt(history, &candidate, fault);
+            (void)adopt(history, &candidate, fault, twins);
         }
 }

@@ -26,6 +26,7 @@
     X(EXIT, "exit-differs")                                                                                                        \
     X(FOLLOWER, "follower-differs")                                                                                                \
     X(SIBLINGS, "siblings-differ")                                                                                                 \
+    X(TWINS, "twins-differ")                                                                                                       \
     X(VERIFY, "verify-fails")                                                                                                      \
     X(RESIDUE, "residue") /* an erased or recalled value is still stored */                                                        \
     X(EVIDENCE, "evidence-lost")                                                                                                   \
@@ -42,6 +43,7 @@ struct outcome {
     unsigned faults;              /* a set */
     char texts[FAULT_COUNT][240]; /* the first of each kind */
     bool skipped[STEPS_MAX];
+    int shown[SLOTS][OBJECTS];                 /* at the end */
     unsigned answers, exempt[EXEMPTION_COUNT]; /* pairs of node and object; those for which the model left a choice */
     uint64_t digest;                           /* of all messages between the nodes */
 };
@@ -55,9 +57,10 @@ void outcomes_end(void);
 struct trial {
     int trace;        /* not 0: prints each step and command, and so many letters of the answers */
     unsigned ignored; /* a set of faults */
+    bool twins;       /* twins.c */
 };
 void outcome_of(struct outcome *outcome, const struct history *history, struct trial trial);
 /* Deletes steps as long as the fault remains. */
-void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault);
+void history_shrink(struct history *history, const struct outcome *outcome, enum fault fault, bool twins);
 
 #endif

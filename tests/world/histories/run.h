@@ -32,8 +32,9 @@ struct place {
     unsigned standing;      /* objects on whose first value it has set a standing hold, */
     struct view evidence;   /* and the versions with that value that it has shown since */
     char stolen_id[33];
-    bool empty;    /* it was added without objects */
-    bool restored; /* from a backup or a copy */
+    bool empty;           /* it was added without objects */
+    bool restored;        /* from a backup or a copy */
+    uint64_t restored_ms; /* after its loss */
     bool subscribed;
     struct follower {
         struct view subscription, feed; /* `comity feed --subscription`, and /feed.jsonl */
@@ -52,10 +53,12 @@ struct lists_model {
     } each[LISTS];
     unsigned recalled;
     uint64_t acted_ms; /* of the last edition or recall */
-    bool raced; /* a recall may have missed an edition, or the other way round */
+    bool raced;        /* a recall may have missed an edition, or the other way round */
 };
 
 struct run {
+    bool twin;
+    const struct outcome *calm; /* for the second of two twins: how the first has ended */
     struct outcome *outcome;
     const char *folder;
     int trace;
@@ -86,6 +89,7 @@ struct run {
 };
 
 /* Carries out the steps, lets the mesh come to rest, and judges it (driver.c). */
+bool run_step(struct run *run, struct step step); /* false: it does not fit, and is skipped */
 void run_history(struct run *run, const struct history *history);
 void run_fault(struct run *run, enum fault fault, const char *format, ...) __attribute__((format(printf, 3, 4)));
 
@@ -170,5 +174,9 @@ const char *stored_last_written(const struct run *run); /* the type of the newes
 unsigned stored_nowhere(const struct run *run, unsigned agency);
 void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
 void residue_check(struct run *run, unsigned slot, unsigned object);
+
+/* twins.c */
+bool twin_step(struct run *run, struct step step);
+void twin_compare(struct run *run);
 
 #endif

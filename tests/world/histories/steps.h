@@ -23,7 +23,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
 #define BIT(index)      (1u << (index))
 #define HAS(set, index) (((set) >> (index)&1u) != 0)
 
-/* Name, text, and fields: n node, m other node, o objects, l label, t audience, w agency, h how, # number. */
+/* Name, text, and fields: n node, m other node, o objects, l label, t audience, w agency, h how, # number. twins.c
+   relies on the order: one node's acts, from AGREE those that need further nodes, from RELOAD what is no act. */
 #define STEP_KINDS(X)                                                                                                              \
     X(PUBLISH, "publish", "nolth") /* the next version of each object; the first one makes this agency its author */               \
     X(RESEND, "resend", "noth")    /* the file of the newest or first version once more; or the newest with --again */             \
