@@ -9,6 +9,7 @@
 #include "node/engine/recall/successors.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
+#include "node/store/read_failures.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -51,7 +52,9 @@ void backup_outbox_note(struct engine *engine) {
     struct store_batch *batch = store_batch_new(engine->store);
     struct backup_outbox backup = {engine, outbox_of(engine)->next, 0};
     uint64_t none;
-    if (outbox_take_back(engine, NULL, left_note, &backup, &none) != OK) backup.left_ms = UINT64_MAX;
+    const struct read_mark reads = store_read_mark(engine->store);
+    if (outbox_take_back(engine, NULL, left_note, &backup, &none) != OK || store_read_since(engine->store, reads) != OK)
+        backup.left_ms = UINT64_MAX;
     for (size_t i = 0; batch && i < own->node_count; i++) {
         struct gossip_log_view log;
         struct buf held = {0};
@@ -173,8 +176,10 @@ void backup_outbox_settle(struct engine *engine) {
     } else if (waits && batch) {
         uint64_t dropped;
         store_wait(engine->store);
-        if (outbox_take_back(engine, batch, is_outdated, &backup, &dropped) != OK)
-            engine_event(engine, LOG_STORE_DAMAGED, NULL, "the backup's outbox cannot be read: its objects may be published twice");
+        const struct read_mark reads = store_read_mark(engine->store);
+        if (outbox_take_back(engine, batch, is_outdated, &backup, &dropped) != OK || store_read_since(engine->store, reads) != OK)
+            engine_event(engine, LOG_STORE_DAMAGED, NULL,
+                         "the backup's outbox cannot be checked: its objects may be published twice");
     }
     if (batch) store_commit(engine->store, batch, 0);
 }

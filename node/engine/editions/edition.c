@@ -146,6 +146,7 @@ static bool object_leave(struct engine *engine, struct edition *edition, struct 
     const uint64_t mark = inflight_mark_of(&edition->seen, name.id);
     if (inflight_has(&edition->seen, mark)) return false;
     const bool first = inflight_add(&edition->gone, mark);
+    if (cursor == 0 && !first) return true; /* each edition that waits has it */
     struct end end = ends_now(engine, name, END_LEFT, END_ALL);
     /* One time for the whole edition keeps the word to the readers short. */
     if (end.at_ms <= engine_wall_ms(engine) + 1) end.at_ms = edition->at_ms;
