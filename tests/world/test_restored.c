@@ -187,9 +187,8 @@ static void test_sister_has_it(void **state) {
     world_close(world);
 }
 
-/* The lost node never sent its outbox. That a sibling has recalled something since says nothing about it. */
-static void test_outbox_outlasts_a_siblings_recall(void **state) {
-    struct world *world = *state = world_open(2, 196);
+/* b is lost with an object in its outbox, which its backup has. Returns its sibling. */
+static size_t lost_while_waiting(struct world *world, const char **path) {
     size_t sister = world_join(world, "--from %s", world_dir(world, B));
     world_start(world, sister);
     world_run(world, MINUTE);
@@ -199,8 +198,41 @@ static void test_outbox_outlasts_a_siblings_recall(void **state) {
     world_start(world, B);
     world_publish(world, B, "waiting.example", "amber", "a");
     assert_non_null(strstr(world_must(world, B, "status --json"), "\"outbox\":1"));
-    const char *path = backed_up(world);
+    *path = backed_up(world);
     world_crash(world, B);
+    return sister;
+}
+
+/* The sibling is lost too, so it never says whether the object was taken back. */
+static void test_outbox_awaits_sibling(void **state) {
+    struct world *world = *state = world_open(2, 198);
+    const char *path;
+    char id[2 * NODE_ID_BYTES + 1], named[32];
+    const size_t sister = lost_while_waiting(world, &path);
+    hex_encode(id, bytes_of(world->nodes[sister].engine->node_id, NODE_ID_BYTES));
+    world_crash(world, sister);
+    const size_t node = restored(world, path, A);
+    world_start(world, node);
+    world_run(world, 10 * MINUTE);
+    assert_false(world_finds(world, A, "waiting.example"));
+    (void)snprintf(named, sizeof named, "until node %.8s", id);
+    assert_non_null(strstr(world_must(world, node, "status"), named));
+    world_refused(world, node, "waits for another node", "search waiting.example");
+    world_refused(world, node, "last edition", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
+    world_must(world, node, "node revoke %s", id);
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, A, "waiting.example"));
+    assert_false(world_finds(world, A, "x.example"));
+    assert_null(strstr(world_must(world, node, "status"), named));
+    assert_non_null(strstr(world_said(world), "objects are shown again"));
+    world_close(world);
+}
+
+/* The lost node never sent its outbox. That a sibling has recalled something since says nothing about it. */
+static void test_outbox_outlasts_a_siblings_recall(void **state) {
+    struct world *world = *state = world_open(2, 196);
+    const char *path;
+    const size_t sister = lost_while_waiting(world, &path);
     world_publish(world, sister, "mistake.example", "amber", "a");
     world_run(world, MINUTE);
     world_must(world, sister, "recall mistake.example --reason mistake");
@@ -497,6 +529,7 @@ int main(void) {
                                        world_test(test_sister_has_it),
                                        world_test(test_unconfirmed_roster_stays_here),
                                        world_test(test_outbox_outlasts_a_siblings_recall),
+                                       world_test(test_outbox_awaits_sibling),
                                        world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),
                                        world_test(test_recalls_for_the_lost),

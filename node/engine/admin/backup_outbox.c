@@ -1,5 +1,6 @@
 #include "node/engine/admin/backup_outbox.h"
 
+#include "gossip/records/features.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
@@ -22,6 +23,12 @@ static void end_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_REPLAY "%s", hex);
 }
 
+static bool noted_read(struct engine *engine, const uint8_t *node_id, uint64_t *numbers, size_t count) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    end_name(name, node_id);
+    return meta_numbers(engine->store, name, numbers, count) == OK;
+}
+
 /* When the waiting item last left its list; 0: never. */
 static uint64_t left_ms(struct engine *engine, const struct item *item, const struct outbox_record *record) {
     uint8_t author[AGENCY_ID_BYTES];
@@ -38,6 +45,7 @@ struct backup_outbox {
     struct engine *engine;
     uint64_t end;     /* the records from this number on were made since the restore */
     uint64_t left_ms; /* the latest left_ms of its items that the backup knew: those have returned since */
+    bool unsent;
 };
 
 static bool left_note(void *context, const struct item *item, const struct outbox_record *record) {
@@ -50,7 +58,7 @@ static bool left_note(void *context, const struct item *item, const struct outbo
 void backup_outbox_note(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct store_batch *batch = store_batch_new(engine->store);
-    struct backup_outbox backup = {engine, outbox_of(engine)->next, 0};
+    struct backup_outbox backup = {engine, outbox_of(engine)->next, 0, false};
     uint64_t none;
     const struct read_mark reads = store_read_mark(engine->store);
     if (outbox_take_back(engine, NULL, left_note, &backup, &none) != OK || store_read_since(engine->store, reads) != OK)
@@ -121,12 +129,10 @@ static bool is_stricter(struct engine *engine, const struct item *item, uint64_t
 static bool was_sent(struct engine *engine, const struct item *item, const struct outbox_record *record) {
     const struct held_versions held = held_versions(engine, item->id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        char name[STORE_META_KEY_BYTES_MAX + 1];
         uint64_t end;
         if (!holders_own(engine, each) || each->version.modified_ms != item->modified_ms || each->version.tlp != item->tlp)
             continue;
-        end_name(name, each->node_id);
-        if (each->grouped == record->group_set && meta_numbers(engine->store, name, &end, 1) == OK && each->seq > end &&
+        if (each->grouped == record->group_set && noted_read(engine, each->node_id, &end, 1) && each->seq > end &&
             all_read(engine, each, record->agencies) && !is_stricter(engine, item, each->cursor))
             return true;
     }
@@ -142,32 +148,65 @@ static bool is_outdated(void *context, const struct item *item, const struct out
 /* Is it the lost node, or perhaps an earlier restore of the same backup, whose log is empty there? A sibling has its own outbox. */
 static bool may_have_had_outbox(const struct engine *engine, const uint8_t *node_id, uint64_t end) {
     const uint8_t *former = memory_sync_of(engine)->former;
-    const bool restarted = memcmp(former, engine->node_id, NODE_ID_BYTES) == 0;
-    if (!restarted && memcmp(node_id, former, NODE_ID_BYTES) == 0) return true;
-    return (restarted || end == 0) && inherited_from(engine, node_id);
+    const bool unknown = memcmp(former, engine->node_id, NODE_ID_BYTES) == 0;
+    if (!unknown && memcmp(node_id, former, NODE_ID_BYTES) == 0) return true;
+    return (unknown || end == 0) && inherited_from(engine, node_id);
 }
 
 /* Publications are sent in the order of their arrival. So if the lost node recalled an object that it published after the backup,
    it had already published the whole outbox of the backup, and the recalled object may be from that outbox. Partners already have
    the objects that were not recalled. Publishing the outbox again could disclose the recalled object again. */
+static bool all_sent(struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    uint64_t end;
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (noted_read(engine, node->id, &end, 1) && may_have_had_outbox(engine, node->id, end) &&
+            recalled_behind(engine, node->id, end))
+            return true;
+    return false;
+}
+
+static struct backup_outbox backup_read(struct engine *engine) {
+    uint64_t noted[2];
+    if (noted_read(engine, engine->node_id, noted, 2)) return (struct backup_outbox){engine, noted[0], noted[1], false};
+    return (struct backup_outbox){engine, outbox_of(engine)->settled, UINT64_MAX, false};
+}
+
+static bool unsent_note(void *context, const struct item *item, const struct outbox_record *record) {
+    struct backup_outbox *backup = context;
+    if (!backup->unsent && record->number < backup->end) backup->unsent = !is_outdated(backup, item, record);
+    return false;
+}
+
+bool backup_outbox_unsent(struct engine *engine) {
+    struct backup_outbox backup = backup_read(engine);
+    uint64_t none;
+    if (outbox_of(engine)->first >= backup.end || all_sent(engine)) return false;
+    return outbox_take_back(engine, NULL, unsent_note, &backup, &none) != OK || backup.unsent;
+}
+
+const uint8_t *backup_outbox_witness(struct engine *engine) {
+    if (memory_heard(engine, memory_sync_of(engine)->former)) return NULL; /* it was copied, and is not lost */
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        const uint8_t *node_id = sibling_at(engine, i);
+        uint64_t end;
+        if (!node_id || memory_heard(engine, node_id) || sibling_lacks(engine, node_id, FEATURE_MEMORY)) continue;
+        if (!noted_read(engine, node_id, &end, 1) || !may_have_had_outbox(engine, node_id, end)) return node_id;
+    }
+    return NULL;
+}
+
 void backup_outbox_settle(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    uint64_t noted[2];
-    end_name(name, engine->node_id);
-    struct backup_outbox backup = {engine, outbox_of(engine)->settled, UINT64_MAX};
-    if (meta_numbers(engine->store, name, noted, 2) == OK) backup = (struct backup_outbox){engine, noted[0], noted[1]};
+    struct backup_outbox backup = backup_read(engine);
     const bool waits = outbox_of(engine)->first < backup.end;
     struct store_batch *batch = store_batch_new(engine->store);
-    bool recalled = false;
-    for (size_t i = 0; i < own->node_count; i++) {
-        uint64_t end;
+    for (size_t i = 0; batch && i < own->node_count; i++) {
         end_name(name, own->nodes[i].id);
-        if (waits && !recalled && meta_numbers(engine->store, name, &end, 1) == OK)
-            recalled = may_have_had_outbox(engine, own->nodes[i].id, end) && recalled_behind(engine, own->nodes[i].id, end);
-        if (batch) store_batch_meta_delete(batch, name);
+        store_batch_meta_delete(batch, name);
     }
-    if (recalled) {
+    if (waits && all_sent(engine)) {
         unsigned long long dropped = outbox_drop(engine, backup.end);
         engine_notice(engine,
                       "%llu object%s of the backup's outbox had been sent before the old node was lost, which then recalled a part "

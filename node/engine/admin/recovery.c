@@ -4,10 +4,12 @@
 #include "node/engine/admin/backup_outbox.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
 
+#include <string.h>
 #include <unistd.h>
 
 #define MARK_BYTES_MAX 4096
@@ -17,6 +19,37 @@
 /* If no payload arrives for this long, no reachable peer has the missing payloads, or they no longer exist. */
 #define REPLAY_GONE_MS 60000
 
+#define RECOVERY_REASON                                                                                                            \
+    "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
+    "and remove its file \"restored\""
+
+const char *recovery_reason(const struct engine *engine) {
+    if (!recovery_of(engine)->witness[0]) return RECOVERY_REASON;
+    return "restored from a backup with unsent objects: this node waits for another node of this agency, which `comity status` "
+           "names";
+}
+
+void recovery_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    struct matter matter = {.source = secrecy_of_agency()};
+    if (!recovery_of(engine)->witness[0]) return;
+    matter_id(&matter, MATTER_PROBLEM, "restored-outbox");
+    matter_cause(&matter, "restored.outbox",
+                 "this restored node shows and sends no objects until node %s says what was taken back from the backup's outbox: "
+                 "start that node, or revoke it if it is lost",
+                 recovery_of(engine)->witness);
+    matter_command(&matter, "comity node list");
+    visitor->visit(visitor->context, &matter);
+}
+
+static bool heir_load(struct heir *heir, const struct engine *engine) {
+    struct buf mark = {0};
+    const enum err err = dir_read(&mark, engine->settings.dir, DIR_RESTORED, MARK_BYTES_MAX);
+    buf_put_u8(&mark, 0);
+    const bool found = err == OK && !mark.failed && successors_mark_read(heir, (const char *)mark.data);
+    buf_free(&mark);
+    return found;
+}
+
 void recovery_load(struct engine *engine) {
     char path[DIR_PATH_MAX];
     /* If the marker file cannot be checked, it counts as present. */
@@ -25,7 +58,11 @@ void recovery_load(struct engine *engine) {
 }
 
 void recovery_opened(struct engine *engine) {
-    if (engine->replaying) backup_outbox_note(engine);
+    struct heir heir;
+    if (!engine->replaying) return;
+    /* The store names the lost node only at the first start. */
+    if (heir_load(&heir, engine)) memcpy(memory_sync_of(engine)->former, heir.lost, NODE_ID_BYTES);
+    backup_outbox_note(engine);
 }
 
 static bool links_open(const struct engine *engine) {
@@ -38,11 +75,11 @@ static bool links_open(const struct engine *engine) {
 }
 
 static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t monotonic_ms) {
-    if (payloads != engine->replay_payloads || engine->replay_moved_ms == 0) {
-        engine->replay_payloads = payloads;
-        engine->replay_moved_ms = monotonic_ms;
+    if (payloads != recovery_of(engine)->payloads || recovery_of(engine)->moved_ms == 0) {
+        recovery_of(engine)->payloads = payloads;
+        recovery_of(engine)->moved_ms = monotonic_ms;
     }
-    return payloads == 0 || monotonic_ms - engine->replay_moved_ms >= REPLAY_GONE_MS;
+    return payloads == 0 || monotonic_ms - recovery_of(engine)->moved_ms >= REPLAY_GONE_MS;
 }
 
 /* True if a peer has reported the log heads, all that data and the reachable siblings' facts have arrived, and the recalled
@@ -51,7 +88,7 @@ static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
     if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY ||
         !gossip_entries_here(engine->gossip, &payloads)) {
-        engine->replay_moved_ms = 0;
+        recovery_of(engine)->moved_ms = 0;
         return false;
     }
     if (store_pending(engine->store) > 0 || memory_awaited(engine)) return false;
@@ -85,31 +122,41 @@ static bool slowed_tell(struct engine *engine) {
     return any;
 }
 
+/* A recall can follow any other stale act of a restored node, but it cannot undo a disclosure. */
+static bool witness_awaited(struct engine *engine) {
+    struct recovery *recovery = recovery_of(engine);
+    const uint8_t *witness = backup_outbox_witness(engine);
+    const bool searched = recovery->witness[0] && recovery->outbox_items <= outbox_of(engine)->items;
+    recovery->outbox_items = outbox_of(engine)->items;
+    recovery->witness[0] = '\0';
+    if (!witness || !(searched || backup_outbox_unsent(engine))) return false;
+    hex_encode(recovery->witness, bytes_of(witness, sizeof recovery->witness / 2));
+    return true;
+}
+
 void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (!engine->replaying) return;
     if (!all_here(engine, monotonic_ms)) {
-        engine->replay_settled_ms = 0;
+        recovery_of(engine)->settled_ms = 0;
         return;
     }
-    if (engine->replay_settled_ms == 0) engine->replay_settled_ms = monotonic_ms;
-    if (monotonic_ms - engine->replay_settled_ms < REPLAY_SETTLE_MS || lost_epochs_awaited(engine)) return;
+    if (recovery_of(engine)->settled_ms == 0) recovery_of(engine)->settled_ms = monotonic_ms;
+    if (monotonic_ms - recovery_of(engine)->settled_ms < REPLAY_SETTLE_MS || lost_epochs_awaited(engine)) return;
+    if (witness_awaited(engine)) return;
     backup_outbox_settle(engine);
-    struct buf mark = {0};
-    enum err err = dir_read(&mark, engine->settings.dir, DIR_RESTORED, MARK_BYTES_MAX);
-    buf_put_u8(&mark, 0);
-    if (err == OK && !mark.failed) successors_announce(engine, (const char *)mark.data);
-    buf_free(&mark);
+    struct heir heir;
+    if (heir_load(&heir, engine)) successors_announce(engine, &heir);
     lost_epochs_begin(engine);
     store_wait(engine->store);
-    err = dir_remove(engine->settings.dir, DIR_RESTORED);
+    const enum err err = dir_remove(engine->settings.dir, DIR_RESTORED);
     if (err != OK && err != ERR_NOT_FOUND) {
         engine_notice(engine, "the mark \"" DIR_RESTORED "\" cannot be removed: %s", err_text(err));
         return;
     }
     engine->replaying = false;
     if (slowed_tell(engine))
-        log_event(LOG_NODE_REPLAYED, NULL,
-                  "objects are shown again, although recalls in logs that wait for an allowance may be missing");
+        engine_event(engine, LOG_NODE_REPLAYED, NULL,
+                     "objects are shown again, although recalls in logs that wait for an allowance may be missing");
     else
-        log_event(LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
+        engine_event(engine, LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
 }

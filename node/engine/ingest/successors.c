@@ -29,7 +29,7 @@ void successors_mark_put(struct buf *out, const struct heir *heir) {
     buf_free(&text);
 }
 
-static bool mark_read(struct heir *heir, const char *mark) {
+bool successors_mark_read(struct heir *heir, const char *mark) {
     static uint8_t text[sizeof *heir + 64];
     const char *at = strstr(mark, "\n" MARK);
     if (!at) return false;
@@ -53,18 +53,17 @@ enum err successors_tell(struct engine *engine, const struct heir *heir, const s
     return statement_publish(engine, NULL, &statement);
 }
 
-void successors_announce(struct engine *engine, const char *mark) {
-    struct heir heir;
-    enum err err = mark_read(&heir, mark) ? OK : ERR_NOT_FOUND;
-    if (err == OK) gaps_begin(engine, &heir);
+void successors_announce(struct engine *engine, const struct heir *heir) {
+    enum err err = OK;
+    gaps_begin(engine, heir);
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         for (size_t k = 0; err == OK && k < agency->node_count; k++) {
             const struct agency_node *node = &agency->nodes[k];
-            if (node->revoked || memcmp(node->id, heir.lost, NODE_ID_BYTES) == 0 ||
+            if (node->revoked || memcmp(node->id, heir->lost, NODE_ID_BYTES) == 0 ||
                 memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
                 continue;
-            err = successors_tell(engine, &heir, agency, node->id);
+            err = successors_tell(engine, heir, agency, node->id);
         }
     }
     if (err != OK && err != ERR_NOT_FOUND)

@@ -11,9 +11,10 @@
 /* Writes the signed claim to succeed a lost node, which `comity restore` puts into DIR/restored after the first line. */
 void successors_mark_put(struct buf *out, const struct heir *heir);
 
-/* Tells each pinned agency that this node was restored as the successor of a lost node. `mark` contains the signed claim to that
-   effect, as successors_mark_put wrote it. */
-void successors_announce(struct engine *engine, const char *mark);
+/* Reads what successors_mark_put wrote. False: the mark has no such claim. */
+bool successors_mark_read(struct heir *heir, const char *mark);
+/* Tells each pinned agency that this node was restored as the successor of a lost node. */
+void successors_announce(struct engine *engine, const struct heir *heir);
 /* Sends the claim to one node. */
 enum err successors_tell(struct engine *engine, const struct heir *heir, const struct agency *agency,
                          const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;

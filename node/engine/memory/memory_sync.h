@@ -77,7 +77,7 @@ struct memory_sibling {
 
 struct memory_sync {
     struct memory_sibling siblings[AGENCY_NODES_MAX]; /* in the order of the agency's nodes */
-    uint8_t former[NODE_ID_BYTES];                    /* the node that used this store before this start */
+    uint8_t former[NODE_ID_BYTES];                    /* who used this store before this start, or before the restore */
     uint64_t first_mark;                              /* differs with each start, so that the marks of another run do not fit */
 };
 MODULE_STATE(memory_sync);

@@ -139,15 +139,8 @@ struct engine {
     uint64_t wake_ms; /* the earliest time given to engine_wake_at in this round */
     uint64_t upkeep_due_ms, upkeep_minute_ms;
     bool prekey_asked;
-    bool signing_away;        /* the PKCS#11 token with this node's signing key was removed */
-    bool replaying;           /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
-    uint64_t replay_payloads; /* while catching up after a restore: number of payloads still requested */
-    /* while the node catches up after a restore: monotonic time at which the number of payloads still requested (replay_payloads)
-       last changed */
-    uint64_t replay_moved_ms;
-    /* while catching up after a restore: monotonic time since which this node has all data that partners reported; 0: some is
-       missing */
-    uint64_t replay_settled_ms;
+    bool signing_away;       /* the PKCS#11 token with this node's signing key was removed */
+    bool replaying;          /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
     uint64_t verify_numbers; /* counter that numbers the consistency checks with partners */
     bool stopping;
     /* a client's full queue of replies was sent in one go; its request's handler may have paused because of that queue, so the

@@ -253,6 +253,24 @@ static void members_confirm(struct run *run, unsigned slot) {
     mesh_settle(run);
 }
 
+/* The siblings pass the new card on, and are then off for longer than a restored node usually waits. It restarts meanwhile. */
+static void start_alone(struct run *run, unsigned slot) {
+    const unsigned siblings = mesh_running(run) & slots_of(agency_of(slot));
+    world_run(run->world, 3 * SECOND);
+    for (unsigned other = 0; other < SLOTS; other++)
+        if (HAS(siblings, other)) world_stop(run->world, run->places[other].node);
+    const unsigned partners = mesh_running(run);
+    check_changed(run);
+    mesh_start(run, slot);
+    world_run(run->world, 30 * SECOND);
+    world_stop(run->world, run->places[slot].node);
+    mesh_start(run, slot);
+    world_run(run->world, 90 * SECOND);
+    for (unsigned other = 0; other < SLOTS; other++)
+        if (HAS(partners, other)) check_gains(run, other, agency_of(slot));
+    start_all(run, siblings);
+}
+
 /* KEYS.md, "Restoring". An only node has its pins as they were at the backup, so its operator pins the others again. */
 bool step_restore(struct run *run, const struct step *step) {
     unsigned slot = step->slot, agency = agency_of(slot);
@@ -271,6 +289,7 @@ bool step_restore(struct run *run, const struct step *step) {
     from_backup(run, slot, name);
     model_restore(&run->model, slot, world_now_ms(run->world));
     place->lost = false;
+    if (step->kind == STEP_RESTORE_ALONE && !only) start_alone(run, slot);
     mesh_start(run, slot);
     for (unsigned whom = 0; whom < AGENCIES && only; whom++)
         if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);

@@ -106,6 +106,7 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_BACKUP_ANEW] = step_backup,
     [STEP_LOSE] = step_lose,
     [STEP_RESTORE] = step_restore,
+    [STEP_RESTORE_ALONE] = step_restore,
     [STEP_RELOAD] = step_reload,
     [STEP_STOP] = step_down,
     [STEP_CRASH] = step_down,

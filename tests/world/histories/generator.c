@@ -191,7 +191,7 @@ static void restore(struct generator *g) {
     (void)now(g, STEP_BACKUP, slot);
     (void)later(g, turns, STEP_LOSE, slot);
     turns += below(g, 4);
-    (void)later(g, turns, STEP_RESTORE, slot);
+    (void)later(g, turns, (g->turn + turns) % 3 == 0 ? STEP_RESTORE_ALONE : STEP_RESTORE, slot);
     if ((g->turn + turns) % 5 != 0) return;
     (void)later(g, turns, STEP_BACKUP_ANEW, slot); /* of a node that is still recovering */
     (void)later(g, turns + 1, STEP_LOSE, slot);

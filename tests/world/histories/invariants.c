@@ -128,6 +128,18 @@ void check_changed(struct run *run) {
         if (mesh_links(run, slot) && run->places[slot].looked != mesh_node(run, slot)->writes) (void)check_node(run, slot);
 }
 
+/* Rule 7. For a time in which nothing was under way: what the node has got of this author since the last look has not ended. */
+void check_gains(struct run *run, unsigned slot, unsigned author) {
+    const struct view before = run->places[slot].shown;
+    if (!check_node(run, slot)) return;
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        const int now = newest_in(&run->places[slot].shown, number);
+        if (object->author == author && now > newest_in(&before, number) && object->versions[now].claims[agency_of(slot)].ended)
+            run_fault(run, FAULT_GOES_BACK, "%s gets o%uv%d after its end", slot_names[slot], number, now);
+    }
+}
+
 /* Rule 11. A reader that is off has what it showed last, unless it has written since. */
 void check_recall_status(struct run *run, unsigned slot, unsigned number, bool at_rest) {
     const struct object *object = &run->model.objects[number];

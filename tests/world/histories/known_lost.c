@@ -303,6 +303,12 @@ const struct known lost_histories[] = {
      "edition a2 o1 bcd self; edition a2 o1 bd first; revoke a2; backup a1; unlist a1 o1; lose a1", CURED},
     {"an edition in a backup's outbox brings back a value that has left the list",
      "crash a2 0; start a2; edition a2 o01 bd first; backup a2; edition a2 o0 bc first; lose a2", CURED},
+    {"an object that was recalled in the backup's outbox stays at a node that is restored alone",
+     "stop a2; stop b1; stop c1; stop d1; stop a1; start a1; publish a1 o1 green b plain; backup a1; recall a1 o1 id; "
+     "lose a1; restore-alone a1", CURED},
+    {"so does a value that has left its list there",
+     "stop a2; stop b1; stop c1; stop d1; stop a1; start a1; edition a1 o12 b first; backup a1; edition a1 o1 b first;"
+     " lose a1; restore-alone a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

@@ -58,6 +58,7 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(BACKUP_ANEW, "backup-anew", "n") /* also if it has a backup */                                                               \
     X(LOSE, "lose", "n")                                                                                                           \
     X(RESTORE, "restore", "n")                                                                                                     \
+    X(RESTORE_ALONE, "restore-alone", "n") /* the other nodes of its agency are off at first */                                    \
     X(RELOAD, "reload", "n")                                                                                                       \
     X(STOP, "stop", "n")                                                                                                           \
     X(CRASH, "crash", "n#") /* at once, or at this commit from now on */                                                           \

@@ -182,6 +182,9 @@ export const sentences = {
   "restored.may-lack":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung " +
     "gesendet hat. Kein anderer Knoten dieser Stelle hat dazu bisher Auskunft gegeben",
+  "restored.outbox":
+    "Dieser wiederhergestellte Knoten zeigt und sendet keine Objekte, bis Knoten {1} mitteilt, was aus dem Postausgang der " +
+    "Sicherung zurückgenommen wurde. Starten Sie jenen Knoten, oder widerrufen Sie ihn, falls er verloren ist",
   "sealing.no-ml-kem":
     "ML-KEM schützt nicht, was diese Behörde veröffentlicht, weil der Schlüssel von {1} fehlt: Aktualisieren und starten Sie " +
     "den Knoten, oder widerrufen Sie ihn",
