@@ -4,6 +4,7 @@
 #include "gossip/statements/group_reply.h"
 #include "gossip/statements/left.h"
 #include "node/engine/admin/allowances.h"
+#include "node/engine/admin/briefing.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/admin/recovery.h"
 #include "node/engine/admin/root_keys.h"
@@ -205,7 +206,8 @@ static const struct module list[] = {
     {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
     {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
     {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
-    {.name = "recovery", STATE(recovery), .matters = recovery_matters},
+    {.name = "recovery", STATE(recovery)},
+    {.name = "briefing", STATE(briefing), .matters = briefing_matters},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},
     {.name = "groups",
      STATE(groups),

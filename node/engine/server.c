@@ -160,7 +160,7 @@ static enum err request_good(struct engine *engine, struct client *client, struc
         return err;
     }
     bool shut = engine->replaying && (request->flags & REQUEST_SHOWS);
-    return shut ? server_refuse(client, ERR_BUSY, "%s", recovery_reason(engine)) : OK;
+    return shut ? server_refuse(client, ERR_BUSY, "%s", RECOVERY_REASON) : OK;
 }
 
 /* `confirmed`: a second person has confirmed the request. */

@@ -316,6 +316,7 @@ void upkeep_tick(struct engine *engine) {
     watch_files(engine, written);
     if (written & (1u << ACCESS_USERS | 1u << ACCESS_RIGHTS)) accounts_again(engine);
     bool ordered = orders_pump(engine), told = common_records_tick(engine, monotonic_ms);
-    bool settled = done && certified && !engine->replaying && told && ordered && !access_due(engine) && !engine->room.full;
+    bool settled = done && certified && !engine->replaying && !engine->unbriefed && told && ordered && !access_due(engine) &&
+                   !engine->room.full;
     engine->upkeep_due_ms = settled ? engine->upkeep_minute_ms : monotonic_ms + UPKEEP_SOON_MS;
 }

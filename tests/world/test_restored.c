@@ -2,6 +2,7 @@
    nothing else. */
 #include "tests/world/parts.h"
 
+#include "node/base/dir.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
@@ -204,7 +205,7 @@ static size_t lost_while_waiting(struct world *world, const char **path) {
 }
 
 /* The sibling is lost too, so it never says whether the object was taken back. */
-static void test_outbox_awaits_sibling(void **state) {
+static void outbox_awaits_sibling(void **state, bool revokes) {
     struct world *world = *state = world_open(2, 198);
     const char *path;
     char id[2 * NODE_ID_BYTES + 1], named[32];
@@ -217,16 +218,31 @@ static void test_outbox_awaits_sibling(void **state) {
     assert_false(world_finds(world, A, "waiting.example"));
     (void)snprintf(named, sizeof named, "until node %.8s", id);
     assert_non_null(strstr(world_must(world, node, "status"), named));
-    world_refused(world, node, "waits for another node", "search waiting.example");
-    world_refused(world, node, "last edition", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
-    world_must(world, node, "node revoke %s", id);
+    world_publish(world, node, "new.example\nwrong.example", "amber", "a");
+    world_must(world, node, "recall wrong.example --reason mistake");
+    world_crash(world, node);
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    assert_false(world_finds(world, A, "waiting.example") || world_finds(world, A, "new.example"));
+    world_refused(world, node, "was restored", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
+    if (revokes) {
+        world_must(world, node, "node revoke %s", id);
+    } else {
+        world_stop(world, node);
+        assert_int_equal(dir_remove(world_dir(world, node), DIR_HELD_BACK), OK);
+        world_start(world, node);
+    }
     world_run(world, 2 * MINUTE);
     assert_true(world_finds(world, A, "waiting.example"));
-    assert_false(world_finds(world, A, "x.example"));
+    assert_true(world_finds(world, A, "new.example"));
+    assert_false(world_finds(world, A, "x.example") || world_finds(world, A, "wrong.example"));
     assert_null(strstr(world_must(world, node, "status"), named));
-    assert_non_null(strstr(world_said(world), "objects are shown again"));
+    assert_non_null(strstr(world_said(world), "sends objects again"));
     world_close(world);
 }
+
+static void test_awaited_sibling_is_revoked(void **state) { outbox_awaits_sibling(state, true); }
+static void test_awaited_sibling_is_waived(void **state) { outbox_awaits_sibling(state, false); }
 
 /* The lost node never sent its outbox. That a sibling has recalled something since says nothing about it. */
 static void test_outbox_outlasts_a_siblings_recall(void **state) {
@@ -529,7 +545,8 @@ int main(void) {
                                        world_test(test_sister_has_it),
                                        world_test(test_unconfirmed_roster_stays_here),
                                        world_test(test_outbox_outlasts_a_siblings_recall),
-                                       world_test(test_outbox_awaits_sibling),
+                                       world_test(test_awaited_sibling_is_revoked),
+                                       world_test(test_awaited_sibling_is_waived),
                                        world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),
                                        world_test(test_recalls_for_the_lost),

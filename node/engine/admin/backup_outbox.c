@@ -1,6 +1,5 @@
 #include "node/engine/admin/backup_outbox.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
@@ -55,7 +54,16 @@ static bool left_note(void *context, const struct item *item, const struct outbo
     return false;
 }
 
+bool backup_outbox_noted(struct engine *engine) { return noted_read(engine, engine->node_id, (uint64_t[2]){0}, 2); }
+
 void backup_outbox_note(struct engine *engine) {
+    struct outbox *outbox = outbox_of(engine);
+    uint64_t noted[2];
+    /* The numbers of records that were taken back are not given out again: new records would count as the backup's. */
+    if (noted_read(engine, engine->node_id, noted, 2) && outbox->next < noted[0]) {
+        if (outbox->first == outbox->next) outbox->first = noted[0];
+        outbox->settled = outbox->next = noted[0];
+    }
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct store_batch *batch = store_batch_new(engine->store);
     struct backup_outbox backup = {engine, outbox_of(engine)->next, 0, false};
@@ -65,14 +73,12 @@ void backup_outbox_note(struct engine *engine) {
         backup.left_ms = UINT64_MAX;
     for (size_t i = 0; batch && i < own->node_count; i++) {
         struct gossip_log_view log;
-        struct buf held = {0};
+        const bool self = memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0;
         char name[STORE_META_KEY_BYTES_MAX + 1];
         end_name(name, own->nodes[i].id);
-        bool noted = store_meta(engine->store, name, &held) == OK;
-        buf_free(&held);
-        if (noted) continue;
+        if (noted_read(engine, own->nodes[i].id, noted, self ? 2 : 1)) continue;
         const uint64_t head = gossip_log_find(engine->gossip, own->nodes[i].id, &log) ? log.head : 0;
-        if (memcmp(own->nodes[i].id, engine->node_id, NODE_ID_BYTES) == 0)
+        if (self)
             meta_numbers_put(batch, name, (uint64_t[]){backup.end, backup.left_ms}, 2);
         else
             meta_numbers_put(batch, name, &head, 1);
@@ -183,17 +189,6 @@ bool backup_outbox_unsent(struct engine *engine) {
     uint64_t none;
     if (outbox_of(engine)->first >= backup.end || all_sent(engine)) return false;
     return outbox_take_back(engine, NULL, unsent_note, &backup, &none) != OK || backup.unsent;
-}
-
-const uint8_t *backup_outbox_witness(struct engine *engine) {
-    if (memory_heard(engine, memory_sync_of(engine)->former)) return NULL; /* it was copied, and is not lost */
-    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
-        const uint8_t *node_id = sibling_at(engine, i);
-        uint64_t end;
-        if (!node_id || memory_heard(engine, node_id) || sibling_lacks(engine, node_id, FEATURE_MEMORY)) continue;
-        if (!noted_read(engine, node_id, &end, 1) || !may_have_had_outbox(engine, node_id, end)) return node_id;
-    }
-    return NULL;
 }
 
 void backup_outbox_settle(struct engine *engine) {

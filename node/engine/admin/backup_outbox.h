@@ -6,16 +6,14 @@
 #define NODE_BACKUP_OUTBOX_H
 
 #include <stdbool.h>
-#include <stdint.h>
 
 struct engine;
 
 /* Call before any peer's message arrives. What an earlier start has noted is kept. */
 void backup_outbox_note(struct engine *engine);
+bool backup_outbox_noted(struct engine *engine); /* and not yet settled */
 /* Has the backup's outbox an item that may never have gone out? No log tells whether it was taken back while it waited. */
 bool backup_outbox_unsent(struct engine *engine);
-/* The id of a sibling that may know, and has not been heard; null: there is none. */
-const uint8_t *backup_outbox_witness(struct engine *engine);
 /* Call when the node has caught up, before it publishes. */
 void backup_outbox_settle(struct engine *engine);
 

@@ -156,7 +156,7 @@ void fetcher_work(struct engine *engine) {
     const struct fetched_lists *all = fetched_lists_of(engine);
     const struct fetcher *fetcher = fetcher_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    if (all->rows.count == 0 || engine->replaying) return;
+    if (all->rows.count == 0 || engine->unbriefed) return;
     if (all->running[0] && now_ms >= fetcher->deadline_ms) {
         parent_tell(engine, bytes_of(NULL, 0));
         job_fail(engine, "the fetch process did not finish, and was ended");

@@ -6,6 +6,7 @@
 #include "node/control/matter.h"
 #include "node/control/metrics.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/reply.h"
 #include "node/fetcher/event_cache.h"
@@ -136,6 +137,7 @@ static void cache_remove(const struct engine *engine, const char *name) {
 
 static enum err kept_reply(struct engine *engine, struct client *client, const struct frame *frame, size_t index,
                            struct bytes name) {
+    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing is fetched: `comity status`");
     const enum err err = fetched_list_keep(engine, index, &list);
     if (err == ERR_FULL) return server_refuse(client, err, "a node fetches at most %d lists", FETCHED_LISTS_MAX);
     if (err != OK) return err;

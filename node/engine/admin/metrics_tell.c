@@ -90,7 +90,7 @@ static void node_put(struct engine *engine, struct metrics *out) {
     metrics_put(out, "version", COMITY_VERSION, 1);
     gauge(out, "comity_publishing", "1 when publications are accepted, into the log or into the outbox.",
           publisher_accepts(engine, &why));
-    gauge(out, "comity_log_writable", "1 when publications are written to the log at once.", publisher_open(engine, &why));
+    gauge(out, "comity_log_writable", "1 when publications are written to the log at once.", publisher_discloses(engine, &why));
     gauge(out, "comity_showing", "0 while a restored node waits for the recalls since its backup and shows nothing.",
           !engine->replaying);
     gauge(out, "comity_caught_up", "1 when this node has received everything that peers have announced.",

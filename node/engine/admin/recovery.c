@@ -2,9 +2,9 @@
 
 #include "node/base/dir.h"
 #include "node/engine/admin/backup_outbox.h"
+#include "node/engine/admin/briefing.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/memory/memory_sync.h"
-#include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
@@ -19,31 +19,18 @@
 /* If no payload arrives for this long, no reachable peer has the missing payloads, or they no longer exist. */
 #define REPLAY_GONE_MS 60000
 
-#define RECOVERY_REASON                                                                                                            \
-    "restored from a backup: objects are shown once a peer has reported the later recalls. If no peer will come, stop the node "   \
-    "and remove its file \"restored\""
+/* A linked sibling usually briefs the node within this time, and commands that disclose then work as soon as objects are shown. */
+#define BRIEFING_MS 20000
 
-const char *recovery_reason(const struct engine *engine) {
-    if (!recovery_of(engine)->witness[0]) return RECOVERY_REASON;
-    return "restored from a backup with unsent objects: this node waits for another node of this agency, which `comity status` "
-           "names";
-}
-
-void recovery_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    struct matter matter = {.source = secrecy_of_agency()};
-    if (!recovery_of(engine)->witness[0]) return;
-    matter_id(&matter, MATTER_PROBLEM, "restored-outbox");
-    matter_cause(&matter, "restored.outbox",
-                 "this restored node shows and sends no objects until node %s says what was taken back from the backup's outbox: "
-                 "start that node, or revoke it if it is lost",
-                 recovery_of(engine)->witness);
-    matter_command(&matter, "comity node list");
-    visitor->visit(visitor->context, &matter);
+/* If the file cannot be checked, it counts as present. */
+static bool is_marked(const struct engine *engine, const char *name) {
+    char path[DIR_PATH_MAX];
+    return dir_path(path, engine->settings.dir, name) != OK || access(path, F_OK) == 0;
 }
 
 static bool heir_load(struct heir *heir, const struct engine *engine) {
     struct buf mark = {0};
-    const enum err err = dir_read(&mark, engine->settings.dir, DIR_RESTORED, MARK_BYTES_MAX);
+    const enum err err = dir_read(&mark, engine->settings.dir, engine->replaying ? DIR_RESTORED : DIR_HELD_BACK, MARK_BYTES_MAX);
     buf_put_u8(&mark, 0);
     const bool found = err == OK && !mark.failed && successors_mark_read(heir, (const char *)mark.data);
     buf_free(&mark);
@@ -51,15 +38,15 @@ static bool heir_load(struct heir *heir, const struct engine *engine) {
 }
 
 void recovery_load(struct engine *engine) {
-    char path[DIR_PATH_MAX];
-    /* If the marker file cannot be checked, it counts as present. */
-    engine->replaying = dir_path(path, engine->settings.dir, DIR_RESTORED) != OK || access(path, F_OK) == 0;
+    engine->replaying = is_marked(engine, DIR_RESTORED);
+    engine->unbriefed = engine->replaying || is_marked(engine, DIR_HELD_BACK);
     if (engine->replaying) engine_event(engine, LOG_NODE_REPLAYING, NULL, "%s", RECOVERY_REASON);
 }
 
 void recovery_opened(struct engine *engine) {
     struct heir heir;
-    if (!engine->replaying) return;
+    if (!engine->unbriefed) engine->unbriefed = briefing_of(engine)->waived = backup_outbox_noted(engine);
+    if (!engine->unbriefed) return;
     /* The store names the lost node only at the first start. */
     if (heir_load(&heir, engine)) memcpy(memory_sync_of(engine)->former, heir.lost, NODE_ID_BYTES);
     backup_outbox_note(engine);
@@ -122,38 +109,41 @@ static bool slowed_tell(struct engine *engine) {
     return any;
 }
 
-/* A recall can follow any other stale act of a restored node, but it cannot undo a disclosure. */
-static bool witness_awaited(struct engine *engine) {
-    struct recovery *recovery = recovery_of(engine);
-    const uint8_t *witness = backup_outbox_witness(engine);
-    const bool searched = recovery->witness[0] && recovery->outbox_items <= outbox_of(engine)->items;
-    recovery->outbox_items = outbox_of(engine)->items;
-    recovery->witness[0] = '\0';
-    if (!witness || !(searched || backup_outbox_unsent(engine))) return false;
-    hex_encode(recovery->witness, bytes_of(witness, sizeof recovery->witness / 2));
-    return true;
+/* Leaves DIR/held-back in its place if the node is still unbriefed. */
+static enum err mark_remove(const struct engine *engine) {
+    struct buf mark = {0};
+    enum err err = engine->unbriefed ? dir_read(&mark, engine->settings.dir, DIR_RESTORED, MARK_BYTES_MAX) : OK;
+    if (err == OK && engine->unbriefed) err = dir_write(engine->settings.dir, DIR_HELD_BACK, bytes_of_buf(&mark), 0600);
+    buf_free(&mark);
+    return err == OK ? dir_remove(engine->settings.dir, DIR_RESTORED) : err;
 }
 
 void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
-    if (!engine->replaying) return;
+    bool linked;
+    if (!engine->replaying) {
+        if (engine->unbriefed && briefing_complete(engine, &linked)) briefing_end(engine);
+        return;
+    }
     if (!all_here(engine, monotonic_ms)) {
         recovery_of(engine)->settled_ms = 0;
         return;
     }
     if (recovery_of(engine)->settled_ms == 0) recovery_of(engine)->settled_ms = monotonic_ms;
     if (monotonic_ms - recovery_of(engine)->settled_ms < REPLAY_SETTLE_MS || lost_epochs_awaited(engine)) return;
-    if (witness_awaited(engine)) return;
-    backup_outbox_settle(engine);
+    if (recovery_of(engine)->asked_ms == 0) recovery_of(engine)->asked_ms = monotonic_ms;
+    if (briefing_complete(engine, &linked)) briefing_end(engine);
+    if (linked && monotonic_ms < recovery_of(engine)->asked_ms + BRIEFING_MS) return;
     struct heir heir;
     if (heir_load(&heir, engine)) successors_announce(engine, &heir);
     lost_epochs_begin(engine);
     store_wait(engine->store);
-    const enum err err = dir_remove(engine->settings.dir, DIR_RESTORED);
+    const enum err err = mark_remove(engine);
     if (err != OK && err != ERR_NOT_FOUND) {
         engine_notice(engine, "the mark \"" DIR_RESTORED "\" cannot be removed: %s", err_text(err));
         return;
     }
     engine->replaying = false;
+    statement_again(engine);
     if (slowed_tell(engine))
         engine_event(engine, LOG_NODE_REPLAYED, NULL,
                      "objects are shown again, although recalls in logs that wait for an allowance may be missing");

@@ -98,10 +98,7 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
     edition_left(engine, client);
     if (!publication->open || !list_set(publication->list))
         return server_refuse(client, ERR_FORMAT, "no publication of a list is open on this connection");
-    if (engine->replaying)
-        return server_refuse(client, ERR_BUSY,
-                             "this node was restored, and does not know the list's last edition yet. Nothing was "
-                             "published: try again when `comity status` says that it is publishing");
+    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was published: `comity status`");
     if (!publication->lint && open_find(engine, publication->list))
         return server_refuse(client, ERR_DENIED, "another edition of this list is being published; nothing was published");
     *edition =

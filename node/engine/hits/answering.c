@@ -124,7 +124,7 @@ static enum hit_refusal refusal_of(struct hearing *hearing, bool *waits) {
     if (hearing->question.keys_version != COMPARISON_VERSION) return HIT_OTHER_KEYS;
     if (answering_left(engine, agency_id, kind) < hearing->count) return HIT_BUDGET_SPENT;
     *waits = lists->building || !lists->answering;
-    if (*waits || lists->overflow || engine->replaying) return HIT_NOT_READY;
+    if (*waits || lists->overflow || engine->unbriefed) return HIT_NOT_READY;
     for (size_t i = 0; i < lists->count; i++) {
         if (!hit_list_offered_to(lists->lists[i], agency_id)) continue;
         enum err err = hearing->list_count < HIT_LISTS_MAX ? hit_list_seal(engine, lists->lists[i], kind) : ERR_LIMIT;
@@ -279,7 +279,7 @@ static void news_work(struct engine *engine) {
     struct answering *answering = answering_of(engine);
     const struct hit_lists *lists = hit_lists_of(engine);
     uint8_t agency_id[AGENCY_ID_BYTES];
-    if (lists->building || engine->replaying || (lists->count == 0 && answering->asker_count == 0)) return;
+    if (lists->building || engine->unbriefed || (lists->count == 0 && answering->asker_count == 0)) return;
     if (engine_monotonic_ms(engine) < answering->news_ms) {
         for (size_t i = 0; i < lists->count; i++)
             if (lists->lists[i]->grown) engine_wake_at(engine, answering->news_ms);

@@ -303,7 +303,7 @@ void deconflict_work(struct engine *engine) {
     state->records = listings->records;
     state->facts_changes = engine->facts_changes;
     for (; case_row_next(engine, NULL, NOTE_RESULTS, &state->after, &row); changed = true) results_count(engine, state, &row);
-    if (state->pair_count == 0 || !answerer_is_here(engine) || engine->replaying) return;
+    if (state->pair_count == 0 || !answerer_is_here(engine) || engine->unbriefed) return;
     if (changed || engine_monotonic_ms(engine) >= state->due_ms) {
         state->quiet = 0;
         state->due_ms = engine_monotonic_ms(engine) + LOOK_MS;

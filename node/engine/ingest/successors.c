@@ -152,7 +152,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
 }
 
 void successors_work(struct engine *engine) {
-    if (!grants_of(engine)->heirs || engine->replaying) return;
+    if (!grants_of(engine)->heirs || engine->unbriefed) return;
     grants_of(engine)->heirs = false;
     store_wait(engine->store);
     if (store_meta_each(engine->store, META_HEIR, heir_serve, engine) != OK)

@@ -163,7 +163,7 @@ static void sibling_work(struct engine *engine, size_t index, const uint8_t *nod
     sibling->linked = linked;
     if (sibling_lacks(engine, node_id, FEATURE_MEMORY)) return;
     if (!linked) {
-        if (behind || engine->replaying) sibling_dial(engine, node_id, &sibling->dial_ms);
+        if (behind || engine->unbriefed) sibling_dial(engine, node_id, &sibling->dial_ms);
         return;
     }
     if (fresh.size > 0) fresh_say(engine, index, fresh);

@@ -282,6 +282,9 @@ bool publisher_open(const struct engine *engine, const char **why);
 bool publisher_signs(const struct engine *engine, const char **why);
 /* Returns a reason that forbids writing this node's log even if all peers were reachable; null: there is none. */
 const char *publisher_barred(const struct engine *engine);
+#define PUBLISHER_UNBRIEFED "this node was restored, and does not know yet what its agency has changed since the backup"
+/* publisher_open, for objects. */
+bool publisher_discloses(const struct engine *engine, const char **why);
 /* Does the node accept publications now, either into blocks or into the outbox? *why is set to the reason why they are refused or
    must wait, and otherwise to null. */
 bool publisher_accepts(const struct engine *engine, const char **why);

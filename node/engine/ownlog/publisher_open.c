@@ -42,6 +42,12 @@ bool publisher_open(const struct engine *engine, const char **why) {
     return false;
 }
 
+bool publisher_discloses(const struct engine *engine, const char **why) {
+    if (!publisher_open(engine, why)) return false;
+    if (engine->unbriefed) *why = PUBLISHER_UNBRIEFED;
+    return !engine->unbriefed;
+}
+
 bool publisher_signs(const struct engine *engine, const char **why) {
     *why = log_barred(engine);
     if (*why) return false;

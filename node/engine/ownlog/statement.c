@@ -8,6 +8,7 @@
 
 #include "node/store/keys.h"
 #include "node/engine/policy/sealing.h"
+#include "node/engine/sharing/common_records.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -232,6 +233,13 @@ static enum err strength_check(struct engine *engine, struct audience *audience,
 
 static void number_taken(struct statements *waiting) { waiting->taken[waiting->taken_count++] = waiting->at++; }
 
+/* A restored node first asks its siblings. It sends other statements when it has caught up, and objects when it is briefed. */
+static bool is_held_back(const struct engine *engine, const struct record *record) {
+    struct item item;
+    if (!engine->replaying) return engine->unbriefed && record->cause.rules[0][0] != '\0';
+    return item_decode(&item, record->item) != OK || !bytes_equal_text(item.type, COMMON_ASK_TYPE);
+}
+
 /* Puts the record at `at` into the current block, or opens a block for it. False: try later. */
 static bool record_put(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
@@ -239,6 +247,11 @@ static bool record_put(struct engine *engine) {
     if (!record_read(&record, bytes_of_buf(&waiting->record)) ||
         record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) {
         number_taken(waiting); /* damaged or too old: drop it */
+        return true;
+    }
+    if (is_held_back(engine, &record)) {
+        waiting->at++;
+        waiting->passed = true;
         return true;
     }
     if (!waiting->open) {
@@ -320,7 +333,7 @@ void statement_drain(struct engine *engine) {
         if (!waiting->passed || engine_monotonic_ms(engine) < waiting->again_ms) return;
         waiting->passed = false, waiting->at = waiting->first, waiting->again_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     }
-    if (!publisher_open(engine, &why)) return;
+    if (!publisher_signs(engine, &why)) return;
     if (waiting->taken_count == 0 || waiting->publication.last_seq == 0)
         while (waiting->taken_count < STATEMENT_BATCH_MAX && record_next(engine) && record_put(engine)) {
         }
@@ -335,7 +348,7 @@ void statement_drain(struct engine *engine) {
 void statement_again(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     waiting->again_ms = 0;
-    if (waiting->open && waiting->publication.last_seq == 0) block_drop(engine);
+    if (waiting->open ? waiting->publication.last_seq == 0 : waiting->passed) block_drop(engine);
 }
 
 /* --- taking back --- */

@@ -41,7 +41,7 @@ void outbox_free(struct engine *engine) {
 bool outbox_takes(const struct engine *engine) {
     if (publisher_barred(engine)) return false;
     /* Queue after any waiting records, to keep a client's publications in order. */
-    return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away ||
+    return gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || engine->signing_away || engine->unbriefed ||
            outbox_of(engine)->first < outbox_of(engine)->next;
 }
 
@@ -231,5 +231,5 @@ uint64_t outbox_drop(struct engine *engine, uint64_t end) {
 bool publisher_accepts(const struct engine *engine, const char **why) {
     *why = room_barred(engine);
     if (!*why) *why = publisher_barred(engine);
-    return !*why && (publisher_open(engine, why) || outbox_takes(engine));
+    return !*why && (publisher_discloses(engine, why) || outbox_takes(engine));
 }

@@ -291,7 +291,7 @@ static bool round_forget(struct engine *engine) {
 
 static bool writable(struct engine *engine) {
     const char *why;
-    return publisher_open(engine, &why) && prekey_fresh(engine);
+    return publisher_discloses(engine, &why) && prekey_fresh(engine);
 }
 
 bool outbox_flows(struct engine *engine) {

@@ -83,6 +83,8 @@ struct common_records {
     uint64_t pause_ms;
     struct answer answers[ANSWERS];
     bool complete; /* a sibling node has sent this node all of the agency's common records */
+    bool needed;   /* common_records_need */
+    bool answered; /* `complete`, and applied */
     bool alone;    /* this agency has no other node */
     /* looked_ms: monotonic time of the last check for changed common records. direct_seen: the sibling nodes have been told the
        readers of all direct blocks in this node's log up to this entry number. */
@@ -387,6 +389,18 @@ void common_records_free(struct engine *engine) {
 
 /* --- periodic work --- */
 
+void common_records_need(struct engine *engine) {
+    struct common_records *records = agreements_of(engine)->records;
+    if (!records->needed) records->ask_due_ms = 0;
+    records->needed = true;
+}
+
+bool common_records_answered(const struct engine *engine) { return agreements_of(engine)->records->answered; }
+
+static bool answer_needed(const struct engine *engine) {
+    return agreements_of(engine)->awaited || (engine->unbriefed && agreements_of(engine)->records->needed);
+}
+
 static void ask(struct engine *engine) {
     /* text of the request that asks partners to send their statements about agreements again: MessagePack for [1] */
     static const uint8_t partners_text[] = {0x91, 1};
@@ -397,7 +411,7 @@ static void ask(struct engine *engine) {
                                   .carriage = CARRIAGE_RELAY,
                                   .agencies = partners[0]};
     uint64_t sums[SUMS] = {0};
-    struct common_ask asked = {.fresh = agreements_of(engine)->awaited};
+    struct common_ask asked = {.fresh = answer_needed(engine)};
     struct buf text = {0};
     common_records_each(engine, sum_visit, sums);
     for (size_t i = 0; i < SUMS; i++) put_be64(asked.sums + 8 * i, sums[i]);
@@ -468,6 +482,7 @@ bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
     const char *why;
     bool known, alone = others(engine, &known) == 0;
     records->alone = alone;
+    records->answered |= records->complete && !common_records_due(engine);
     if (records->joined) joined_look(engine);
     if (common_records_due(engine)) {
         records->again = recalls_of(engine)->orders_told = false;
@@ -480,9 +495,10 @@ bool common_records_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (sibling_returned(engine, records)) records->ask_due_ms = 0;
     if (alone && !agreements_of(engine)->awaited) return true;
     if (records->ask_due_ms > monotonic_ms) return !agreements_of(engine)->awaited && !direct_news(engine);
-    if (!publisher_open(engine, &why) || (!known && monotonic_ms - engine->started_monotonic_ms < ASK_WAIT_MS)) return false;
+    const bool open = records->needed ? publisher_signs(engine, &why) : publisher_open(engine, &why);
+    if (!open || (!known && monotonic_ms - engine->started_monotonic_ms < ASK_WAIT_MS)) return false;
     records->asked_ms = monotonic_ms;
-    records->ask_due_ms = monotonic_ms + (agreements_of(engine)->awaited ? ASK_NEW_MS : ASK_EVERY_MS);
+    records->ask_due_ms = monotonic_ms + (answer_needed(engine) ? ASK_NEW_MS : ASK_EVERY_MS);
     ask(engine);
     return !agreements_of(engine)->awaited;
 }

@@ -419,7 +419,7 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     struct item before;
     const char *why = NULL;
     room_look(engine);
-    if (!publisher_open(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
+    if (!publisher_discloses(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
         return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
     engine_settle(engine);
     enum err err = before_find(engine, client, ask->id, &encoded, &before, node);

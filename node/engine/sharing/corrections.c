@@ -227,7 +227,7 @@ static void rows_look(struct engine *engine, struct store_batch *batch) {
 
 void corrections_work(struct engine *engine) {
     struct corrections *corrections = corrections_of(engine);
-    if (corrections->rows.count == 0) return;
+    if (corrections->rows.count == 0 || engine->unbriefed) return;
     if (corrections->facts == engine->facts_changes && engine_monotonic_ms(engine) < corrections->due_ms) {
         engine_wake_at(engine, corrections->due_ms);
         return;

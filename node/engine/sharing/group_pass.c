@@ -307,7 +307,7 @@ bool group_pass_pump(struct engine *engine) {
     struct groups *groups = groups_of(engine);
     uint64_t next = store_cursor_next(engine->store);
     bool more = false;
-    for (size_t i = 0; i < groups->count && !more; i++) {
+    for (size_t i = 0; i < groups->count && !more && !engine->unbriefed; i++) {
         struct group_known *known = groups->list[i];
         if (known->pass_missed.size > 0 && passes(engine, known)) unproven_resume(engine, known);
         if (known->pass_cursor >= next || !passes(engine, known) || store_pending(engine->store) > 4) continue;

@@ -206,7 +206,7 @@ static bool roster_awaited(const struct engine *engine) {
 
 void makeup_work(struct engine *engine) {
     const struct makeup *makeup = makeup_of(engine);
-    if (engine->replaying) return; /* a restored node does not know yet what has happened since its backup */
+    if (engine->unbriefed) return; /* a restored node does not know yet what has happened since its backup */
     changes_look(engine);
     if (!makeup_review(engine)) return;
     const bool published = outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end;

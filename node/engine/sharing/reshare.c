@@ -562,6 +562,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     const struct ask_share *ask = frame->record;
     struct proof_facts facts;
     uint32_t index;
+    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was passed on");
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
     engine_settle(engine); /* finish pending writes, so that every listed permission is on disk and can be proved */
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);

@@ -259,15 +259,12 @@ static void start_alone(struct run *run, unsigned slot) {
     world_run(run->world, 3 * SECOND);
     for (unsigned other = 0; other < SLOTS; other++)
         if (HAS(siblings, other)) world_stop(run->world, run->places[other].node);
-    const unsigned partners = mesh_running(run);
-    check_changed(run);
     mesh_start(run, slot);
     world_run(run->world, 30 * SECOND);
     world_stop(run->world, run->places[slot].node);
     mesh_start(run, slot);
     world_run(run->world, 90 * SECOND);
-    for (unsigned other = 0; other < SLOTS; other++)
-        if (HAS(partners, other)) check_gains(run, other, agency_of(slot));
+    check_gains(run, agency_of(slot));
     start_all(run, siblings);
 }
 
@@ -282,6 +279,7 @@ bool step_restore(struct run *run, const struct step *step) {
     lines_heal(run);
     start_all(run, slots_of(agency) | mesh_running(run));
     mesh_settle(run);
+    check_changed(run);
     char name[12];
     (void)snprintf(name, sizeof name, "%u", place->backups);
     /* The backup of an earlier node has none of the lost one's keys. */
@@ -309,6 +307,7 @@ bool step_restore(struct run *run, const struct step *step) {
         }
     world_run(run->world, 10 * SECOND); /* a payload that only its author has is asked for again after a pause */
     mesh_settle(run);
+    if (!only) check_gains(run, agency);
     for (unsigned stolen = 0; stolen < SLOTS && only; stolen++)
         if (HAS(run->stolen & slots_of(agency), stolen)) theft_report(run, slot, stolen);
     /* A confirmation counts only from the node at which it was made. */

@@ -128,15 +128,20 @@ void check_changed(struct run *run) {
         if (mesh_links(run, slot) && run->places[slot].looked != mesh_node(run, slot)->writes) (void)check_node(run, slot);
 }
 
-/* Rule 7. For a time in which nothing was under way: what the node has got of this author since the last look has not ended. */
-void check_gains(struct run *run, unsigned slot, unsigned author) {
-    const struct view before = run->places[slot].shown;
-    if (!check_node(run, slot)) return;
-    for (unsigned number = 0; number < OBJECTS; number++) {
-        const struct object *object = &run->model.objects[number];
-        const int now = newest_in(&run->places[slot].shown, number);
-        if (object->author == author && now > newest_in(&before, number) && object->versions[now].claims[agency_of(slot)].ended)
-            run_fault(run, FAULT_GOES_BACK, "%s gets o%uv%d after its end", slot_names[slot], number, now);
+/* For a time in which nothing was under way: since the last look, no partner has got what this author has ended or barred. */
+void check_gains(struct run *run, unsigned author) {
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        const struct view before = run->places[slot].shown;
+        if (!HAS(mesh_running(run) & ~slots_of(author), slot) || run->places[slot].restored || !check_node(run, slot)) continue;
+        for (unsigned number = 0; number < OBJECTS; number++) {
+            const struct object *object = &run->model.objects[number];
+            const int now = newest_in(&run->places[slot].shown, number);
+            if (object->author != author || now <= newest_in(&before, number)) continue;
+            if (object->versions[now].claims[agency_of(slot)].ended)
+                run_fault(run, FAULT_GOES_BACK, "%s gets o%uv%d after its end", slot_names[slot], number, now);
+            if (model_is(&run->model, TOPIC_SUSPENDED(author, agency_of(slot))))
+                run_fault(run, FAULT_UNSENT, "%s gets o%uv%d while it is suspended", slot_names[slot], number, now);
+        }
     }
 }
 

@@ -309,6 +309,9 @@ const struct known lost_histories[] = {
     {"so does a value that has left its list there",
      "stop a2; stop b1; stop c1; stop d1; stop a1; start a1; edition a1 o12 b first; backup a1; edition a1 o1 b first;"
      " lose a1; restore-alone a1", CURED},
+    {"the backup's outbox does not go to a partner that was suspended since",
+     "stop a2; stop b1; stop c1; stop d1; stop a1; start a1; publish a1 o1 amber bc plain; backup a1; suspend a1 c; "
+     "lose a1; restore-alone a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

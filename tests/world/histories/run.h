@@ -155,7 +155,7 @@ void derived_check(struct run *run, unsigned slot);
 /* Reads what the node shows into places[slot].shown, and checks what holds at any time. False if the node does not show objects. */
 bool check_node(struct run *run, unsigned slot);
 void check_changed(struct run *run); /* every node that has written since */
-void check_gains(struct run *run, unsigned slot, unsigned author);
+void check_gains(struct run *run, unsigned author);
 void check_recall_status(struct run *run, unsigned slot, unsigned object, bool at_rest);
 void check_at_rest(struct run *run);
 void feed_apply(struct run *run, unsigned slot, struct view *view, const char *lines); /* of `comity feed --json` */

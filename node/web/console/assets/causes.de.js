@@ -173,6 +173,9 @@ export const sentences = {
   "request.preserve.longer": "{1} bittet, Daten bis zum {2} weiter zu sichern",
   "request.unanswered": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig beantwortet",
   "request.unreceived": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig erhalten",
+  "restored.held-back":
+    "Dieser wiederhergestellte Knoten sendet keine Objekte, bis Knoten {1} mitteilt, was sich seit der Sicherung geändert " +
+    "hat. Starten Sie jenen Knoten, oder widerrufen Sie ihn, falls er verloren ist",
   "restored.lacks":
     "Diesem wiederhergestellten Knoten fehlen Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung gesendet hat. " +
     "Bitten Sie diese Stelle, sie erneut zu veröffentlichen",
@@ -182,9 +185,6 @@ export const sentences = {
   "restored.may-lack":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung " +
     "gesendet hat. Kein anderer Knoten dieser Stelle hat dazu bisher Auskunft gegeben",
-  "restored.outbox":
-    "Dieser wiederhergestellte Knoten zeigt und sendet keine Objekte, bis Knoten {1} mitteilt, was aus dem Postausgang der " +
-    "Sicherung zurückgenommen wurde. Starten Sie jenen Knoten, oder widerrufen Sie ihn, falls er verloren ist",
   "sealing.no-ml-kem":
     "ML-KEM schützt nicht, was diese Behörde veröffentlicht, weil der Schlüssel von {1} fehlt: Aktualisieren und starten Sie " +
     "den Knoten, oder widerrufen Sie ihn",
