@@ -252,8 +252,10 @@ static void test_outbox_outlasts_a_siblings_recall(void **state) {
     world_publish(world, sister, "mistake.example", "amber", "a");
     world_run(world, MINUTE);
     world_must(world, sister, "recall mistake.example --reason mistake");
-    world_start(world, restored(world, path, sister));
+    const size_t node = restored(world, path, sister);
+    world_start(world, node);
     world_run(world, 10 * MINUTE);
+    assert_null(strstr(world_must(world, node, "status"), "sends objects again")); /* it was briefed before it showed any */
     assert_true(world_finds(world, A, "waiting.example"));
     assert_false(world_finds(world, A, "mistake.example"));
     world_close(world);

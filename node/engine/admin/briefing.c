@@ -60,10 +60,11 @@ void briefing_matters(struct engine *engine, const struct matter_visitor *visito
         if (!node_id || (briefing_of(engine)->awaited >> i & 1u) == 0) continue;
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_PROBLEM, "held-back-%s", hex);
-        matter_cause(&matter, "restored.held-back",
-                     "this restored node sends no objects until node %s says what has changed since the backup: start that node, or "
-                     "revoke it if it is lost",
-                     hex);
+        matter_cause(
+            &matter, "restored.held-back",
+            "this restored node sends no objects until node %s says what has changed since the backup: start that node, or "
+            "revoke it if it is lost",
+            hex);
         matter_command(&matter, "comity node list");
         visitor->visit(visitor->context, &matter);
     }

@@ -115,7 +115,7 @@ static enum err room_if(struct engine *engine, size_t drafts, bool (*open)(const
     return OK;
 }
 
-enum err publisher_room(struct engine *engine, size_t drafts) { return room_if(engine, drafts, publisher_open); }
+enum err publisher_room(struct engine *engine, size_t drafts) { return room_if(engine, drafts, publisher_discloses); }
 
 enum err publisher_entry(struct engine *engine, enum entry_type type, struct bytes body) {
     if (gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) return ERR_BUSY;
@@ -238,7 +238,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
     struct block_body body = {.carriage = carriage};
     uint8_t bytes[BLOCK_BODY_BYTES];
     struct buf payload = {0};
-    enum err err = publisher_room(engine, 2);
+    enum err err = room_if(engine, 2, publisher_signs);
     if (err == OK) err = epoch_for(engine, publication, builder->cause.labels, &epoch);
     if (err != OK) return err;
     uint64_t now_ms = engine_wall_ms(engine);
@@ -370,7 +370,7 @@ enum err publisher_put(struct engine *engine, struct publication *publication, s
 enum err publisher_statement(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
                              const struct ledger_basis *cause) {
     struct item item;
-    enum err err = publisher_room(engine, 2);
+    enum err err = room_if(engine, 2, publisher_signs);
     if (err != OK || item_decode(&item, encoded) != OK || publisher_known(engine, publication, &item, 0, NULL)) return err;
     err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "statement");

@@ -250,8 +250,8 @@ enum err publisher_statement(struct engine *engine, struct publication *publicat
    ERR_MEMORY. */
 enum err publisher_put(struct engine *engine, struct publication *publication, struct bytes encoded, enum carriage carriage,
                        uint64_t before) MUST_USE;
-/* Checks that `drafts` more log entries can be started. ERR_BUSY: too many are in progress, or this node's log cannot be written
-   now. */
+/* Checks that `drafts` more log entries with objects can be started. ERR_BUSY: too many are in progress, or not
+   publisher_discloses. */
 enum err publisher_room(struct engine *engine, size_t drafts) MUST_USE;
 /* Adds an encoded item to the publication's open block for this delivery mode (`carriage`: relayed or direct). */
 enum err publisher_block_put(struct engine *engine, struct publication *publication, enum carriage carriage,

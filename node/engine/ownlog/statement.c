@@ -8,7 +8,6 @@
 
 #include "node/store/keys.h"
 #include "node/engine/policy/sealing.h"
-#include "node/engine/sharing/common_records.h"
 
 #include <assert.h>
 #include <stdio.h>

@@ -39,7 +39,6 @@ void common_record_write(struct buf *out, unsigned kind, struct bytes value);
 enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record,
                             const struct origin *origin) MUST_USE;
 
-#define COMMON_ASK_TYPE     "comity-common-ask"
 #define COMMON_RECORDS_TYPE "comity-common-records"
 /* Loads the state of the exchange of common records. Call once the store is open. */
 enum err common_records_load(struct engine *engine) MUST_USE;
