@@ -220,10 +220,64 @@ static void test_settings_apart(void **state) {
     world_close(world);
 }
 
+#define CLEAR_FOR_C "version: 1\nagencies:\n  c: {label_max: \"TLP:CLEAR\"}\n"
+
+static void test_waiting_shares_are_checked_again(void **state) {
+    struct world *world = *state = world_open(5, 301);
+    world_publish(world, B, "shared.example", "green", "a");
+    world_run(world, MINUTE);
+    for (size_t node = 0; node < 5; node++) world_stop(world, node);
+    world_start(world, A);
+    for (const char *to = "cde"; *to; to++) world_must(world, A, "share shared.example --to %c", *to);
+    policy_write(world, A, CLEAR_FOR_C);
+    world_must(world, A, "reload");
+    world_must(world, A, "trust suspend d");
+    for (size_t node = 1; node < 5; node++) world_start(world, node);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, C, "shared.example"));
+    assert_false(world_finds(world, D, "shared.example"));
+    assert_true(world_finds(world, D + 1, "shared.example"));
+    assert_true(says(world, A, "status", "that waited is dropped"));
+    world_close(world);
+}
+
+static void test_restored_node_awaits_reload(void **state) {
+    struct world *world = *state = world_open(3, 302);
+    char dir[WORLD_DIR_BYTES];
+    const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, sibling);
+    world_run(world, MINUTE);
+    world_must(world, A, "backup %s.backup", world_dir(world, A));
+    world_crash(world, A);
+    policy_write(world, sibling, CLEAR_FOR_C);
+    world_must(world, sibling, "reload");
+    (void)snprintf(dir, sizeof dir, "%s.restored", world_dir(world, A));
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s.backup --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000",
+               world_dir(world, A));
+    world_must(world, sibling, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    world_publish(world, node, "new.example", "amber", "b,c");
+    world_run(world, MINUTE);
+    assert_true(says(world, node, "status", "`comity reload`"));
+    world_must(world, node, "reload");
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, B, "new.example"));
+    assert_false(world_finds(world, C, "new.example"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_in_force_at_once), world_test(test_retention_of_stored_objects),
-                                       world_test(test_new_nodes_wait),   world_test(test_waiting_introduction),
-                                       world_test(test_two_persons_stay), world_test(test_origin_of_a_reload),
-                                       world_test(test_never_block),      world_test(test_settings_apart)};
+    const struct CMUnitTest tests[] = {world_test(test_waiting_shares_are_checked_again),
+                                       world_test(test_restored_node_awaits_reload),
+                                       world_test(test_in_force_at_once),
+                                       world_test(test_retention_of_stored_objects),
+                                       world_test(test_new_nodes_wait),
+                                       world_test(test_waiting_introduction),
+                                       world_test(test_two_persons_stay),
+                                       world_test(test_origin_of_a_reload),
+                                       world_test(test_never_block),
+                                       world_test(test_settings_apart)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

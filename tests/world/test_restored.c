@@ -220,9 +220,11 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
     assert_non_null(strstr(world_must(world, node, "status"), named));
     world_publish(world, node, "new.example\nwrong.example", "amber", "a");
     world_must(world, node, "recall wrong.example --reason mistake");
+    assert_null(strstr(world_blamed(world), "the recall waits"));
+    world_start(world, world_join(world, "--from %s", world_dir(world, node))); /* it knows no more than the backup */
     world_crash(world, node);
     world_start(world, node);
-    world_run(world, 2 * MINUTE);
+    world_run(world, 5 * MINUTE);
     assert_false(world_finds(world, A, "waiting.example") || world_finds(world, A, "new.example"));
     world_refused(world, node, "was restored", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
     if (revokes) {
@@ -232,7 +234,7 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
         assert_int_equal(dir_remove(world_dir(world, node), DIR_HELD_BACK), OK);
         world_start(world, node);
     }
-    world_run(world, 2 * MINUTE);
+    world_run(world, 5 * MINUTE);
     assert_true(world_finds(world, A, "waiting.example"));
     assert_true(world_finds(world, A, "new.example"));
     assert_false(world_finds(world, A, "x.example") || world_finds(world, A, "wrong.example"));

@@ -152,7 +152,10 @@ void recalling_wait_tell(struct client *client) {
     if (client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
         document_flag(bytes_of_buf(&status), "publishing")) {
         const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
-        if (why.size > 0)
+        /* A restored node that only waits for a sibling holds back objects, but no recalls. */
+        const bool passes = document_flag(bytes_of_buf(&status), "unbriefed") && document_flag(bytes_of_buf(&status), "showing") &&
+                            document_number(bytes_of_buf(&status), "links") > 0;
+        if (why.size > 0 && !passes)
             command_fail(client->invocation, OUTCOME_SUCCESS,
                          "note: for objects that have left this node, the recall waits: %.*s. `comity peers` shows the links",
                          (int)why.size, (const char *)why.data);

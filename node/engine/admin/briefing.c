@@ -3,6 +3,7 @@
 #include "gossip/records/features.h"
 #include "node/base/dir.h"
 #include "node/engine/admin/backup_outbox.h"
+#include "node/engine/ledger/ledger.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
@@ -28,6 +29,7 @@ static bool facts_needed(struct engine *engine, const uint8_t *node_id) {
 
 bool briefing_complete(struct engine *engine, bool *linked) {
     struct briefing *briefing = briefing_of(engine);
+    bool away = false;
     briefing->awaited = 0;
     *linked = false;
     for (size_t i = 0; i < AGENCY_NODES_MAX && !briefing->waived; i++) {
@@ -35,8 +37,11 @@ bool briefing_complete(struct engine *engine, bool *linked) {
         if (!can_brief(engine, node_id) || (common_records_answered(engine) && !facts_needed(engine, node_id))) continue;
         briefing->awaited |= 1u << i;
         *linked |= sibling_linked(engine, node_id);
+        away |= !sibling_linked(engine, node_id);
     }
-    if (briefing->awaited != 0) common_records_need(engine);
+    if (briefing->awaited != 0) common_records_need(engine, away);
+    /* A sibling's policy file is only copied. Status asks for the reload. */
+    if (common_records_answered(engine) && ledger_policy_changed(engine)) return false;
     return briefing->waived || (briefing->awaited == 0 && !memory_awaited(engine));
 }
 

@@ -236,7 +236,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 62);
+    pack_write_map(&body, 63);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
@@ -270,13 +270,14 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
                   KEY("policy_changed", ledger_policy_changed(engine)), KEY("prekey_days", prekey_days(engine, now_ms)),
                   KEY("publishing", publishing), KEY("publishing_reason", why ? why : ""));
     put_recalls(engine, &body);
-    document_keys(
-        &body, KEY("requests_overdue", inquiry_overdue(engine, now_ms)),
-        KEY("restart_ago_s",
-            engine->counters.restarted_ms ? (engine_monotonic_ms(engine) - engine->counters.restarted_ms) / 1000 : 0),
-        KEY("restarts", restarts(engine)), KEY("revoked", (bool)(self && self->revoked)), KEY("sealed_with", sealed_with(engine)),
-        KEY("showing", (bool)(!engine->replaying)), KEY("strangers_refused", engine->net_counts.refused),
-        KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000), KEY("version", COMITY_VERSION));
+    document_keys(&body, KEY("requests_overdue", inquiry_overdue(engine, now_ms)),
+                  KEY("restart_ago_s",
+                      engine->counters.restarted_ms ? (engine_monotonic_ms(engine) - engine->counters.restarted_ms) / 1000 : 0),
+                  KEY("restarts", restarts(engine)), KEY("revoked", (bool)(self && self->revoked)),
+                  KEY("sealed_with", sealed_with(engine)), KEY("showing", (bool)(!engine->replaying)),
+                  KEY("strangers_refused", engine->net_counts.refused), KEY("unbriefed", engine->unbriefed),
+                  KEY("uptime_s", (engine_monotonic_ms(engine) - engine->started_monotonic_ms) / 1000),
+                  KEY("version", COMITY_VERSION));
     owed_status(engine, &body);
     document_put_bool(&body, "web", web_watches(engine));
     return server_document(client, frame->tag, &body);

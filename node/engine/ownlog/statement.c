@@ -8,6 +8,7 @@
 
 #include "node/store/keys.h"
 #include "node/engine/policy/sealing.h"
+#include "node/engine/policy/suspended.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -232,10 +233,29 @@ static enum err strength_check(struct engine *engine, struct audience *audience,
 
 static void number_taken(struct statements *waiting) { waiting->taken[waiting->taken_count++] = waiting->at++; }
 
+static bool discloses(const struct record *record) { return record->cause.rules[0][0] != '\0'; }
+
+/* Leaves out the readers that were suspended, or limited to weaker labels, while the record waited. Returns their number. */
+static size_t barred_leave(struct engine *engine, struct record *record) {
+    static uint8_t kept[STATEMENT_AGENCIES_MAX * AGENCY_ID_BYTES]; /* one thread */
+    const struct bytes readers = record->head.readers;
+    size_t size = 0;
+    for (size_t at = 0; at < readers.size && size < sizeof kept; at += AGENCY_ID_BYTES) {
+        const uint8_t *id = readers.data + at;
+        const struct policy_agency *limits = policy_settings_agency(&engine->policy, engine_agency_name(engine, id));
+        if (partner_suspended(engine, id) || (limits && limits->label_max != TLP_NONE && record->head.tlp > limits->label_max))
+            continue;
+        memcpy(kept + size, id, AGENCY_ID_BYTES);
+        size += AGENCY_ID_BYTES;
+    }
+    record->head.readers = bytes_of(kept, size);
+    return (readers.size - size) / AGENCY_ID_BYTES;
+}
+
 /* A restored node first asks its siblings. It sends other statements when it has caught up, and objects when it is briefed. */
 static bool is_held_back(const struct engine *engine, const struct record *record) {
     struct item item;
-    if (!engine->replaying) return engine->unbriefed && record->cause.rules[0][0] != '\0';
+    if (!engine->replaying) return engine->unbriefed && discloses(record);
     return item_decode(&item, record->item) != OK || !bytes_equal_text(item.type, COMMON_ASK_TYPE);
 }
 
@@ -251,6 +271,12 @@ static bool record_put(struct engine *engine) {
     if (is_held_back(engine, &record)) {
         waiting->at++;
         waiting->passed = true;
+        return true;
+    }
+    if (discloses(&record) && barred_leave(engine, &record) > 0 && record.head.readers.size == 0) {
+        engine_notice(
+            engine, "a share, request or answer that waited is dropped: its recipient is now suspended, or may not have its label");
+        number_taken(waiting);
         return true;
     }
     if (!waiting->open) {

@@ -238,6 +238,7 @@ static void chain_answer(void *context, const struct heard_chain *heard) {
    groups, so that the new node starts with them. */
 enum err agreement_ask_copy(struct engine *engine, struct client *client, const struct frame *frame) {
     if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s", AGREEMENTS_AWAITED);
+    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED);
     struct copying copying = {client, frame->tag, OK};
     common_records_each(engine, record_answer, &copying);
     for (size_t i = 0; i < origins_of(engine)->rows.count; i++)

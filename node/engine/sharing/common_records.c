@@ -16,6 +16,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* The protocol by which the nodes of an agency exchange their common records. The records are divided into 128 buckets. A request
    carries a checksum of each bucket, so that the answer contains the missing records and little else. */
@@ -82,10 +83,10 @@ struct common_records {
        node's */
     uint64_t pause_ms;
     struct answer answers[ANSWERS];
-    bool complete; /* a sibling node has sent this node all of the agency's common records */
-    bool needed;   /* common_records_need */
-    bool answered; /* `complete`, and applied */
-    bool alone;    /* this agency has no other node */
+    bool complete;          /* a sibling node has sent this node all of the agency's common records */
+    bool needed, none_away; /* common_records_need */
+    bool answered;          /* `complete`, and applied */
+    bool alone;             /* this agency has no other node */
     /* looked_ms: monotonic time of the last check for changed common records. direct_seen: the sibling nodes have been told the
        readers of all direct blocks in this node's log up to this entry number. */
     uint64_t looked_ms, direct_seen;
@@ -253,6 +254,7 @@ static enum err answer(struct engine *engine, struct store_batch *batch, const s
     struct common_records *records = agreements_of(engine)->records;
     uint64_t theirs[SUMS], now_ms = engine_monotonic_ms(engine);
     struct telling telling = {.sums = theirs, .asker = asker};
+    if (asked->fresh && engine->unbriefed && !records->complete && !records->none_away) return OK;
     for (size_t i = 0; i < SUMS; i++) theirs[i] = get_be64(asked->sums + 8 * i);
     common_records_each(engine, sum_visit, telling.ours);
     bool differs = memcmp(theirs, telling.ours, sizeof theirs) != 0;
@@ -267,12 +269,20 @@ static enum err answer(struct engine *engine, struct store_batch *batch, const s
     return err;
 }
 
+static bool answer_needed(const struct engine *engine) {
+    const struct common_records *records = agreements_of(engine)->records;
+    return agreements_of(engine)->awaited || (engine->unbriefed && records->needed && !records->complete);
+}
+
 void common_hear_ask(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct common_records *records = agreements_of(engine)->records;
     struct common_ask asked;
     uint64_t now_ms = engine_monotonic_ms(engine);
     bool own = memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0 || agreements_of(engine)->awaited) return;
+    if (memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    /* Two nodes that both wait keep asking each other, until one of them may answer. */
+    if (own && answer_needed(engine)) records->ask_due_ms = MIN(records->ask_due_ms, records->asked_ms + ASK_WAIT_MS);
+    if (agreements_of(engine)->awaited) return;
     if (!own && records->partner_answered_ms != 0 && now_ms - records->partner_answered_ms < ANSWER_MS) return;
     enum err err = OK;
     if (own) {
@@ -389,17 +399,14 @@ void common_records_free(struct engine *engine) {
 
 /* --- periodic work --- */
 
-void common_records_need(struct engine *engine) {
+void common_records_need(struct engine *engine, bool away) {
     struct common_records *records = agreements_of(engine)->records;
     if (!records->needed) records->ask_due_ms = 0;
     records->needed = true;
+    records->none_away = !away;
 }
 
 bool common_records_answered(const struct engine *engine) { return agreements_of(engine)->records->answered; }
-
-static bool answer_needed(const struct engine *engine) {
-    return agreements_of(engine)->awaited || (engine->unbriefed && agreements_of(engine)->records->needed);
-}
 
 static void ask(struct engine *engine) {
     /* text of the request that asks partners to send their statements about agreements again: MessagePack for [1] */

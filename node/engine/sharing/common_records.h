@@ -59,8 +59,9 @@ void common_records_again(struct engine *engine);
 void common_records_begin(struct engine *engine);
 /* Exchanges shared records with this agency's other nodes. Call periodically, after pins_look. False: call again soon. */
 bool common_records_tick(struct engine *engine, uint64_t monotonic_ms);
-/* For a restored node: asks as a new node does, so that a sibling answers even if no record differs. */
-void common_records_need(struct engine *engine);
+/* For a restored node: asks as a new node does, so that a sibling answers even if no record differs.
+   `away`: a sibling that may know more has no link, so this node does not pass its own records off as complete. */
+void common_records_need(struct engine *engine, bool away);
 bool common_records_answered(const struct engine *engine); /* and the answer is applied to pins, standings and policy */
 bool common_records_due(const struct engine *engine);
 void common_records_free(struct engine *engine);
