@@ -358,7 +358,8 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
     /* Of two versions with one date, the copy that is sealed last would count. And a member that is removed while its history is
        on the way might get the older one alone. */
-    const bool one_only = later.same_date || (later.newest != 0 && (sending->flags & OWED_HISTORY));
+    const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || successors_stand_in(engine, &item, later));
+    const bool one_only = replaced || (later.newest != 0 && (sending->flags & OWED_HISTORY));
     const bool outranked = one_only && (later.read != 0 || is_queued(engine, later.newest));
     if (!outranked && (due || !later.restricts))
         err = copy_send(engine, &item, encoded, cursor);

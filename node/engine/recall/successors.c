@@ -126,7 +126,7 @@ static bool last_differs(struct engine *engine, const struct item *item) {
 
 /* A group's form lasts only as long as the group and its memberships, so it stands in for the item only if it has other terms.
    Even then readers do not show it if it has crossed this agency's removal. */
-static bool stands_in(struct engine *engine, const struct item *item, struct successors later) {
+bool successors_stand_in(struct engine *engine, const struct item *item, struct successors later) {
     struct marks marks;
     const struct held_version *version = held_at(held_versions(engine, item->id), item->modified_ms, later.newest);
     const struct group_known *known = version && version->grouped ? groups_find(engine, version->group_id) : NULL;
@@ -152,7 +152,7 @@ static bool has_other_readers(struct engine *engine, const struct item *item, ui
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
     if (!last_differs(engine, item)) return false;
     const struct successors later = successors_of(engine, item, NULL);
-    if (!later.same_date || !stands_in(engine, item, later) || has_other_readers(engine, item, block)) return false;
+    if (!later.same_date || !successors_stand_in(engine, item, later) || has_other_readers(engine, item, block)) return false;
     for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;

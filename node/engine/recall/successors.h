@@ -27,5 +27,7 @@ void successors_restate(struct engine *engine, struct store_batch *batch, const 
 /* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could
    then only undo those terms. `block` is the first, because a replacement may have left readers out. */
 bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
+/* For a later form with the item's date: can those who have it do without the item? */
+bool successors_stand_in(struct engine *engine, const struct item *item, struct successors later);
 
 #endif

@@ -428,6 +428,9 @@ const struct known known_histories[] = {
     {"an older share is shown in the second after the disk can be read again",
      "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
      "c1 pages; recall a1 o5 id; settle; mend c1; settle", OPEN},
+    {"an object that crossed its author's removal reaches a member by name",
+     "group a1 plain; admit a1 d; settle; admit a2 b; wait 35; publish b1 o0 green ac plain; remove a2 b; resend b1 o0"
+     " group newest; resend b1 o0 ad newest", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
