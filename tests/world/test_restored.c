@@ -221,12 +221,14 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
     world_publish(world, node, "new.example\nwrong.example", "amber", "a");
     world_must(world, node, "recall wrong.example --reason mistake");
     assert_null(strstr(world_blamed(world), "the recall waits"));
-    world_start(world, world_join(world, "--from %s", world_dir(world, node))); /* it knows no more than the backup */
+    const size_t added = world_join(world, "--from %s", world_dir(world, node)); /* it knows no more than the backup */
+    world_start(world, added);
     world_crash(world, node);
     world_start(world, node);
     world_run(world, 5 * MINUTE);
     assert_false(world_finds(world, A, "waiting.example") || world_finds(world, A, "new.example"));
     world_refused(world, node, "was restored", "publish %s --tlp green --to a --edition x", world_file(world, "x", "x.example\n"));
+    world_refused(world, added, "does not accept publications", "status");
     if (revokes) {
         world_must(world, node, "node revoke %s", id);
     } else {
@@ -238,6 +240,7 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
     assert_true(world_finds(world, A, "waiting.example"));
     assert_true(world_finds(world, A, "new.example"));
     assert_false(world_finds(world, A, "x.example") || world_finds(world, A, "wrong.example"));
+    world_must(world, added, "status");
     assert_null(strstr(world_must(world, node, "status"), named));
     assert_non_null(strstr(world_said(world), "sends objects again"));
     world_close(world);
