@@ -431,6 +431,8 @@ const struct known known_histories[] = {
     {"an object that crossed its author's removal reaches a member by name",
      "group a1 plain; admit a1 d; settle; admit a2 b; wait 35; publish b1 o0 green ac plain; remove a2 b; resend b1 o0"
      " group newest; resend b1 o0 ad newest", CURED},
+    {"a reader leaves for 76 days just as an older object comes from an author that was off",
+     "publish c1 o1 green all plain; stop c1; days 1; start c1; stop a2; days 76", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
