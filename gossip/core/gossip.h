@@ -96,6 +96,9 @@ size_t gossip_log_count(const struct gossip *gossip);
 void gossip_log_view(const struct gossip *gossip, size_t index, struct gossip_log_view *out);
 bool gossip_log_find(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], struct gossip_log_view *out);
 
+/* The first entry of a log whose payload this node may still want; UINT64_MAX: none. 0 while that is being found out. */
+uint64_t gossip_first_awaited(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
+
 /* Ends the pause before this node's refused `direct` payloads are asked for again. */
 void gossip_direct_again(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
 

@@ -31,6 +31,15 @@ bool gossip_log_find(const struct gossip *gossip, const uint8_t node_id[static N
     return true;
 }
 
+uint64_t gossip_first_awaited(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct peer *peer = peers_find(&gossip->peers, node_id);
+    if (!peer || peer->log.scanning || peer->log.rescan) return 0;
+    const uint64_t unlisted = peer->log.scan_from != 0 ? peer->log.scan_from : UINT64_MAX;
+    for (size_t i = 0; i < peer->log.missing_count && peer->log.missing[i].seq < unlisted; i++)
+        if (!peer->log.missing[i].done) return peer->log.missing[i].seq;
+    return unlisted;
+}
+
 bool gossip_recalled(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     const struct peer *peer = peers_find(&gossip->peers, node_id);
     return peer && recalled_has(&peer->log.recalled, seq);

@@ -69,6 +69,7 @@
 #include "node/engine/admin/post_store.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ingest/gaps.h"
+#include "node/engine/ingest/unfetched.h"
 #include "node/engine/ingest/grants.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
@@ -206,6 +207,7 @@ static const struct module list[] = {
     {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
     {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
     {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
+    {.name = "unfetched", STATE(unfetched), .load = unfetched_load, .free = unfetched_free, .work = unfetched_work},
     {.name = "recovery", STATE(recovery)},
     {.name = "briefing", STATE(briefing), .matters = briefing_matters},
     {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},

@@ -58,7 +58,9 @@ static void unread_note(struct serving *serving, uint64_t seq, bool over) {
     if (spans_add(&serving->lacked, seq, seq + 1) != OK) serving->gap = GAP_UNKNOWN;
 }
 
-static void block_serve(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+static void block_serve(void *context, const struct entry *entry, const struct block_body *body) {
+    const uint8_t *node_id = entry->node_id;
+    const uint64_t seq = entry->seq;
     struct serving *serving = context;
     struct engine *engine = serving->engine;
     const struct addressed *block = address_of(engine, node_id, seq);

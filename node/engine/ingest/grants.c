@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/prekeys.h"
 #include "gossip/core/author.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/sharing/makeup.h"
 #include "node/store/keys.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/policy/preshared_keys.h"
@@ -36,24 +37,31 @@ static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *p
 
 /* --- sending --- */
 
-/* The two times of a row; the second is 0 if it has only one. */
-static void times_read(uint64_t out[static 2], struct bytes value) {
-    out[0] = value.size >= 8 ? get_be64(value.data) : 0;
-    out[1] = value.size >= 16 ? get_be64(value.data + 8) : 0;
+/* The times of a row: since when the node gets secrets; since when it gets copies as a restored node, and because it has asked.
+   A row may end early. The last two are then 0, which means no copies. */
+enum { SECRETS, RESTORED, ASKED, TIMES };
+
+static void times_read(uint64_t out[static TIMES], struct bytes value) {
+    for (size_t i = 0; i < TIMES; i++) out[i] = value.size >= 8 * (i + 1) ? get_be64(value.data + 8 * i) : 0;
+}
+
+static void times_owe(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const uint64_t more[static TIMES]) {
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf held = {0};
+    uint64_t times[TIMES] = {more[SECRETS]};
+    name_of(name, META_GRANT_OWED, node_id);
+    if (store_meta(engine->store, name, &held) == OK) times_read(times, bytes_of_buf(&held));
+    buf_free(&held);
+    if (more[SECRETS] < times[SECRETS]) times[SECRETS] = more[SECRETS];
+    for (size_t i = RESTORED; i < TIMES; i++)
+        if (more[i] != 0 && (times[i] == 0 || more[i] < times[i])) times[i] = more[i];
+    meta_numbers_put(batch, name, times, TIMES);
+    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
                 uint64_t copies_ms) {
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    struct buf held = {0};
-    uint64_t times[2] = {since_ms, 0};
-    name_of(name, META_GRANT_OWED, node_id);
-    if (store_meta(engine->store, name, &held) == OK) times_read(times, bytes_of_buf(&held));
-    buf_free(&held);
-    if (since_ms < times[0]) times[0] = since_ms;
-    if (copies_ms != 0 && (times[1] == 0 || copies_ms < times[1])) times[1] = copies_ms;
-    meta_numbers_put(batch, name, times, times[1] != 0 ? 2 : 1);
-    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
+    times_owe(engine, batch, node_id, (uint64_t[TIMES]){[SECRETS] = since_ms, [RESTORED] = copies_ms});
 }
 
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
@@ -73,7 +81,7 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
 void grants_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct grant_ask ask;
     if (grant_ask_read(&ask, seen->item->text) && memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        grants_owe(engine, batch, seen->node_id, ask.since_ms, 0);
+        times_owe(engine, batch, seen->node_id, (uint64_t[TIMES]){[SECRETS] = ask.since_ms, [ASKED] = ask.since_ms});
 }
 
 static enum err grant_text(struct buf *out, const struct giving *giving) {
@@ -204,16 +212,18 @@ static bool own_epoch(void *context, const char *key, struct bytes value) {
 static bool owed_one(void *context, const char *key, struct bytes value) {
     struct engine *engine = context;
     uint8_t node_id[NODE_ID_BYTES];
-    uint64_t times[2];
+    uint64_t times[TIMES];
     times_read(times, value);
-    struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[0]};
+    struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[SECRETS]};
     struct gossip_log_view log;
     if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED)))) return true;
     /* Copies are owed only once, so they wait while the node's agency is not pinned. It repeats its claim then. */
-    if (times[1] != 0 && !gossip_log_find(engine->gossip, node_id, &log)) return true;
+    if ((times[RESTORED] != 0 || times[ASKED] != 0) && !gossip_log_find(engine->gossip, node_id, &log)) return true;
     if (!(owing.giving.batch = store_batch_new(engine->store))) return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
-    if (owing.giving.err == OK && times[1] != 0) gaps_copy(engine, owing.giving.batch, node_id, times[1]);
+    if (owing.giving.err == OK && times[ASKED] != 0)
+        owing.giving.err = makeup_asked(engine, owing.giving.batch, log.agency_id, node_id, times[ASKED]);
+    if (owing.giving.err == OK && times[RESTORED] != 0) gaps_copy(engine, owing.giving.batch, node_id, times[RESTORED]);
     if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     return true;
 }
@@ -245,8 +255,7 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
     }
 }
 
-/* Schedules asking a node for the secrets of its epochs since this time. */
-static void ask_later(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t since_ms) {
+void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
     char node[STORE_META_KEY_BYTES_MAX + 1];
     char name[STORE_META_KEY_BYTES_MAX + 18];
     name_of(node, META_GRANT_ASK, node_id);
@@ -268,7 +277,7 @@ void grants_epoch_known(struct engine *engine, const struct epoch *epoch) {
                       "ML-KEM ciphertexts of %s did not arrive in time, so this node cannot tell whether it is a recipient of some "
                       "blocks: it asks their author, and reads them once that node answers",
                       engine_agency_name(engine, epoch->agency_id));
-    ask_later(engine, batch, epoch->node_id, epoch->missed_ms);
+    grants_ask(engine, batch, epoch->node_id, epoch->missed_ms);
     store_commit(engine->store, batch, 0);
 }
 
@@ -285,7 +294,7 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
     const bool given = store_meta(engine->store, name, &secret) == OK;
     if (secret.size > 0) secret_wipe(secret.data, secret.size);
     buf_free(&secret);
-    if (!given) ask_later(engine, batch, entry->node_id, entry->time_ms);
+    if (!given) grants_ask(engine, batch, entry->node_id, entry->time_ms);
 }
 
 struct asking {

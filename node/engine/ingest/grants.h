@@ -3,7 +3,7 @@
    the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
    then late as well), and when a node asks for them, because it has only just pinned the author or has fetched its log late.
    PROTOCOL.md 5.16
-   Meta: "grant/NODE", a node to which secrets are owed: the start time, 8 bytes; for a restored node also that of its claim.
+   Meta: "grant/NODE", a node to which secrets are owed: the start time, and those for copies, 8 bytes each.
    "grant-ask/NODE/TIME", an epoch of NODE from that time has arrived late, and NODE has not been asked yet.
    "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */
 #ifndef NODE_GRANTS_H
@@ -74,6 +74,8 @@ void grants_work(struct engine *engine);
    A restored node then also gets copies of what it lacks since `copies_ms` (gaps_copy); 0: it is none. */
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
                 uint64_t copies_ms);
+/* Schedules asking a node for what this one has missed of its log since this time. */
+void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
 void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules

@@ -114,6 +114,35 @@ static void lapsed_compare(struct engine *engine, struct store_batch *batch, con
     }
 }
 
+struct expired {
+    struct engine *engine;
+    const uint8_t *reader;
+    uint64_t first_ms; /* the time of the first expired block for that node */
+};
+
+static void expiry_note(void *context, const struct entry *entry, const struct block_body *body) {
+    struct expired *expired = context;
+    if (entry->time_ms >= expired->first_ms || publisher_fetchable(expired->engine, body->expires_ms)) return;
+    if (sent_to_node(&address_of(expired->engine, entry->node_id, entry->seq)->readers, expired->reader))
+        expired->first_ms = entry->time_ms;
+}
+
+enum err makeup_asked(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+    const struct agency *own = gossip_agency(engine->gossip, 0), *agency = engine_agency(engine, agency_id);
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct expired expired = {engine, node_id, UINT64_MAX};
+    if (engine->unbriefed) return ERR_BUSY;
+    for (const struct agency_node *node = own->nodes; agency && node < own->nodes + own->node_count; node++)
+        if (node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
+            (void)makeup_blocks(engine, node, since_ms, expiry_note, &expired);
+    enum err err = store_read_since(engine->store, reads);
+    if (err != OK || expired.first_ms == UINT64_MAX) return err;
+    if (agency != own) err = reader_make_up(engine, batch, agency, &(struct makeup_reader){0});
+    if (err == OK) makeup_returned(engine, batch, agency, node_id, expired.first_ms);
+    return err;
+}
+
 static enum err reader_compare(struct engine *engine, struct store_batch *batch, size_t index) {
     struct records *readers = &makeup_of(engine)->readers;
     const struct agency *agency = gossip_agency(engine->gossip, index);

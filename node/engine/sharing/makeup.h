@@ -17,6 +17,7 @@
 #include "node/engine/runtime/state.h"
 
 struct block_body;
+struct entry;
 
 /* The state in which a reader was last made up for. */
 struct makeup_reader {
@@ -47,6 +48,9 @@ MODULE_STATE(makeup);
 enum err makeup_load(struct engine *engine) MUST_USE;
 void makeup_free(struct engine *engine);
 void makeup_work(struct engine *engine);
+/* A node says that it has missed blocks since `since_ms`. It counts as away since the first expired one that was sealed to it. */
+enum err makeup_asked(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) MUST_USE;
 
 /* --- makeup_review.c --- */
 enum err makeup_review_load(struct engine *engine) MUST_USE;
@@ -71,7 +75,7 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
 enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 /* Visits the blocks of one of the agency's nodes since this time, the last first, without those that were replaced. False: some of
    its valid entries are not here, or cannot be read. */
-typedef void makeup_visit(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body);
+typedef void makeup_visit(void *context, const struct entry *entry, const struct block_body *body);
 bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context);
 /* For a node that was last online at `since_ms`, and whose keys have lapsed since: queues what went to its agency without it, and
    what it can no longer fetch, recalls in a lost node's place among it. A null `node_id`: the latter alone, for all its nodes. */

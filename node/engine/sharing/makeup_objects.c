@@ -90,13 +90,14 @@ struct crossing {
     uint64_t objects;
 };
 
-static void crossed_count(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+static void crossed_count(void *context, const struct entry *entry, const struct block_body *body) {
     struct crossing *crossing = context;
     struct engine *engine = crossing->engine;
     struct page page;
     struct recall marked;
     (void)body;
-    if (!recall_place_find(engine, node_id, seq, &crossing->place) || owed_is_copy(engine, crossing->place.cursor)) return;
+    if (!recall_place_find(engine, entry->node_id, entry->seq, &crossing->place) || owed_is_copy(engine, crossing->place.cursor))
+        return;
     for (uint64_t cursor = crossing->place.cursor; recall_page_next(engine, &crossing->place, &cursor, &page);) {
         if (page.head.arrived_ms < crossing->known->removed_ms || !group_page_marks(&page, crossing->known->id, &marked)) continue;
         for (uint32_t i = 0; i < page.head.item_count; i++) crossing->objects += recall_marked(&marked, page.head.item_first + i);
@@ -321,7 +322,7 @@ bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64
             store_entry(engine->store, node->id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
         if (!read || entry.time_ms < since_ms) break;
         if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
-        if (!is_replaced(engine, node->id, seq)) visit(context, node->id, seq, &body);
+        if (!is_replaced(engine, node->id, seq)) visit(context, &entry, &body);
     }
     buf_free(&bytes);
     return read && last <= log.head_durable;
@@ -355,7 +356,9 @@ static bool was_first_reader(const struct returned *returned, const uint8_t *nod
 }
 
 /* Queues a block's objects if they are meant for the agency, and the block cannot bring them there. */
-static void missed_owe(void *context, const uint8_t *node_id, uint64_t seq, const struct block_body *body) {
+static void missed_owe(void *context, const struct entry *entry, const struct block_body *body) {
+    const uint8_t *node_id = entry->node_id;
+    const uint64_t seq = entry->seq;
     struct returned *returned = context;
     struct engine *engine = returned->engine;
     const bool own = memcmp(returned->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;

@@ -432,7 +432,11 @@ const struct known known_histories[] = {
      "group a1 plain; admit a1 d; settle; admit a2 b; wait 35; publish b1 o0 green ac plain; remove a2 b; resend b1 o0"
      " group newest; resend b1 o0 ad newest", CURED},
     {"a reader leaves for 76 days just as an older object comes from an author that was off",
-     "publish c1 o1 green all plain; stop c1; days 1; start c1; stop a2; days 76", OPEN},
+     "publish c1 o1 green all plain; stop c1; days 1; start c1; stop a2; days 76", CURED},
+    {"a payload expires during a reader's short absence, after its author's long one",
+     "publish c1 o1 green all plain; stop c1; days 70; stop b1; start c1; days 6", CURED},
+    {"a RED payload expires because author and reader are off in turn",
+     "stop b1; publish c1 o1 red b plain; settle; stop c1; start b1; days 40; stop b1; start c1; days 40", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
