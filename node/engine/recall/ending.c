@@ -173,15 +173,13 @@ static bool is_first_version(const struct item *item) {
 bool ending_older_elsewhere(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                             const uint8_t node_id[static NODE_ID_BYTES], const struct item *item) {
     const struct agency *author = engine_agency(engine, agency_id);
-    struct gossip_log_view log;
-    const bool own = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0;
-    bool unreached = false;
-    for (size_t i = 0; author && i < author->node_count && !unreached; i++) {
+    bool another = false;
+    for (size_t i = 0; author && i < author->node_count && !another; i++) {
         const struct agency_node *node = &author->nodes[i];
         if (memcmp(node->id, node_id, NODE_ID_BYTES) == 0 || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        unreached = !node->revoked && (own || !(gossip_log_find(engine->gossip, node->id, &log) && log.linked));
+        another = !node->revoked;
     }
-    return unreached && !list_set(kept_list(item)) && !is_first_version(item) && !generate_made(agency_id, item);
+    return another && !list_set(kept_list(item)) && !is_first_version(item) && !generate_made(agency_id, item);
 }
 
 /* Does this version count, and may an older one still arrive? */

@@ -67,8 +67,8 @@ void ending_again(struct engine *engine, struct store_batch *batch, struct objec
 void ending_one(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t cursor, enum recall_cause cause,
                 struct ending_reason reason);
 
-/* May another node of the agency, which is out of reach, have an older version than this one of node `node_id`? The author
-   itself must not publish an older one later, so there every sibling counts. */
+/* May another node of the agency have an older version than this one of node `node_id`? It may be on its way even over a
+   working link. */
 bool ending_older_elsewhere(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
                             const uint8_t node_id[static NODE_ID_BYTES], const struct item *item);
 /* Call before an item is removed from its page. If it is its object's current version, or that cannot be read, the older ones

@@ -437,6 +437,9 @@ const struct known known_histories[] = {
      "publish c1 o1 green all plain; stop c1; days 70; stop b1; start c1; days 6", CURED},
     {"a RED payload expires because author and reader are off in turn",
      "stop b1; publish c1 o1 red b plain; settle; stop c1; start b1; days 40; stop b1; start c1; days 40", CURED},
+    {"an older version is on its way over a working link when the newer one is recalled",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o1 amber+strict bc plain; publish a2 o1 green group"
+     " plain; wait 15; recall a2 o1 id; wait 15", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
