@@ -102,6 +102,7 @@
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/sharing/group_errands.h"
+#include "node/engine/sharing/leaving.h"
 #include "node/engine/sharing/makeup.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/permission_row.h"
@@ -535,4 +536,4 @@ static const struct message_type messages[] = {
     {0},
 };
 
-const struct modules engine_modules = {list, messages};
+const struct modules engine_modules = {list, messages, leaving_judge};

@@ -241,6 +241,67 @@ static void test_waiting_shares_are_checked_again(void **state) {
     world_close(world);
 }
 
+static void test_waiting_request_meets_the_whole_policy(void **state) {
+    struct world *world = *state = world_open(3, 303);
+    for (size_t node = A; node <= C; node++) world_stop(world, node);
+    world_start(world, A);
+    world_must(world, A, "request send --to b --kind context --about amber.example --tlp amber");
+    world_must(world, A, "request send --to c --kind context --about green.example --tlp green");
+    policy_write(world, A, GREEN_AT_MOST);
+    world_must(world, A, "reload");
+    world_start(world, B);
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(says(world, B, "request list", "amber.example"));
+    assert_true(says(world, C, "request list", "green.example"));
+    assert_true(says(world, A, "status", "exit.label"));
+    world_close(world);
+}
+
+/* Nothing can be sealed to the node any more, so statements for it wait. */
+static void long_away(struct world *world, size_t node) {
+    world_stop(world, node);
+    world_sleep(world, 80 * DAY);
+    world_run(world, 5 * MINUTE);
+}
+
+static void test_waiting_share_ends_with_membership_and_source(void **state) {
+    struct world *world = *state = world_open(3, 304);
+    world_must(world, A, "group create ring --hidden");
+    world_must(world, A, "group add ring b c");
+    world_run(world, MINUTE);
+    long_away(world, C);
+    world_publish(world, B, "ring.example", "amber", "group:ring");
+    world_publish(world, B, "wrong.example", "green", "a");
+    world_run(world, MINUTE);
+    world_must(world, A, "share wrong.example --to c");
+    world_must(world, B, "recall wrong.example --reason mistake");
+    world_must(world, A, "group remove ring c");
+    world_run(world, MINUTE);
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, C, "ring.example"));
+    assert_false(says(world, A, "ledger show --to c --json", "tlp.green"));
+    world_close(world);
+}
+
+static void test_refused_correction_takes_the_share_back(void **state) {
+    struct world *world = *state = world_open(3, 305);
+    world_publish(world, B, "unsure.example", "green", "a");
+    world_run(world, MINUTE);
+    world_must(world, A, "share unsure.example --to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "unsure.example"));
+    long_away(world, C);
+    world_must(world, B, "correct unsure.example --set confidence=30 --reason unsure");
+    world_run(world, 5 * MINUTE);
+    world_must(world, A, "trust suspend c");
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, C, "unsure.example"));
+    world_close(world);
+}
+
 static void test_restored_node_awaits_reload(void **state) {
     struct world *world = *state = world_open(3, 302);
     char dir[WORLD_DIR_BYTES];
@@ -270,6 +331,9 @@ static void test_restored_node_awaits_reload(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_waiting_shares_are_checked_again),
+                                       world_test(test_waiting_request_meets_the_whole_policy),
+                                       world_test(test_waiting_share_ends_with_membership_and_source),
+                                       world_test(test_refused_correction_takes_the_share_back),
                                        world_test(test_restored_node_awaits_reload),
                                        world_test(test_in_force_at_once),
                                        world_test(test_retention_of_stored_objects),

@@ -8,7 +8,6 @@
 
 #include "node/store/keys.h"
 #include "node/engine/policy/sealing.h"
-#include "node/engine/policy/suspended.h"
 
 #include <assert.h>
 #include <stdio.h>
@@ -235,21 +234,27 @@ static void number_taken(struct statements *waiting) { waiting->taken[waiting->t
 
 static bool discloses(const struct record *record) { return record->cause.rules[0][0] != '\0'; }
 
-/* Leaves out the readers that were suspended, or limited to weaker labels, while the record waited. Returns their number. */
-static size_t barred_leave(struct engine *engine, struct record *record) {
+/* Leaves out the readers that may no longer have the record. ERR_DENIED: none is left. ERR_BUSY: it waits. */
+static enum err readers_judge(struct engine *engine, struct record *record) {
     static uint8_t kept[STATEMENT_AGENCIES_MAX * AGENCY_ID_BYTES]; /* one thread */
     const struct bytes readers = record->head.readers;
+    struct item item;
     size_t size = 0;
-    for (size_t at = 0; at < readers.size && size < sizeof kept; at += AGENCY_ID_BYTES) {
-        const uint8_t *id = readers.data + at;
-        const struct policy_agency *limits = policy_settings_agency(&engine->policy, engine_agency_name(engine, id));
-        if (partner_suspended(engine, id) || (limits && limits->label_max != TLP_NONE && record->head.tlp > limits->label_max))
-            continue;
+    if (!discloses(record) || readers.size == 0) return OK;
+    if (item_decode(&item, record->item) != OK) return ERR_DENIED;
+    const struct ledger_basis queued = record->cause;
+    memset(record->cause.rules, 0, sizeof queued.rules);
+    memset(record->cause.clauses, 0, sizeof queued.clauses);
+    for (const uint8_t *id = readers.data; id < readers.data + readers.size && size < sizeof kept; id += AGENCY_ID_BYTES) {
+        const enum err err =
+            engine_agency(engine, id) ? engine->modules->judge(engine, &item, id, &queued, &record->cause) : ERR_DENIED;
+        if (err == ERR_BUSY) return err;
+        if (err != OK) continue;
         memcpy(kept + size, id, AGENCY_ID_BYTES);
         size += AGENCY_ID_BYTES;
     }
     record->head.readers = bytes_of(kept, size);
-    return (readers.size - size) / AGENCY_ID_BYTES;
+    return size > 0 ? OK : ERR_DENIED;
 }
 
 /* A restored node first asks its siblings. It sends other statements when it has caught up, and objects when it is briefed. */
@@ -268,14 +273,13 @@ static bool record_put(struct engine *engine) {
         number_taken(waiting); /* damaged or too old: drop it */
         return true;
     }
-    if (is_held_back(engine, &record)) {
+    const enum err judged = is_held_back(engine, &record) ? ERR_BUSY : readers_judge(engine, &record);
+    if (judged == ERR_BUSY) {
         waiting->at++;
         waiting->passed = true;
         return true;
     }
-    if (discloses(&record) && barred_leave(engine, &record) > 0 && record.head.readers.size == 0) {
-        engine_notice(
-            engine, "a share, request or answer that waited is dropped: its recipient is now suspended, or may not have its label");
+    if (judged != OK) {
         number_taken(waiting);
         return true;
     }

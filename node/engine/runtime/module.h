@@ -85,10 +85,17 @@ struct message_type {
     bool over_link;
 };
 
+/* May a statement that was allowed on the grounds `queued` go to this agency now? OK adds today's grounds to `cause`.
+   ERR_DENIED: it never goes there. ERR_BUSY: it waits. */
+struct ledger_basis;
+typedef enum err statement_judge(struct engine *engine, const struct item *statement, const uint8_t *reader,
+                                 const struct ledger_basis *queued, struct ledger_basis *cause);
+
 /* The tables of modules and of message types. Each ends with a row whose name or type is null. */
 struct modules {
     const struct module *list;
     const struct message_type *messages;
+    statement_judge *judge;
 };
 
 /* Assigns each module's state its index in struct states, and allocates the state, zeroed. */

@@ -35,7 +35,7 @@ static const uint8_t own[AGENCY_ID_BYTES] = {9}, partner[AGENCY_ID_BYTES] = {7},
 /* --- an engine with one module under test --- */
 
 static struct module list[2];
-static const struct modules modules = {list, NULL};
+static const struct modules modules = {.list = list};
 
 static int setup(void **state) {
     (void)state;

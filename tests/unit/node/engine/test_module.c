@@ -47,7 +47,7 @@ static const struct module list[] = {
      .busy = other_busy},
     {0},
 };
-static const struct modules modules = {list, NULL};
+static const struct modules modules = {.list = list};
 
 static struct engine *engine_make(void) {
     struct engine *engine = calloc(1, sizeof *engine);
