@@ -229,7 +229,7 @@ enum err inquiry_answer(const struct engine *engine, struct client *client, cons
     if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
     const uint64_t kept_ms = inquiry_retention_ms(row.marks);
     const bool cut = row.until_ms != 0 && kept_ms != 0 && kept_ms < row.until_ms && !row.inquiry.movable;
-    const bool attaches = !row.head.of_us && row.head.state == INQUIRY_SENT && row.inquiry.attached.count > 0;
+    const bool attaches = !row.head.of_us && row.head.state == INQUIRY_DRAFT && row.inquiry.attached.count > 0;
     return reply(
         client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
         KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES), KEY_IF(attaches, KEY_HEX("marks", row.marks.data, row.marks.size)),
