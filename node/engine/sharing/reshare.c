@@ -21,6 +21,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/passed_on.h"
 #include "node/engine/memory/address.h"
+#include "node/formats/stix/file_object.h"
 #include "node/store/read_failures.h"
 
 #include <stdlib.h>
@@ -550,8 +551,14 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
         if (known) err = OK;
     }
     err = topic_commit(engine, batch, err);
+    struct buf parts = {0};
+    const bool has_parts = file_object_parts(&parts, &sharing->item) > 0;
+    buf_free(&parts);
     if (err == OK)
-        reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows));
+        reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
+              KEY_IF(has_parts,
+                     KEY("warning",
+                         "the file's content is not passed on with it: share the artifacts that it lists, or ask its author")));
     buf_free(&rows.values);
     return err == OK ? OK : refuse(sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
 }
