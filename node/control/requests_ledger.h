@@ -96,14 +96,20 @@ struct told_held {
 };
 SCHEMA_FOR(told_held);
 
+/* What a sibling's erasure covers when it is carried out later. */
+struct erasure_bound {
+    uint64_t before_ms; /* only versions written until then; 0: all */
+    bool waited;        /* also those of this node that are dated until then: they may have waited in its outbox */
+};
+
 /* An erasure of the objects with these values. rows: ledger rows whose details are erased too. cursors: further objects that have a
-   value only in free text, which no index covers. before_ms: erase only versions written until then; 0: all. */
+   value only in free text, which no index covers. */
 struct ask_erase {
     struct schema_list values;
     struct schema_list rows;
     struct bytes reason;
     struct schema_list cursors;
-    uint64_t before_ms;
+    struct erasure_bound bound;
 };
 SCHEMA_FOR(ask_erase);
 

@@ -1,6 +1,6 @@
 /* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and
    deadlines count from the receipt. */
-#include "tests/world/world.h"
+#include "tests/world/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -207,6 +207,110 @@ static void test_sighting(void **unused) {
     world_close(world);
 }
 
+/* --- attachments, and what is taken back while it waits --- */
+
+/* The node has no link afterwards, so what it accepts stays in its queues. */
+static void alone(struct world *world, size_t node, size_t count) {
+    for (size_t each = 0; each < count; each++) world_stop(world, each);
+    world_start(world, node);
+}
+
+static void attached_send(struct world *world, char id[static 64], const char *more) {
+    world_must(world, A, ASK "--about 'Anna Beispiel' --attach %s %s", world_file(world, "order.txt", "By order"), more);
+    snprintf(id, 64, "%s", value_of(world_must(world, A, "request list --json"), "id"));
+}
+
+static bool has_file(struct world *world, size_t node) { return police_says(world, node, "feed", "artifact--"); }
+
+static void test_attachment_has_the_marks(void **state) {
+    struct world *world = *state = world_open(3, 51);
+    char id[64], more[200];
+    snprintf(more, sizeof more, "--tlp green --handling H2 --retain-until %s", world_date(world, 10 * DAY));
+    attached_send(world, id, more);
+    world_run(world, MINUTE);
+    snprintf(id, sizeof id, "%.42s", strstr(world_must(world, B, "feed"), "file--"));
+    world_refused(world, B, "permission", "share %s --to c", id);
+    world_sleep(world, 11 * DAY);
+    world_run(world, 10 * MINUTE);
+    assert_false(has_file(world, B));
+    world_close(world);
+}
+
+static void test_attachment_ends_with_its_request(void **state) {
+    for (unsigned variant = 0; variant < 4; variant++) {
+        const bool waits = variant & 1, erased = variant & 2;
+        struct world *world = *state = world_open(2, 52 + variant);
+        char id[64];
+        if (waits) alone(world, A, 2);
+        attached_send(world, id, "");
+        world_run(world, 2 * SECOND);
+        assert_true(waits || has_file(world, B));
+        world_must(world, A, "%s %s --reason wrong", erased ? "ledger erase" : "recall", erased ? "'Anna Beispiel'" : id);
+        if (waits) world_start(world, B);
+        world_run(world, 5 * MINUTE);
+        for (size_t node = A; node <= B; node++)
+            assert_false(has_file(world, node) || police_says(world, node, "request list", "Anna"));
+        if (waits) assert_false(police_says(world, A, "ledger show --to b --json", "tlp.amber"));
+        if (!erased) assert_true(says(world_must(world, A, "recall status %s", id), "complete: yes"));
+        world_close(world);
+    }
+}
+
+static void test_waiting_answer_is_erased(void **state) {
+    struct world *world = *state = world_open(2, 56);
+    char id[64];
+    snprintf(id, sizeof id, "%s", value_of(world_must(world, A, ASK "--json"), "id"));
+    world_run(world, MINUTE);
+    alone(world, B, 2);
+    world_must(world, B, "request answer %s --text 'Anna Beispiel has it'", id);
+    world_must(world, B, "ledger erase 'Anna Beispiel' --reason wrong");
+    world_start(world, A);
+    world_run(world, 5 * MINUTE);
+    for (size_t node = A; node <= B; node++) assert_false(police_says(world, node, "request list --json", "Anna"));
+    world_close(world);
+}
+
+static void test_sibling_erases_what_waited(void **state) {
+    struct world *world = *state = world_open(2, 57);
+    const size_t sibling = police_sibling(world, A);
+    char id[64];
+    world_run(world, MINUTE);
+    alone(world, A, 3);
+    attached_send(world, id, "");
+    world_stop(world, A);
+    world_start(world, B);
+    world_start(world, sibling);
+    world_run(world, MINUTE);
+    world_must(world, sibling, "ledger erase 'Anna Beispiel' --reason wrong");
+    world_stop(world, sibling);
+    world_start(world, A);
+    world_run(world, 2 * MINUTE);
+    assert_true(has_file(world, B));
+    world_start(world, sibling);
+    world_run(world, 5 * MINUTE);
+    for (size_t node = A; node <= sibling; node++)
+        assert_false(has_file(world, node) || police_says(world, node, "request list", "Anna"));
+    world_close(world);
+}
+
+static void test_parts_have_one_author(void **state) {
+    struct world *world = *state = world_open(3, 58);
+    char id[64], text[400];
+    attached_send(world, id, "--tlp green");
+    world_run(world, MINUTE);
+    snprintf(id, sizeof id, "%.42s", strstr(world_must(world, B, "feed"), "file--"));
+    assert_true(says(world_must(world, B, "share %s --to c", id), "content is not passed on"));
+    snprintf(text, sizeof text,
+             "{\"type\":\"file\",\"spec_version\":\"2.1\",\"id\":\"file--5d0c1e7a-92b4-4c3e-8f61-000000000001\","
+             "\"name\":\"Otto Muster\",\"x_comity_parts\":[\"%.46s\"]}",
+             strstr(world_must(world, B, "feed"), "artifact--"));
+    world_must(world, B, "publish %s --tlp green --to a", world_file(world, "file.json", text));
+    world_run(world, MINUTE);
+    assert_true(says(world_must(world, A, "ledger erase 'Otto Muster' --reason wrong"), "1 of other nodes"));
+    world_must(world, A, "get %s --out %s", id, world_file(world, "got.txt", ""));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -214,6 +318,11 @@ int main(void) {
                                        world_test(test_reasons_are_decided),
                                        world_test(test_copy),
                                        world_test(test_copy_is_kept),
-                                       world_test(test_sighting)};
+                                       world_test(test_sighting),
+                                       world_test(test_attachment_has_the_marks),
+                                       world_test(test_attachment_ends_with_its_request),
+                                       world_test(test_waiting_answer_is_erased),
+                                       world_test(test_sibling_erases_what_waited),
+                                       world_test(test_parts_have_one_author)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

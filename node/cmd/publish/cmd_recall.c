@@ -10,7 +10,6 @@
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
-#include "node/cmd/cli/file_parts.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/filter/filter.h"
@@ -270,23 +269,22 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     return outcome;
 }
 
-static enum outcome status(const struct invocation *invocation) {
-    const char *id = invocation->argument_count == 2 ? invocation->arguments[1] : "";
-    return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(id)), NULL);
+#define REQUEST_ID_BYTES (sizeof INQUIRY_TYPE + 2 + UUID_CHARS)
+
+/* A request for information is named by 32 digits, and travels as an object with them as its UUID. */
+static const char *object_id(char room[static REQUEST_ID_BYTES], const char *name) {
+    uint8_t uuid[UUID_BYTES];
+    char text[UUID_CHARS + 1];
+    if (!hex_decode(uuid, sizeof uuid, bytes_of_text(name))) return name;
+    uuid_text(text, uuid);
+    snprintf(room, REQUEST_ID_BYTES, INQUIRY_TYPE "--%s", text);
+    return room;
 }
 
-/* A request for information is named by 32 digits, and travels as an object with them as its UUID. A file goes with its parts. */
-static enum outcome one_add(struct recalling *recalling, const char *name) {
-    uint8_t uuid[UUID_BYTES];
-    char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS], text[UUID_CHARS + 1];
-    if (!hex_decode(uuid, sizeof uuid, bytes_of_text(name))) {
-        id_add(recalling, bytes_of_text(name));
-        return file_parts_ids(&recalling->client, FILE_STORED, bytes_of_text(name), &recalling->ids, &recalling->id_count);
-    }
-    uuid_text(text, uuid);
-    snprintf(id, sizeof id, INQUIRY_TYPE "--%s", text);
-    id_add(recalling, bytes_of_text(id));
-    return OUTCOME_SUCCESS;
+static enum outcome status(const struct invocation *invocation) {
+    const char *id = invocation->argument_count == 2 ? invocation->arguments[1] : "";
+    return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(object_id((char[REQUEST_ID_BYTES]){0}, id))),
+                        NULL);
 }
 
 enum outcome recalling_reason(const struct invocation *invocation) {
@@ -309,7 +307,8 @@ static enum outcome run(const struct invocation *invocation) {
     if (!recalling) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = client_open(&recalling->client, invocation);
     if (outcome == OUTCOME_SUCCESS && filter) outcome = query(recalling, filter);
-    if (outcome == OUTCOME_SUCCESS && !filter) outcome = one_add(recalling, invocation->arguments[0]);
+    if (outcome == OUTCOME_SUCCESS && !filter)
+        id_add(recalling, bytes_of_text(object_id((char[REQUEST_ID_BYTES]){0}, invocation->arguments[0])));
     if (outcome == OUTCOME_SUCCESS) outcome = recall(recalling, reason);
     if (outcome == OUTCOME_NOT_FOUND || (outcome == OUTCOME_SUCCESS && filter)) recalling_earlier_tell(&recalling->client);
     client_close(&recalling->client);

@@ -9,7 +9,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/list_rows.h"
-#include "node/formats/stix/file_object.h"
+#include "node/engine/recall/parts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
@@ -22,6 +22,7 @@
 #include "node/engine/objects/object.h"
 #include "gossip/statements/inquiry.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/formats/text/uuid.h"
 
@@ -46,8 +47,7 @@ struct erasing {
     struct buf blocks;                      /* their blocks */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     uint64_t records;                       /* own records */
-    struct buf parts;                       /* ids of the parts of the files among the objects */
-    uint32_t part_count;
+    struct parts parts;
     enum err err;
 };
 
@@ -65,11 +65,17 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
 
 /* --- finding stored items --- */
 
-static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const struct item *item) {
-    const uint64_t before_ms = erasing->asked.before_ms;
-    if (before_ms > 0 && object_written_ms(erasing->engine, head->node_id, head->seq, 0) > before_ms) return;
+bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
+                         uint64_t seq, const struct item *item) {
+    if (bound.before_ms == 0 || object_written_ms(engine, node_id, seq, 0) <= bound.before_ms) return true;
+    return bound.waited && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && item->modified_ms <= bound.before_ms;
+}
+
+static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,
+                     const struct item *item) {
+    if (!ledger_erase_covers(erasing->engine, erasing->asked.bound, head->node_id, head->seq, item)) return;
     ledger_id_add(&erasing->ids, item->id);
-    erasing->part_count += file_object_parts(&erasing->parts, item);
+    parts_add(&erasing->parts, erasing->engine, author, item);
     buf_put_u64(&erasing->found, cursor);
 }
 
@@ -88,6 +94,7 @@ static void own_count(struct erasing *erasing) {
 /* Finds items whose text contains the value, including requests for information and their answers. */
 static void named_find(struct erasing *erasing) {
     struct item item;
+    struct object_view view;
     struct pack_reader cursors = pack_reader_of(erasing->asked.cursors.values);
     struct buf words = {0};
     const struct read_mark mark = store_read_mark(erasing->engine->store);
@@ -96,7 +103,10 @@ static void named_find(struct erasing *erasing) {
         struct bytes encoded;
         uint64_t cursor = pack_read_uint(&cursors);
         bool held = !(cursor & CASE_CURSOR) && store_item(erasing->engine->store, cursor, &head, &item, &encoded) == OK;
-        if (held && ledger_words(&item, &words).size > 0) item_add(erasing, &head, cursor, &item);
+        if (!held || ledger_words(&item, &words).size == 0) continue;
+        kept_head(erasing->engine, &head, &item);
+        const bool passed_on = bytes_equal_text(item.type, SHARE_TYPE) && object_view_at(erasing->engine, &view, cursor) == OK;
+        item_add(erasing, &head, cursor, passed_on ? view.author : head.agency_id, passed_on ? &view.item : &item);
     }
     erasing->err = store_read_since(erasing->engine->store, mark);
     buf_free(&words);
@@ -108,16 +118,26 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     walk_find(&walk, asked);
     while (walk_next(&walk, &view))
         if (!statement_is(view.item.type) && ledger_asked_tells(&view.item, asked))
-            item_add(erasing, &view.head, view.cursor, &view.item);
+            item_add(erasing, &view.head, view.cursor, view.author, &view.item);
     erasing->err = walk_end(&walk);
 }
 
-/* The content of an erased photograph is in other objects. */
 static void parts_find(struct erasing *erasing) {
-    struct pack_reader ids = pack_reader_of(bytes_of_buf(&erasing->parts));
-    erasing->err = buf_result(&erasing->parts);
-    for (uint32_t i = 0; i < erasing->part_count && erasing->err == OK; i++)
-        held_find(erasing, (struct observable){.value = pack_read_str(&ids)});
+    const struct buf *ids = &erasing->parts.ids;
+    for (size_t at = 0; erasing->err == OK && !ids->failed && at < ids->size;) {
+        struct walk walk = {.engine = erasing->engine, .depth = WALK_STORED};
+        struct object_view view;
+        struct pack_reader rest = pack_reader_of(bytes_of(ids->data + at, ids->size - at));
+        uint8_t copy[ITEM_ID_BYTES_MAX]; /* the list may move */
+        const struct bytes id = pack_read_str(&rest);
+        at = ids->size - rest.cursor.left;
+        walk_find(&walk, (struct observable){.value = bytes_of(memcpy(copy, id.data, id.size), id.size)});
+        while (walk_next(&walk, &view))
+            if (parts_have(&erasing->parts, (struct object_name){view.author, view.item.id}))
+                item_add(erasing, &view.head, view.cursor, view.author, &view.item);
+        erasing->err = walk_end(&walk);
+    }
+    if (erasing->err == OK) erasing->err = buf_result(ids);
 }
 
 /* --- their ends --- */
@@ -233,16 +253,38 @@ static void key_ensure(struct engine *engine) {
     store_commit(engine->store, batch, 0);
 }
 
+static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8_t author[static AGENCY_ID_BYTES]) {
+    kept_author(author, erasing->engine, item);
+    return parts_have(&erasing->parts, (struct object_name){author, item->id}) || waiting_tells(erasing, item);
+}
+
+/* A file stands behind its parts, so this is a pass of its own. */
+static bool waiting_parts_add(void *context, const struct item *item, const struct outbox_record *record) {
+    (void)record;
+    struct erasing *erasing = context;
+    uint8_t author[AGENCY_ID_BYTES];
+    if (bytes_equal_text(item->type, "file") && waiting_goes(erasing, item, author))
+        parts_add(&erasing->parts, erasing->engine, author, item);
+    return false;
+}
+
 static bool waiting_erase(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
     struct erasing *erasing = context;
     uint8_t author[AGENCY_ID_BYTES];
-    if (!waiting_tells(erasing, item)) return false;
+    if (!waiting_goes(erasing, item, author)) return false;
     ledger_id_add(&erasing->ids, item->id);
     key_ensure(erasing->engine);
-    kept_author(author, erasing->engine, item);
     ended_add(erasing, (struct object_name){author, item->id}, item);
     return true;
+}
+
+/* The attachments of a request that was not sent yet. */
+static bool statement_parts_add(void *context, const struct item *item) {
+    struct erasing *erasing = context;
+    if (bytes_equal_text(item->type, INQUIRY_TYPE) && waiting_tells(erasing, item))
+        parts_add(&erasing->parts, erasing->engine, erasing->engine->agency_id, item);
+    return false;
 }
 
 /* The end of a request also removes its row, at all nodes of the agency. */
@@ -250,15 +292,21 @@ static bool statement_erase(void *context, const struct item *item) {
     struct erasing *erasing = context;
     const bool request = bytes_equal_text(item->type, INQUIRY_TYPE);
     const struct object_name name = {erasing->engine->agency_id, item->id};
-    if (!(request || bytes_equal_text(item->type, SHARE_TYPE)) || !waiting_tells(erasing, item)) return false;
-    if (!request) return true;
+    struct buf words = {0};
+    const bool has_words = ledger_words(item, &words).size > 0;
+    buf_free(&words);
+    if (!(request || has_words) || !waiting_tells(erasing, item)) return false;
+    if (!request) {
+        inquiry_withdrawn(erasing->engine, erasing->batch, &(struct withdrawn){.item = item, .author = name.author});
+        return true;
+    }
     const struct end end = ending_upto(erasing->engine, name, END_ERASED, item->modified_ms);
     ending_put(erasing->engine, erasing->batch, name, &end, reason_told());
     return true;
 }
 
 /* A request to an agency that was unpinned meanwhile stands only in its row, from which it would be sent later. */
-static void unsent_erase(struct erasing *erasing) {
+static void unsent_each(struct erasing *erasing, statement_takes_back *takes) {
     struct engine *engine = erasing->engine;
     char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS] = INQUIRY_TYPE "--";
     struct inquiry_row row;
@@ -266,7 +314,7 @@ static void unsent_erase(struct erasing *erasing) {
     uint64_t cursor;
     for (size_t i = 0; erasing->err == OK && (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         if (row.head.of_us || row.received_ms != 0) continue;
-        if (erasing->asked.before_ms > 0 && row.inquiry.asked_ms > erasing->asked.before_ms) continue;
+        if (erasing->asked.bound.before_ms > 0 && row.inquiry.asked_ms > erasing->asked.bound.before_ms) continue;
         uuid_text(id + strlen(INQUIRY_TYPE "--"), row.inquiry.id);
         const struct object_name name = {engine->agency_id, bytes_of_text(id)};
         if (store_find_id(engine->store, name.id, &cursor, 1) > 0 || ends_of(engine, name).count > 0) continue;
@@ -274,7 +322,7 @@ static void unsent_erase(struct erasing *erasing) {
         erasing->err = inquiry_write(&text, &row.inquiry);
         const struct item item = {
             .type = bytes_of_text(INQUIRY_TYPE), .id = name.id, .modified_ms = engine_wall_ms(engine), .text = bytes_of_buf(&text)};
-        if (erasing->err == OK) erasing->waited += statement_erase(erasing, &item);
+        if (erasing->err == OK) erasing->waited += takes(erasing, &item);
     }
     buf_free(&text);
 }
@@ -371,12 +419,14 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
                                                                                               : ERR_FORMAT;
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
+    if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);
+    if (erasing.err == OK) erasing.err = outbox_take_back(engine, NULL, waiting_parts_add, &erasing, &erasing.waited);
     if (erasing.err == OK) parts_find(&erasing);
     found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);
     if (erasing.err == OK) erasing.err = outbox_take_back(engine, erasing.batch, waiting_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, erasing.batch, statement_erase, &erasing, &erasing.waited);
-    if (erasing.err == OK) unsent_erase(&erasing);
+    if (erasing.err == OK) unsent_each(&erasing, statement_erase);
     if (erasing.err == OK) statuses_erase(&erasing);
     if (erasing.err == OK) records_erase(&erasing);
     if (erasing.err == OK) record(&erasing);
@@ -392,7 +442,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     buf_free(&erasing.found);
     buf_free(&erasing.ended);
     buf_free(&erasing.blocks);
-    buf_free(&erasing.parts);
+    parts_free(&erasing.parts);
     buf_free(&erasing.own_marks);
     buf_free(&erasing.ids);
     buf_free(&erasure_asked_of(client)->request);

@@ -3,6 +3,7 @@
 #define NODE_ERASE_H
 
 #include "crypto/agency.h"
+#include "node/control/requests_ledger.h"
 #include "node/engine/runtime/state.h"
 
 struct client;
@@ -15,6 +16,9 @@ struct erasure_asked {
 };
 CLIENT_STATE(erasure_asked);
 
+/* Is the item of this block within the bound? */
+bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
+                         uint64_t seq, const struct item *item);
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) MUST_USE;
 void ledger_erase_left(struct engine *engine, struct client *client);
 

@@ -88,7 +88,7 @@ enum err case_subject_erase(struct engine *engine, struct store_batch *batch, co
         row = entry->row;
         after = entry->number;
         if (row.body.size == 0 || (row.kind != CASE_ROW_RECORD && row.kind < CASE_ROW_NOTE)) continue;
-        if (asked->before_ms != 0 && row.changed_ms > asked->before_ms) continue;
+        if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
         if (row_mentions(&row, &asked->values)) err = row_erase(engine, batch, row, count);
     }
     return err;

@@ -9,7 +9,6 @@
 #include "node/engine/admin/erase.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
-#include "node/engine/objects/object.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +38,7 @@ struct erasures {
     uint32_t cursor_count, row_count;
     uint64_t held;
     struct engine *engine; /* the engine, kept here because the search's callback found() needs it */
-    uint64_t before_ms;
+    struct erasure_bound bound;
     uint64_t due_ms;   /* when erasures_work must run next (monotonic) */
     uint64_t until_ms; /* monotonic time at which erasures stop waiting for data that peers have announced; 0: no erasure waits */
 };
@@ -129,7 +128,7 @@ static void found(void *context, const struct subject_look *look, const struct f
         erasures->row_count++;
     }
     if (frame->type != FRAME_ANSWER_HELD || !told_held_read(&held, frame->body) || item_decode(&item, held.encoded) != OK) return;
-    if (object_written_ms(erasures->engine, held.node_id, held.seq, 0) > erasures->before_ms) return;
+    if (!ledger_erase_covers(erasures->engine, erasures->bound, held.node_id, held.seq, &item)) return;
     bool named = look->part == SUBJECT_INDEX || subject_in_kept(&item, bytes_of_buf(&look->value)) == SUBJECT_EXACT;
     if (named && look->part == SUBJECT_TEXTS) {
         pack_write_uint(&erasures->cursors, held.cursor);
@@ -146,7 +145,7 @@ static void erase(struct engine *engine, struct erasures *erasures, struct bytes
                                                      .rows = {erasures->row_count, bytes_of_buf(&erasures->rows)},
                                                      .reason = reason,
                                                      .cursors = {erasures->cursor_count, bytes_of_buf(&erasures->cursors)},
-                                                     .before_ms = erasures->before_ms});
+                                                     .bound = erasures->bound});
     const struct frame frame = {.type = FRAME_ASK_ERASE, .body = bytes_of_buf(&body), .fd = -1};
     erasures->erasing = true;
     erasures->rounds++;
@@ -236,7 +235,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     if (memcmp(erasures->id, erasure.id, sizeof erasure.id) != 0) erasures->rounds = 0;
     memcpy(erasures->id, erasure.id, sizeof erasure.id);
     erasures->due_ms = 0;
-    erasures->before_ms = erasure.since_ms;
+    erasures->bound = (struct erasure_bound){erasure.since_ms, .waited = erasure.left.size == 0}; /* until it has answered */
     if (!erasures->look) {
         erasures->look = subject_look_new(engine, erasure.value, erasure.by, found, erasures);
         if (!erasures->look) erasures->due_ms = now_ms + AGAIN_MS;

@@ -246,8 +246,7 @@ static enum err readers_judge(struct engine *engine, struct record *record) {
     memset(record->cause.rules, 0, sizeof queued.rules);
     memset(record->cause.clauses, 0, sizeof queued.clauses);
     for (const uint8_t *id = readers.data; id < readers.data + readers.size && size < sizeof kept; id += AGENCY_ID_BYTES) {
-        const enum err err =
-            engine_agency(engine, id) ? engine->modules->judge(engine, &item, id, &queued, &record->cause) : ERR_DENIED;
+        const enum err err = engine->modules->judge(engine, &item, id, &queued, &record->cause);
         if (err == ERR_BUSY) return err;
         if (err != OK) continue;
         memcpy(kept + size, id, AGENCY_ID_BYTES);
@@ -395,6 +394,7 @@ static bool record_take_back(void *context, const char *key, struct bytes value)
     struct item item;
     if (!record_read(&record, value) || item_decode(&item, record.item) != OK || !taking->takes(taking->context, &item))
         return true;
+    if (!taking->batch) return true;
     store_batch_erase_meta(taking->batch, key);
     taking->dropped++;
     return true;

@@ -97,7 +97,7 @@ bool statement_record_item(struct engine *engine, struct bytes record, struct by
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 
 /* Removes the queued statements for which `takes` is true, and adds their number to *dropped. Call engine_settle before, and again
-   when the batch is committed. */
+   when the batch is committed. Without a batch, `takes` only sees them. */
 typedef bool statement_takes_back(void *context, const struct item *item);
 enum err statement_take_back(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context,
                              uint64_t *dropped) MUST_USE;

@@ -12,6 +12,7 @@
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
+#include "node/engine/recall/parts.h"
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/request_answers.h"
@@ -40,7 +41,10 @@ struct target {
 struct recalling {
     struct engine *engine;
     struct client *client;
-    const struct ask_recall *ask;
+    struct ask_recall *ask; /* a copy: the ids of the parts are added to it */
+    uint32_t asked_count;   /* of the ids that the client gave */
+    struct buf ids;
+    struct parts parts;
     struct store_batch *batch; /* null in a dry run */
     struct buf targets;        /* struct target */
     struct buf blocks;
@@ -73,6 +77,7 @@ static struct target target_of(struct recalling *recalling, const struct item *i
     struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
     kept_author(target.author, recalling->engine, item);
+    if (!alone || cursor == 0) parts_add(&recalling->parts, recalling->engine, target.author, item);
     if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
     secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
     return target;
@@ -110,7 +115,6 @@ static struct name *name_find(const struct recalling *recalling, struct bytes te
 /* No search finds an object that waits, so the command passes on a value as it was typed. */
 static bool waiting_take(void *context, const struct item *item, const struct outbox_record *record) {
     struct recalling *recalling = context;
-    (void)record;
     struct name *name = name_find(recalling, item->id);
     struct buf text = {0};
     for (size_t i = 0; i < item->observable_count && !name; i++) {
@@ -123,22 +127,32 @@ static bool waiting_take(void *context, const struct item *item, const struct ou
     kept_author(author, recalling->engine, item);
     if (!name || !principal_sees(&recalling->client->principal, item) || !reaches(recalling, author)) return false;
     /* Only a login is sure to see all stored versions. */
-    const struct target target = target_of(recalling, item, 0, recalling->client->principal.role != BY_LOGIN);
+    const struct target target = target_of(recalling, item, 0, record && recalling->client->principal.role != BY_LOGIN);
     target_add(recalling, &target);
     recall_asked_of(recalling->client)->versions++;
     name->waits = true;
     return true;
 }
 
-/* With `batch`, the objects leave the outbox. */
+static bool request_take(void *context, const struct item *item) {
+    return bytes_equal_text(item->type, INQUIRY_TYPE) && waiting_take(context, item, NULL);
+}
+
+/* With `batch`, the objects leave the outbox, and the requests their queue. */
 static enum err waiting_find(struct recalling *recalling, struct store_batch *batch) {
     const struct ask_recall *ask = recalling->ask;
     struct pack_reader ids = pack_reader_of(ask->ids.values);
     uint64_t count;
-    for (uint32_t i = 0; i < ask->ids.count; i++)
-        recalling->names[i] = (struct name){.mark = store_id_mark(recalling->engine->store, pack_read_str(&ids))};
+    bool requests = false;
+    for (uint32_t i = 0; i < ask->ids.count; i++) {
+        const struct bytes id = pack_read_str(&ids);
+        recalling->names[i] = (struct name){.mark = store_id_mark(recalling->engine->store, id)};
+        requests |= statement_is(id);
+    }
     qsort(recalling->names, ask->ids.count, sizeof *recalling->names, name_compare);
-    return by_cursors(ask) ? OK : outbox_take_back(recalling->engine, batch, waiting_take, recalling, &count);
+    if (by_cursors(ask)) return OK;
+    const enum err err = outbox_take_back(recalling->engine, batch, waiting_take, recalling, &count);
+    return err == OK && requests ? statement_take_back(recalling->engine, batch, request_take, recalling, &count) : err;
 }
 
 /* --- what is stored --- */
@@ -278,7 +292,8 @@ static struct versions_found hidden_add(struct recalling *recalling, struct byte
     return found;
 }
 
-static enum err object_add(struct recalling *recalling, struct bytes id) {
+/* A `part` may be gone already. */
+static enum err object_add(struct recalling *recalling, struct bytes id, bool part) {
     struct engine *engine = recalling->engine;
     struct client *client = recalling->client;
     const bool value = stixid_type(id).size == 0 && is_general(recalling->ask) && list_rows_of(engine)->count > 0;
@@ -302,6 +317,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
         recall_asked_of(client)->objects++;
         return OK;
     }
+    if (part) return OK;
     if (found.foreign && memcmp(found.foreign, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(
             client, ERR_DENIED,
@@ -342,11 +358,34 @@ static void target_end(struct recalling *recalling, const struct target *target)
 
 static enum err targets_find(struct recalling *recalling) {
     struct pack_reader ids = pack_reader_of(recalling->ask->ids.values);
+    *recall_asked_of(recalling->client) = (struct recall_asked){0};
+    buf_clear(&recalling->targets);
+    buf_clear(&recalling->blocks);
+    free(recalling->names);
+    recalling->names = calloc(recalling->ask->ids.count, sizeof *recalling->names);
     enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
     if (err != OK)
         return server_refuse(recalling->client, err, "the outbox cannot be read: %s; nothing was recalled", err_text(err));
-    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) err = object_add(recalling, pack_read_str(&ids));
+    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++)
+        err = object_add(recalling, pack_read_str(&ids), i >= recalling->asked_count);
     return err == OK ? buf_result(&recalling->targets) : err;
+}
+
+/* Adds the parts that the request does not name yet. False: there are none. */
+static bool parts_name(struct recalling *recalling) {
+    struct schema_list *ids = &recalling->ask->ids;
+    struct pack_reader parts = pack_reader_of(bytes_of_buf(&recalling->parts.ids));
+    uint32_t added = 0;
+    if (recalling->parts.count == 0 || by_cursors(recalling->ask)) return false;
+    if (recalling->ids.size == 0) buf_put(&recalling->ids, ids->values);
+    for (uint32_t i = 0; i < recalling->parts.count; i++) {
+        const struct bytes id = pack_read_str(&parts);
+        if (name_find(recalling, id)) continue;
+        pack_write_str(&recalling->ids, id);
+        added++;
+    }
+    *ids = (struct schema_list){ids->count + added, bytes_of_buf(&recalling->ids)};
+    return added > 0 || recalling->parts.ids.failed;
 }
 
 static void targets_end(struct recalling *recalling) {
@@ -416,14 +455,17 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
                              principal_role_name(client->principal.role));
     if (!well_formed(ask)) return server_refuse(client, ERR_FORMAT, "the recall is not well formed");
     engine_settle(engine);
-    struct recalling recalling = {.engine = engine, .client = client, .ask = ask};
+    struct ask_recall whole = *ask;
+    struct recalling recalling = {.engine = engine, .client = client, .ask = &whole, .asked_count = ask->ids.count};
     if (!ask->dry_run && !(recalling.batch = store_batch_new(engine->store))) return ERR_MEMORY;
-    *recall_asked_of(client) = (struct recall_asked){0};
-    recalling.names = calloc(ask->ids.count, sizeof *recalling.names);
-    const enum err err = targets_find(&recalling);
+    enum err err = targets_find(&recalling);
+    while (err == OK && parts_name(&recalling))
+        err = recalling.ids.failed || recalling.parts.ids.failed ? ERR_MEMORY : targets_find(&recalling);
     if (err == OK && recalling.batch) targets_end(&recalling);
     recall_blocks_count(recall_asked_of(client), &recalling.blocks);
     buf_free(&recalling.targets);
+    buf_free(&recalling.ids);
+    parts_free(&recalling.parts);
     free(recalling.names);
     if (recalling.batch) {
         store_commit(engine->store, recalling.batch, 0);

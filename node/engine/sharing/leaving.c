@@ -60,11 +60,19 @@ static enum err older_take_back(struct engine *engine, const struct leaving *lea
     return OK;
 }
 
+/* The id of a request's message has the request's digits. */
+static enum err drop(struct engine *engine, const struct item *statement, const uint8_t *reader, const char *why) {
+    engine_notice(engine, "the message %.*s that waited is dropped, for it may no longer go to %s: %s", (int)statement->id.size,
+                  (const char *)statement->id.data, engine_agency_name(engine, reader), why);
+    return ERR_DENIED;
+}
+
 enum err leaving_judge(struct engine *engine, const struct item *statement, const uint8_t *reader,
                        const struct ledger_basis *queued, struct ledger_basis *cause) {
     struct leaving leaving = {.item = statement};
     struct share_facts share;
     struct item object;
+    if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");
     if (bytes_equal_text(statement->type, SHARE_TYPE)) {
         const struct read_mark reads = store_read_mark(engine->store);
         if (share_read(&share, &object, statement->text) != OK) return ERR_DENIED;
@@ -81,7 +89,5 @@ enum err leaving_judge(struct engine *engine, const struct item *statement, cons
         return OK;
     }
     if (may_pass(&leaving.verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
-    engine_notice(engine, "a %s that waited is dropped: the rule %s now keeps it from %s",
-                  leaving.share ? "share" : "request or answer", leaving.verdict.rule, engine_agency_name(engine, reader));
-    return ERR_DENIED;
+    return drop(engine, statement, reader, leaving.verdict.rule);
 }
