@@ -1,6 +1,7 @@
 #include "node/engine/objects/held.h"
 
 #include "node/engine/memory/copied.h"
+#include "node/engine/memory/sent.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
@@ -152,16 +153,30 @@ static void ranks_restore(struct engine *engine, struct version *versions, size_
     }
 }
 
-/* A node publishes each form once. So a share of an item that stands earlier in the same log is of a copy, and takes that rank. */
-static void shares_rank(const struct held_slot *slot, const size_t *places, struct version *versions, size_t count) {
+/* Nothing tells whether a share is of a copy. Nor is that known of a lost node's block, whose facts were lost with it. */
+static bool may_be_copy(struct engine *engine, const struct version *version) {
+    const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), version->node_id);
+    struct sent_readers readers = {0};
+    if (version->passed_on) return true;
+    if (!node || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) return false;
+    const bool lost = sent_readers(engine, node->id, version->seq, &readers) != OK;
+    sent_readers_free(&readers);
+    return lost;
+}
+
+/* A node publishes each form once. So an item that also stands earlier in the same log is a copy, and takes that rank. */
+static void copies_rank(struct engine *engine, const struct held_slot *slot, const size_t *places, struct version *versions,
+                        size_t count) {
     size_t first = count;
     while (first > 0 && versions[first - 1].modified_ms == versions[count - 1].modified_ms) first--;
     for (size_t i = first; i < count; i++) {
-        for (size_t k = first; versions[i].passed_on && k < count; k++) {
+        const bool passed_on = versions[i].passed_on;
+        if (count - first < 2 || versions[i].seq == 0 || !may_be_copy(engine, &versions[i])) continue;
+        for (size_t k = first; k < count; k++) {
             if (slot->list[places[k]].form != slot->list[places[i]].form || versions[k].seq >= versions[i].seq) continue;
             if (memcmp(versions[k].node_id, versions[i].node_id, NODE_ID_BYTES) != 0) continue;
             versions[i] = versions[k];
-            versions[i].passed_on = true;
+            versions[i].passed_on = passed_on;
         }
     }
 }
@@ -183,7 +198,7 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
         count += held->shown && !is_crossed_twin(engine, slot, held);
     }
     ranks_restore(engine, versions, count);
-    shares_rank(slot, places, versions, count);
+    copies_rank(engine, slot, places, versions, count);
     const size_t current = standing_current((struct ends){0}, versions, count); /* none of them has ended */
     if (current < count) slot->list[places[current]].current = true;
     free(versions);

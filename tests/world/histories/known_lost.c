@@ -312,6 +312,8 @@ const struct known lost_histories[] = {
     {"the backup's outbox does not go to a partner that was suspended since",
      "stop a2; stop b1; stop c1; stop d1; stop a1; start a1; publish a1 o1 amber bc plain; backup a1; suspend a1 c; "
      "lose a1; restore-alone a1", CURED},
+    {"a lost only node's copy of the weaker form does not outrank the stricter one",
+     "publish b1 o2 green all plain; publish b1 o2 amber d tied; backup b1; days 76; lose b1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
