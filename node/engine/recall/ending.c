@@ -147,6 +147,14 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
     ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
 }
 
+/* The `at_ms` of the END_AGAIN that brought this version back; 0: there is none. */
+static uint64_t brought_back_ms(struct ends ends, uint64_t written_ms) {
+    uint64_t at_ms = 0;
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
+        if (end->kind == END_AGAIN && end->written_ms <= written_ms && end->at_ms > at_ms) at_ms = end->at_ms;
+    return at_ms;
+}
+
 /* A restored node hears of the lost one's recalls from its log. The ends were lost with it, unless a sibling has them. */
 static void lost_end_renew(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *head = object->head;
@@ -156,10 +164,16 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     const struct list_id list = list_of_block(engine, head->node_id, head->seq);
     if (!meant && list_set(list)) return;
     const struct object_name name = {engine->agency_id, object->item->id};
-    const struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
+    struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
+    const uint64_t written_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
     const struct ends ends = ends_of(engine, name);
-    for (const struct end *known = ends.list; known < ends.list + ends.count; known++)
+    const uint64_t again_ms = brought_back_ms(ends, written_ms);
+    for (const struct end *known = ends.list; known < ends.list + ends.count; known++) {
+        if (again_ms != 0 && known->at_ms <= again_ms) continue;
         if (known->kind == END_ALONE || (known->kind != END_IMPLIED && known->modified_ms >= end.modified_ms)) return;
+    }
+    /* That lifts every undated end. So this one has a date, and bars the content alone. */
+    if (again_ms != 0) end = (struct end){END_RECALLED, 0, 0, again_ms + 1, ends_said(engine, batch, object->item)};
     ends_add(engine, batch, name, &end);
     if (list_set(list)) inherited_bar(engine, batch, head->node_id, list, name.id);
 }

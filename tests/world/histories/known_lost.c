@@ -314,6 +314,9 @@ const struct known lost_histories[] = {
      "lose a1; restore-alone a1", CURED},
     {"a lost only node's copy of the weaker form does not outrank the stricter one",
      "publish b1 o2 green all plain; publish b1 o2 amber d tied; backup b1; days 76; lose b1", CURED},
+    {"a restored only node knows the second recall of what --again had brought back",
+     "publish c1 o0 green all plain; recall c1 o0 filter; settle; settle; resend c1 o0 ad again; backup c1; recall c1 "
+     "o0 id; lose c1; restore-alone c1; resend c1 o0 a newest", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
