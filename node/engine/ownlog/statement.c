@@ -110,7 +110,8 @@ static void record_write(struct engine *engine, struct buf *out, const struct st
 
 static bool sound(const struct statement *statement) {
     return statement_is(bytes_of_text(statement->type)) && strlen(statement->type) <= ITEM_TYPE_BYTES_MAX &&
-           statement->text.size > 0 && statement->text.size <= STATEMENT_TEXT_BYTES_MAX &&
+           statement->text.size > 0 &&
+           statement->text.size <= (statement->cause ? STATEMENT_OBJECT_BYTES_MAX : STATEMENT_TEXT_BYTES_MAX) &&
            statement->agency_count <= STATEMENT_AGENCIES_MAX && statement->tlp >= TLP_CLEAR && statement->tlp <= TLP_RED &&
            (statement->carriage == CARRIAGE_RELAY || statement->carriage == CARRIAGE_DIRECT);
 }

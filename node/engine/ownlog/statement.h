@@ -15,7 +15,9 @@
 #include "node/engine/runtime/state.h"
 
 #define STATEMENT_TEXT_BYTES_MAX (64 * 1024)
-#define STATEMENT_AGENCIES_MAX   1024
+/* of a statement that carries an object, such as a part of a file: it fits into a block without compression */
+#define STATEMENT_OBJECT_BYTES_MAX (240 * 1024)
+#define STATEMENT_AGENCIES_MAX     1024
 /* most statements that may wait in the queue to be sealed into a block of this node's log */
 #define STATEMENT_WAITING_MAX 100000
 /* limit on the total size of the statements that wait to be sealed into a block of this node's log */
