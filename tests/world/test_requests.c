@@ -311,6 +311,42 @@ static void test_parts_have_one_author(void **state) {
     world_close(world);
 }
 
+static void test_copy_ends_with_its_request(void **state) {
+    struct world *world = *state = world_open(3, 59);
+    char id[64];
+    attached_send(world, id, "--copy c");
+    world_run(world, MINUTE);
+    assert_true(world_holds(world, C, "Anna"));
+    world_stop(world, C);
+    world_must(world, A, "recall %s --reason wrong", id);
+    world_run(world, 5 * MINUTE);
+    assert_true(says(world_must(world, A, "recall status %s", id), "complete: no"));
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, C, "Anna"));
+    assert_true(says(world_must(world, A, "recall status %s", id), "complete: yes"));
+    world_close(world);
+}
+
+static void test_file_crosses_a_hidden_group(void **state) {
+    struct world *world = *state = world_open(3, 60);
+    char id[64], sent[512];
+    world_must(world, A, "group create ring --hidden");
+    world_must(world, A, "group add ring b c");
+    world_run(world, MINUTE);
+    snprintf(sent, sizeof sent, "%s", police_photograph(world, 700000));
+    world_must(world, B, "publish %s --file --tlp amber --to group:ring", sent);
+    world_run(world, MINUTE);
+    snprintf(id, sizeof id, "%.42s", strstr(world_must(world, C, "feed --type file"), "file--"));
+    const char *got = world_file(world, "got", "");
+    world_must(world, C, "get %s --out %s", id, got);
+    assert_true(police_same_files(sent, got));
+    world_must(world, B, "recall %s --reason wrong", id);
+    world_run(world, MINUTE);
+    assert_false(has_file(world, C));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -319,6 +355,8 @@ int main(void) {
                                        world_test(test_copy),
                                        world_test(test_copy_is_kept),
                                        world_test(test_sighting),
+                                       world_test(test_copy_ends_with_its_request),
+                                       world_test(test_file_crosses_a_hidden_group),
                                        world_test(test_attachment_has_the_marks),
                                        world_test(test_attachment_ends_with_its_request),
                                        world_test(test_waiting_answer_is_erased),

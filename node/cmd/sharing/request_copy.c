@@ -6,8 +6,8 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/own_object.h"
+#include "node/formats/stix/request_object.h"
 
-#define COPY_TYPE "x-comity-request"
 /* the published copy of a request for information is kept this long after the request's deadline */
 #define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS)
 
@@ -16,7 +16,7 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
         {"kind", "request_kind"}, {"to", "asked"},        {"urgency", "urgency"},         {"about", "about"},
         {"text", "description"},  {"purpose", "purpose"}, {"legal-basis", "legal_basis"}, {"case", "case"}};
     struct json_out json = json_out_of(out);
-    own_object_begin(&json, COPY_TYPE, uuid, now_ms);
+    own_object_begin(&json, REQUEST_OBJECT_TYPE, uuid, now_ms);
     for (size_t i = 0; i < sizeof options / sizeof *options; i++)
         own_object_text(&json, options[i][1], command_value(invocation, options[i][0]));
     json_out_object_end(&json);
@@ -45,9 +45,7 @@ enum outcome request_copy(const struct invocation *invocation, struct bytes id, 
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (inquiry_kind_personal(inquiry->kind)) marks.personal = marks.police = true;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = inquiry->deadline_ms + KEPT_MORE_MS;
-    raw[6] = (uint8_t)(0x40 | (raw[6] & 0x0f));
-    raw[8] = (uint8_t)(0x80 | (raw[8] & 0x3f)); /* RFC 4122 4.4: a random UUID */
-    uuid_text(uuid, raw);
+    request_object_uuid(uuid, raw);
     object_write(invocation, &object, uuid, now_ms);
     outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},
                                  &object, NULL, NULL);

@@ -3,6 +3,7 @@
 #include "gossip/statements/inquiry.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/file_object.h"
+#include "node/formats/stix/request_object.h"
 
 static uint64_t mark_of(const struct parts *parts, struct object_name name) {
     uint8_t both[16];
@@ -14,14 +15,17 @@ static uint64_t mark_of(const struct parts *parts, struct object_name name) {
 void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *whole) {
     struct buf content = {0};
     struct inquiry request;
-    struct schema_list list = {.count = file_object_parts(&content, whole)};
-    list.values = bytes_of_buf(&content);
-    if (bytes_equal_text(whole->type, INQUIRY_TYPE) && inquiry_read(&request, whole->text)) list = request.attached;
-    if (parts->count == 0 && list.count > 0) random_bytes(&engine->random, parts->names.key, sizeof parts->names.key);
-    struct pack_reader ids = pack_reader_of(list.values);
-    for (uint32_t i = 0; i < list.count; i++) {
+    uint32_t count = file_object_parts(&content, whole);
+    if (bytes_equal_text(whole->type, INQUIRY_TYPE) && inquiry_read(&request, whole->text)) {
+        buf_put(&content, request.attached.values);
+        pack_write_str(&content, request_object_id((char[REQUEST_OBJECT_ID_BYTES]){0}, whole->id));
+        count = request.attached.count + 1;
+    }
+    if (parts->count == 0 && count > 0) random_bytes(&engine->random, parts->names.key, sizeof parts->names.key);
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&content));
+    for (uint32_t i = 0; i < count; i++) {
         const struct object_name name = {author, pack_read_str(&ids)};
-        if (name.id.size > ITEM_ID_BYTES_MAX || !inflight_add(&parts->names, mark_of(parts, name))) continue;
+        if (name.id.size == 0 || name.id.size > ITEM_ID_BYTES_MAX || !inflight_add(&parts->names, mark_of(parts, name))) continue;
         pack_write_str(&parts->ids, name.id);
         parts->ids.failed |= !inflight_has(&parts->names, mark_of(parts, name));
         parts->count++;

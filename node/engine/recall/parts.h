@@ -1,5 +1,5 @@
-/* parts: what is recalled and erased together with an object: the content of a file, and the attachments of a request. Only objects
-   of the same author count, or a partner could have anything erased by listing it. */
+/* parts: what is recalled and erased together with an object: the content of a file, and the attachments and copy of a request.
+   Only objects of the same author count, or a partner could have anything erased by listing it. */
 #ifndef NODE_PARTS_H
 #define NODE_PARTS_H
 

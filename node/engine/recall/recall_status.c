@@ -10,6 +10,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
+#include "node/formats/stix/request_object.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/inherited.h"
@@ -126,6 +127,11 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     uint64_t last_ms = 0;
     enum err err = object_recall_get(engine, id, recall);
     if (err == OK) err = stored_await(engine, id, recall, &known);
+    /* A request's copy has other readers. */
+    char room[REQUEST_OBJECT_ID_BYTES];
+    const struct bytes copy = known ? request_object_id(room, id) : bytes_of(NULL, 0);
+    if (err == OK && copy.size > 0) err = object_recall_get(engine, copy, recall);
+    if (err == OK && copy.size > 0) err = stored_await(engine, copy, recall, &known);
     for (size_t i = 0; err == OK && i < recall->count; i++) {
         const struct recalled_from *from = &recall->blocks[i];
         if (from->time_ms >= last_ms) status->reason = bytes_of_buf(&from->reason);
