@@ -329,18 +329,20 @@ static void test_copy_ends_with_its_request(void **state) {
 }
 
 static void test_file_crosses_a_hidden_group(void **state) {
-    struct world *world = *state = world_open(3, 60);
+    struct world *world = *state = world_open(4, 60);
     char id[64], sent[512];
     world_must(world, A, "group create ring --hidden");
-    world_must(world, A, "group add ring b c");
+    world_must(world, A, "group add ring b c d");
     world_run(world, MINUTE);
     snprintf(sent, sizeof sent, "%s", police_photograph(world, 700000));
-    world_must(world, B, "publish %s --file --tlp amber --to group:ring", sent);
+    world_must(world, B, "publish %s --file --about 'Anna Beispiel' --tlp amber --to group:ring " GROUNDS, sent);
     world_run(world, MINUTE);
     snprintf(id, sizeof id, "%.42s", strstr(world_must(world, C, "feed --type file"), "file--"));
     const char *got = world_file(world, "got", "");
     world_must(world, C, "get %s --out %s", id, got);
-    assert_true(police_same_files(sent, got));
+    assert_true(police_same_files(sent, got) && has_file(world, D));
+    world_must(world, D, "ledger erase 'Anna Beispiel' --reason wrong");
+    assert_false(has_file(world, D));
     world_must(world, B, "recall %s --reason wrong", id);
     world_run(world, MINUTE);
     assert_false(has_file(world, C));

@@ -104,9 +104,11 @@ static void named_find(struct erasing *erasing) {
         uint64_t cursor = pack_read_uint(&cursors);
         bool held = !(cursor & CASE_CURSOR) && store_item(erasing->engine->store, cursor, &head, &item, &encoded) == OK;
         if (!held || ledger_words(&item, &words).size == 0) continue;
+        const bool share = bytes_equal_text(item.type, SHARE_TYPE);
         kept_head(erasing->engine, &head, &item);
-        const bool passed_on = bytes_equal_text(item.type, SHARE_TYPE) && object_view_at(erasing->engine, &view, cursor) == OK;
-        item_add(erasing, &head, cursor, passed_on ? view.author : head.agency_id, passed_on ? &view.item : &item);
+        item_add(erasing, &head, cursor, head.agency_id, &item);
+        if (share && object_view_at(erasing->engine, &view, cursor) == OK)
+            parts_add(&erasing->parts, erasing->engine, view.author, &view.item);
     }
     erasing->err = store_read_since(erasing->engine->store, mark);
     buf_free(&words);
@@ -125,7 +127,7 @@ static void held_find(struct erasing *erasing, struct observable asked) {
 static void parts_find(struct erasing *erasing) {
     const struct buf *ids = &erasing->parts.ids;
     for (size_t at = 0; erasing->err == OK && !ids->failed && at < ids->size;) {
-        struct walk walk = {.engine = erasing->engine, .depth = WALK_STORED};
+        struct walk walk = {.engine = erasing->engine, .depth = WALK_UNVERIFIED};
         struct object_view view;
         struct pack_reader rest = pack_reader_of(bytes_of(ids->data + at, ids->size - at));
         uint8_t copy[ITEM_ID_BYTES_MAX]; /* the list may move */
