@@ -72,8 +72,9 @@ void channel_close(struct channel *channel) {
 
 void channel_wipe(struct channel *channel) {
     if (channel->in_used > 0) secret_wipe(channel->in.data, channel->in_used);
-    if (channel->in.capacity > channel->in.size)
-        secret_wipe(channel->in.data + channel->in.size, channel->in.capacity - channel->in.size);
+    if (channel->in_touched > channel->in.size)
+        secret_wipe(channel->in.data + channel->in.size, channel->in_touched - channel->in.size);
+    channel->in_touched = channel->in.size;
     if (channel->out_sent > 0) secret_wipe(channel->out.data, channel->out_sent);
     if (channel->out.capacity > channel->out.size)
         secret_wipe(channel->out.data + channel->out.size, channel->out.capacity - channel->out.size);
@@ -242,6 +243,7 @@ static enum err socket_receive(struct channel *channel, size_t room, size_t *rec
     if (result == 0) return ERR_CLOSED;
     if (channel->takes_fds) fds_take(channel, &message);
     channel->in.size += (size_t)result;
+    if (channel->in_touched < channel->in.size) channel->in_touched = channel->in.size;
     *received = (size_t)result;
     return OK;
 }
@@ -273,6 +275,8 @@ enum err channel_fill(struct channel *channel) {
         if (error == ERR_NOT_FOUND) return OK;
         if (error != OK) return total > 0 ? OK : error;
         total += received;
+        /* The socket is empty, unless descriptors have ended the read. To ask again would move the buffer, and its secrets. */
+        if (received < room && !channel->takes_fds) return OK;
     }
     return OK;
 }

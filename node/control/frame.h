@@ -128,7 +128,8 @@ enum err frame_parse(struct bytes in, struct frame *out, size_t *used) MUST_USE;
 struct channel {
     int fd;
     struct buf in;
-    size_t in_used; /* consumed prefix of `in` */
+    size_t in_used;    /* consumed prefix of `in` */
+    size_t in_touched; /* no byte of `in` from here on needs wiping */
     struct buf out;
     size_t out_sent; /* sent prefix of `out` */
     int fds_in[32];  /* received descriptors that wait for their frame */

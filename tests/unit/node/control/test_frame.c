@@ -40,6 +40,30 @@ static void test_layout(void **state) {
     ends_close(&a, &b);
 }
 
+static bool buffer_has(const struct channel *channel, size_t size, char letter) { return memchr(channel->in.data, letter, size); }
+
+/* A secret is wiped although shorter frames have followed it in the buffer. A frame that was not taken yet stays. */
+static void test_wipe(void **state) {
+    (void)state;
+    struct channel a, b;
+    struct frame frame;
+    uint8_t secret[1000];
+    memset(secret, 's', sizeof secret);
+    ends_open(&a, &b);
+    assert_int_equal(channel_send(&a, FRAME_NET_SEND, 1, bytes_of(secret, sizeof secret)), OK);
+    assert_int_equal(channel_wait(&b, &frame, 5000), OK);
+    assert_int_equal(channel_send(&a, FRAME_NET_SEND, 2, bytes_of_text("x")), OK);
+    assert_int_equal(channel_fill(&b), OK);
+    assert_true(buffer_has(&b, FRAME_HEADER_BYTES + sizeof secret, 's'));
+    channel_wipe(&b);
+    assert_false(buffer_has(&b, FRAME_HEADER_BYTES + sizeof secret, 's'));
+    assert_int_equal(channel_next(&b, &frame), OK);
+    assert_true(bytes_equal_text(frame.body, "x"));
+    channel_wipe(&b);
+    assert_false(buffer_has(&b, FRAME_HEADER_BYTES + sizeof secret, 'x'));
+    ends_close(&a, &b);
+}
+
 /* Headers that may not be: each is refused, at once and without waiting for its body. */
 static void test_malformed(void **state) {
     (void)state;
@@ -274,17 +298,10 @@ int main(void) {
     setenv(CLOCK_OFFSET_VARIABLE, "-86400000", 1);
     log_open("test", LOG_LEVEL_FATAL);
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_layout),
-        cmocka_unit_test(test_malformed),
-        cmocka_unit_test(test_portions),
-        cmocka_unit_test(test_sizes),
-        cmocka_unit_test(test_descriptors),
-        cmocka_unit_test(test_closed),
-        cmocka_unit_test(test_wait_times_out),
-        cmocka_unit_test(test_log_escape),
-        cmocka_unit_test(test_log_time),
-        cmocka_unit_test(test_clock),
-        cmocka_unit_test(test_descriptors_after_a_stall),
+        cmocka_unit_test(test_layout),   cmocka_unit_test(test_wipe),           cmocka_unit_test(test_malformed),
+        cmocka_unit_test(test_portions), cmocka_unit_test(test_sizes),          cmocka_unit_test(test_descriptors),
+        cmocka_unit_test(test_closed),   cmocka_unit_test(test_wait_times_out), cmocka_unit_test(test_log_escape),
+        cmocka_unit_test(test_log_time), cmocka_unit_test(test_clock),          cmocka_unit_test(test_descriptors_after_a_stall),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
