@@ -161,6 +161,9 @@ const struct known allowed_histories[] = {
      "revoke a2; edition a1 o6 b first; backup a1; unlist a1 o6; lose a1; days 76", CURED},
     {"the notice of a recall expires before its only node is restored",
      "backup c1; publish c1 o1 green a plain; settle; recall c1 o1 id; lose c1; days 76", CURED},
+    {"the copy of a restored only node cannot recall a publication that was made after the backup",
+     "revoke a2; backup a1; publish a1 o2 amber+strict d plain; lose a1; restore a1; add a3 copy; wait 1500; settle; "
+     "withdraw a3 o2", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -484,7 +484,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
         fact->seen &= ~BIT(slot) | fact->backed_up;
         /* Only the node that wrote a request gives a restored node its secret. */
         fact->far |= fact->topic >= TOPIC_REQUEST(0) && fact->topic < TOPIC_REQUEST(OBJECTS) && !HAS(fact->backed_up, slot);
-        if (only && fact->topic == TOPIC_WHOLES && fact->agency == agency) fact->audience &= ~BIT(slot) | fact->backed_up;
+        if (only && fact->topic == TOPIC_WHOLES && fact->agency == agency && !HAS(fact->backed_up, slot))
+            fact->audience &= ~slots_of(agency);
     }
     EACH_OBJECT (object, model)
         EACH_VERSION (version, object) {
