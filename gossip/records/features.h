@@ -63,7 +63,7 @@
 #define FEATURE_PROTECTION (1u << 25)
 /* the node understands requests to preserve and to produce data, attachments of requests, and requests that are issued again */
 #define FEATURE_PRESERVATION (1u << 26)
-/* the node repeats a receipt when it is asked for one */
+/* the node repeats a receipt when it is asked for one, and understands one that says that a further reader has not answered */
 #define FEATURE_RECEIPT_ASK (1u << 27)
 #define FEATURES_HERE                                                                                                              \
     (FEATURE_SKIPS_UNKNOWN | FEATURE_LISTS | FEATURE_STALE | FEATURE_RULES | FEATURE_RETIRED | FEATURE_STANDINGS |                 \

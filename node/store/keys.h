@@ -173,6 +173,7 @@
 #define META_RECEIPT_OWED      "secret/third/"
 /* followed by NODE/BLOCK; stores that the receipt waits for those to whom objects of the block were passed on */
 #define META_PASSED_ON "passed-on/"
+#define META_PASSED_ON_DOUBT "passed-doubt/" /* followed by NODE/BLOCK; a further reader of that recalled block has not answered */
 #define META_SECONDHAND "second/" /* followed by NODE/BLOCK/INDEX; stores the cursor of a share with that item */
 #define META_RECALL_NOTICE     "secret/notice/"           /* followed by a serial number; stores who recalled an object, and why */
 /* followed by a serial number; stores a recall that another node of this agency has to carry out */

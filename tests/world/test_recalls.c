@@ -222,6 +222,52 @@ static void test_readers_that_are_gone(void **state) {
     world_close(world);
 }
 
+/* The author cannot know the readers of a share. It is told if the agency in between does not wait for one of them. */
+static void test_further_reader_that_is_gone(void **state) {
+    struct world *world = *state = world_open(3, 44);
+    char id[64];
+    world_publish(world, A, "wrong.example", "green", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "wrong.example"));
+    world_must(world, B, "share %s --to c", id);
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "wrong.example"));
+    world_stop(world, C);
+    recall(world, A, "wrong.example");
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"complete\":false"));
+    world_must(world, B, "trust remove c");
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(status_has(world, id, "\"state\":\"erased: its reader may still have it\""));
+    world_close(world);
+}
+
+/* A reader's new node may be a copy. It is named until it has had a link to the author. */
+static void test_node_that_was_never_met(void **state) {
+    struct world *world = *state = world_open(3, 45);
+    char id[64];
+    world_publish(world, A, "wrong.example", "amber", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "wrong.example"));
+    world_stop(world, A);
+    const size_t theirs = sibling(world, B);
+    world_stop(world, theirs);
+    world_stop(world, sibling(world, C));
+    world_start(world, A);
+    world_run(world, MINUTE);
+    recall(world, A, "wrong.example");
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(status_has(world, id, "\"state\":\"new node: may still have it\""));
+    assert_false(status_has(world, id, "\"agency\":\"c\""));
+    world_start(world, theirs);
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_false(status_has(world, id, "may still have it"));
+    world_close(world);
+}
+
 static void no_alarm(struct world *world) {
     assert_null(strstr(world_must(world, A, "status"), "cannot read payloads"));
     assert_non_null(strstr(world_must(world, A, "verify --with b --json"), "\"same\":true"));
@@ -285,6 +331,8 @@ int main(void) {
         world_test(test_relay_learns_no_reader),
         world_test(test_ahead_in_a_row),
         world_test(test_readers_that_are_gone),
+        world_test(test_further_reader_that_is_gone),
+        world_test(test_node_that_was_never_met),
         world_test(test_for_a_revoked_node),
         world_test(test_for_a_revoked_node_and_erased),
     };

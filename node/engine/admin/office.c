@@ -87,7 +87,7 @@ struct receipts {
 static void receipt_put(void *context, const struct recall_reader *reader) {
     struct receipts *receipts = context;
     if (reader->maker) return;
-    receipts->waiting += reader->awaited;
+    receipts->waiting += reader->outlook == OUTLOOK_AWAITED;
     if (receipts->count == RECEIPTS_MAX) return;
     receipts->count++;
     document_map(&receipts->rows, KEY("agency", reader->agency ? reader->agency : CONTROL_NAMELESS),

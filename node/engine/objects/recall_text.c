@@ -37,7 +37,7 @@ static bool receipt_sound(const void *record) {
 }
 
 SCHEMA_EITHER(recall_receipt, 6, receipt_sound, UINT(form, RECALL_RECEIPT, RECALL_RECEIPT_PASSED_ON), FIXED(node_id), UINT(block),
-              UINT(count), UINT(state, RECALL_WITHDRAWN, RECALL_KEPT), UINT(time_ms), FIXED(via),
+              UINT(count), UINT(state, RECALL_WITHDRAWN, RECALL_DOUBTED), UINT(time_ms), FIXED(via),
               UINT(index, 0, BLOCK_ITEMS_MAX - 1));
 
 SCHEMA(recall_receipt_ask, IS(1), FIXED(node_id), UINT(block), FIXED_OR_EMPTY(via), UINT(index, 0, UINT16_MAX));

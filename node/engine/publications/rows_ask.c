@@ -238,7 +238,7 @@ struct answers {
     struct buf blocks; /* struct own_block */
     struct answer_of {
         const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
-        bool awaited;
+        enum recall_outlook outlook;
         enum recall_state reached;
         bool received, seen, waits;
     } * by_name;
@@ -259,9 +259,10 @@ static void answer_note(void *context, const struct recall_reader *reader) {
     for (size_t i = 0; i < answers->engine->name_count && reader->agency; i++) {
         struct answer_of *answer = &answers->by_name[i];
         if (strcmp(answers->engine->names[i].name, reader->agency) != 0) continue;
-        const bool behind = reader->awaited != answer->awaited ? reader->awaited : reader->receipt.state < answer->reached;
+        const bool behind =
+            reader->outlook != answer->outlook ? reader->outlook < answer->outlook : reader->receipt.state < answer->reached;
         if (!answer->state || behind)
-            *answer = (struct answer_of){.state = reader->state, .awaited = reader->awaited, .reached = reader->receipt.state};
+            *answer = (struct answer_of){.state = reader->state, .outlook = reader->outlook, .reached = reader->receipt.state};
     }
 }
 

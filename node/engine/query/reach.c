@@ -189,7 +189,7 @@ static void receipt_put(void *context, const struct recall_reader *reader) {
     struct recall_view *recalled = context;
     const struct receipt *receipt = &reader->receipt;
     if (reader->maker) return;
-    recalled->waiting += reader->awaited;
+    recalled->waiting += reader->outlook == OUTLOOK_AWAITED;
     if (recalled->receipts.count == RECEIPTS_MAX) return;
     document_row(&recalled->receipts, KEY("agency", reader->agency ? reader->agency : CONTROL_NAMELESS),
                  KEY("erased_ms", receipt->erased_ms), KEY("state", reader->state),

@@ -99,13 +99,14 @@ struct counting {
     struct engine *engine;
     struct own_block block;
     uint32_t waiting;
-    bool asks, asked;
+    bool asks, asked, doubted;
 };
 
 static void reader_count(void *context, const struct recall_reader *reader) {
     struct counting *counting = context;
-    counting->waiting += reader->awaited;
-    if (counting->asks && reader->awaited && !reader->unknown)
+    counting->waiting += reader->outlook == OUTLOOK_AWAITED;
+    counting->doubted |= reader->outlook == OUTLOOK_DOUBTED;
+    if (counting->asks && reader->outlook == OUTLOOK_AWAITED && !reader->unknown)
         counting->asked |= recall_receipt_ask(counting->engine, counting->block, &reader->receipt);
 }
 
@@ -135,6 +136,7 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
         overdue_say(engine, due, now_ms);
         return false;
     }
+    if (due->passed_on && counting.doubted) passed_on_doubt(engine, due->noted_ms);
     if (due->before) return true;
     engine->counters.recalls_completed++;
     log_event(LOG_RECALL_COMPLETE,

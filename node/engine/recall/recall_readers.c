@@ -58,17 +58,24 @@ static const struct agency *agency_of(const struct engine *engine, const uint8_t
 }
 
 static void reader_tell(const struct listing *listing, struct receipt receipt) {
-    static const char *const texts[] = {"not reached", "withdrawn", "erased", "kept: court order"};
+    static const struct recall_reader SAID[] = {
+        [RECALL_NOTED] = {.state = "not reached", .outlook = OUTLOOK_AWAITED},
+        [RECALL_WITHDRAWN] = {.state = "withdrawn", .outlook = OUTLOOK_AWAITED},
+        [RECALL_ERASED] = {.state = "erased", .outlook = OUTLOOK_ERASED},
+        [RECALL_KEPT] = {.state = "kept: court order", .outlook = OUTLOOK_KEPT},
+        [RECALL_DOUBTED] = {.state = "erased: its reader may still have it", .outlook = OUTLOOK_DOUBTED}};
     const struct agency *agency = agency_of(listing->engine, receipt.node_id);
     const struct agency_node *node = agency ? agency_node_find(agency, receipt.node_id) : NULL;
-    const bool answered = receipt.state == RECALL_ERASED || receipt.state == RECALL_KEPT;
-    struct recall_reader reader = {.receipt = receipt, .state = texts[receipt.state]};
+    struct recall_reader reader = SAID[receipt.state];
+    reader.receipt = receipt;
     reader.agency = agency ? engine_agency_name(listing->engine, agency->id) : NULL;
     reader.maker = memcmp(receipt.node_id, listing->recalled.by, NODE_ID_BYTES) == 0;
     reader.concealed = receipt.index != RECEIPT_DIRECT && is_concealed(listing, agency, receipt.via);
-    reader.awaited = !answered && node && !node->revoked;
     if (reader.concealed) reader.agency = GROUP_MEMBER_NAMELESS;
-    if (!answered && !reader.awaited) reader.state = node ? "revoked: may still have it" : "not pinned: may still have it";
+    if (reader.outlook == OUTLOOK_AWAITED && (!node || node->revoked)) {
+        reader.state = node ? "revoked: may still have it" : "not pinned: may still have it";
+        reader.outlook = node ? OUTLOOK_REVOKED : OUTLOOK_DOUBTED;
+    }
     listing->visit(listing->context, &reader);
 }
 
@@ -84,6 +91,26 @@ static void readers_tell(const struct listing *listing) {
             !sent_heir_before(listing->engine, reader->node_id, recalled->by, recalled->by_seq))
             continue;
         reader_tell(listing, receipt);
+    }
+}
+
+/* A node that was made from a reader's backup says so over its first link, and is a reader once it is confirmed. Until then
+   nothing tells it from one that was added empty. It is not awaited, because some nodes never have a link to this one. */
+static void strangers_tell(const struct listing *listing) {
+    struct engine *engine = listing->engine;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        if (!sent_to_agency(engine, &listing->readers, agency->id)) continue;
+        for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
+            uint32_t features;
+            if (node->revoked || sent_to_node(&listing->readers, node->id)) continue;
+            if (announced_find(announced_of(engine), node->id, &features) && !gossip_node_waits(engine->gossip, node->id)) continue;
+            const struct recall_reader reader = {.receipt = receipt_of(listing, node->id),
+                                                 .state = "new node: may still have it",
+                                                 .agency = engine_agency_name(engine, agency->id),
+                                                 .outlook = OUTLOOK_DOUBTED};
+            if (reader.receipt.state == RECALL_NOTED) listing->visit(listing->context, &reader);
+        }
     }
 }
 
@@ -139,7 +166,7 @@ static void unknown_tell(const struct listing *listing) {
     struct recall_reader reader = {.receipt.index = RECEIPT_DIRECT,
                                    .state = "readers not known here",
                                    .agency = listing->engine->own_name,
-                                   .awaited = true,
+                                   .outlook = OUTLOOK_AWAITED,
                                    .unknown = true};
     memcpy(reader.receipt.node_id, listing->recalled.by, NODE_ID_BYTES);
     listing->visit(listing->context, &reader);
@@ -174,6 +201,7 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
     if (err == OK && found == OK) {
         reader_tell(&listing, receipt_of(&listing, listing.recalled.by));
         readers_tell(&listing);
+        strangers_tell(&listing);
     } else if (err == OK) {
         unknown_tell(&listing);
     }

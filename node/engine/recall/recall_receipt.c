@@ -4,7 +4,6 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
-#include "node/engine/recall/holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
@@ -24,10 +23,12 @@ struct kept_receipt {
     uint8_t node_id[NODE_ID_BYTES], via[AGENCY_ID_BYTES];
 };
 SCHEMA_FOR(kept_receipt);
-SCHEMA(kept_receipt, UINT(round), UINT(step, 0, 3), UINT(erased_ms), UINT(withdrawn_ms), UINT(count), FIXED(node_id),
+SCHEMA(kept_receipt, UINT(round), UINT(step, 0, 4), UINT(erased_ms), UINT(withdrawn_ms), UINT(count), FIXED(node_id),
        FIXED_OR_EMPTY(via));
 
-static const enum recall_state STEPS[] = {RECALL_NOTED, RECALL_WITHDRAWN, RECALL_KEPT, RECALL_ERASED};
+static const enum recall_state STEPS[] = {RECALL_NOTED, RECALL_WITHDRAWN, RECALL_KEPT, RECALL_ERASED, RECALL_DOUBTED};
+
+static bool is_erased(enum recall_state state) { return state == RECALL_ERASED || state == RECALL_DOUBTED; }
 
 static struct bytes block_prefix(uint8_t key[static MEMORY_KEY_BYTES_MAX], struct own_block block) {
     put_be64(key + 2, block.seq);
@@ -119,7 +120,7 @@ static void said_keep(struct engine *engine, struct store_batch *batch, const ui
     memcpy(receipt.via, said->via, AGENCY_ID_BYTES);
     receipt.round = recalled.round;
     receipt.index = (uint16_t)index;
-    *(said->state == RECALL_ERASED ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
+    *(is_erased(said->state) ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
     const bool serves = memcmp(recalled.by, engine->node_id, NODE_ID_BYTES) == 0 || lost_recall_of(engine, recalled.by);
     const bool unreplaced = recalled.told.count > 0 && memcmp(recalled.by, block.node_id, NODE_ID_BYTES) != 0;
     if (err == OK && direct && unreplaced && serves && said->count == 0 && said->state == RECALL_ERASED)
@@ -149,7 +150,11 @@ struct statement recall_receipt_statement(const struct recall_receipt *receipt) 
 /* Sends it to one node of the agency, or to all if `node_id` is null. A spare one never falls back to the log. */
 static void send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt, const uint8_t *agency_id,
                  const uint8_t *node_id, bool spare) {
-    struct statement statement = recall_receipt_statement(receipt);
+    const struct agency *agency = engine_agency(engine, agency_id);
+    struct recall_receipt told = *receipt;
+    if (told.state == RECALL_DOUBTED && !(agency && announced_agency(engine, agency, FEATURE_RECEIPT_ASK)))
+        told.state = RECALL_ERASED;
+    struct statement statement = recall_receipt_statement(&told);
     statement.agencies = agency_id;
     statement.agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
     statement.node_id = node_id;
@@ -194,9 +199,7 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
 
 enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES],
                                        const struct recall_row *row) {
-    if (row->state != RECALL_ERASED) return row->state;
-    if (passed_on_awaited(engine, node_id, row->recall.block)) return RECALL_WITHDRAWN;
-    return holds_have(engine, node_id, row->recall.block) ? RECALL_KEPT : RECALL_ERASED;
+    return row->state == RECALL_ERASED ? passed_on_state(engine, node_id, row->recall.block) : row->state;
 }
 
 /* --- repeating --- */
@@ -204,8 +207,7 @@ enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node
 static void repeat(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall_row *row,
                    const uint8_t *to) {
     const enum recall_state state = recall_receipt_state(engine, node_id, row);
-    const struct recall_receipt receipt =
-        receipt_of(node_id, row, state, state == RECALL_ERASED ? row->erased_ms : row->withdrawn_ms);
+    const struct recall_receipt receipt = receipt_of(node_id, row, state, is_erased(state) ? row->erased_ms : row->withdrawn_ms);
     if (memcmp(to, engine->node_id, NODE_ID_BYTES) == 0)
         said_keep(engine, batch, to, &receipt);
     else

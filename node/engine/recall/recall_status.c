@@ -42,13 +42,13 @@ static void row_put(void *context, const struct recall_reader *reader) {
                  KEY("state", reader->state), KEY("through", receipt->index != RECEIPT_DIRECT ? through : ""),
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
     status->row_count++;
-    status->waiting += reader->awaited;
+    status->waiting += reader->outlook == OUTLOOK_AWAITED;
 }
 
 /* Adds a row for a node of this agency that keeps the recall from being complete. */
 static void own_node_put(struct status *status, const uint8_t *node_id, const char *state) {
     struct recall_reader reader = {
-        .receipt.index = RECEIPT_DIRECT, .state = state, .agency = status->engine->own_name, .awaited = true};
+        .receipt.index = RECEIPT_DIRECT, .state = state, .agency = status->engine->own_name, .outlook = OUTLOOK_AWAITED};
     memcpy(reader.receipt.node_id, node_id, NODE_ID_BYTES);
     status->block = 0;
     row_put(status, &reader);

@@ -42,18 +42,27 @@ enum err receipts_each(const struct engine *engine, struct own_block block, rece
 memory_handler receipt_learned;
 
 /* --- recall_readers.c: how far each reader has come --- */
+/* From the worst to the best. */
+enum recall_outlook {
+    OUTLOOK_AWAITED,
+    OUTLOOK_DOUBTED, /* a running node may have it, and cannot be waited for */
+    OUTLOOK_REVOKED,
+    OUTLOOK_KEPT,
+    OUTLOOK_ERASED
+};
+
 struct recall_reader {
     struct receipt receipt;
     const char *state;
     const char *agency; /* null: it is not pinned */
     bool maker;         /* this node made the recall */
     bool concealed;     /* it may be a fellow member of a hidden group: `agency` is a placeholder, and its node is not named */
-    bool awaited;       /* false also if it is revoked or no longer pinned, since it cannot answer then */
-    bool unknown;       /* no reader: stands for those that only this node knows */
+    enum recall_outlook outlook;
+    bool unknown; /* no reader: stands for those that only this node knows */
 };
 typedef void recall_reader_visit(void *context, const struct recall_reader *reader);
-/* Visits the recall's maker, the block's readers, and the nodes that got an object of it from a reader. Those are known only from
-   their receipts. ERR_NOT_FOUND: no recall of the block is known. */
+/* Visits the recall's maker, the block's readers, the nodes that may be copies of one, and those that got an object of it from a
+   reader. The last are known only from their receipts. ERR_NOT_FOUND: no recall of the block is known. */
 enum err recall_readers(struct engine *engine, struct own_block block, recall_reader_visit *visit, void *context) MUST_USE;
 /* Was the recall noted, but its entry never stored? That is so after a crash, or if its branch of the log was dropped. No reader
    will answer it. The objects that are still stored are recalled anew. */

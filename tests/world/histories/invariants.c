@@ -145,6 +145,16 @@ void check_gains(struct run *run, unsigned author) {
     }
 }
 
+/* The restored nodes of those agencies of which the last answer says that a new node may have the object. */
+static unsigned new_nodes_listed(const struct run *run) {
+    unsigned agencies = 0, slots = 0;
+    for (const char *row = world_said(run->world); (row = strstr(row, "{\"agency\":\"")); row++)
+        if (behind(row, strchrnul(row, '}'), "new node: may still have it")) agencies |= BIT(strchr(row, ':')[2] - 'a');
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(agencies, agency_of(slot)) && run->places[slot].restored) slots |= BIT(slot);
+    return slots;
+}
+
 /* Rule 11. A reader that is off has what it showed last, unless it has written since. */
 void check_recall_status(struct run *run, unsigned slot, unsigned number, bool at_rest) {
     const struct object *object = &run->model.objects[number];
@@ -168,10 +178,14 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
             run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
         return;
     }
-    /* The answer does not wait for a reader that is not pinned, but lists it. */
+    /* The answer does not wait for a reader that is not pinned, or for a node that it has never met, but lists them. */
     bool unpinned_listed = mesh_said(run, "not pinned: may still have it");
+    const bool further_listed = mesh_said(run, "its reader may still have it");
+    const unsigned new_listed = new_nodes_listed(run);
+    if (at_rest && new_listed) run_fault(run, FAULT_NEVER, "%s o%u: a node stays new", slot_names[slot], number);
     for (unsigned reader = 0; reader < SLOTS; reader++) {
         if (unpinned_listed && model_belief(&run->model, slot, TOPIC_PIN(object->author, agency_of(reader))) != SURELY_ON) continue;
+        if (HAS(new_listed, reader)) continue;
         const struct place *place = &run->places[reader];
         if (!HAS(run->model.living & ~slots_of(object->author), reader) || !place->shown.versions[number]) continue;
         bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
@@ -180,9 +194,9 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         /* A reader that is off drops an expired version when it starts, and gets no recall for it. */
         if (!HAS(mesh_running(run), reader) && version->until_ms && version->until_ms <= world_now_ms(run->world)) continue;
         const struct claim *claim = &version->claims[agency_of(reader)];
-        const bool behind_unpinned =
-            unpinned_listed && run->model.group.hidden && (claim->ways & WAY_GROUP) &&
-            model_belief(&run->model, slot, TOPIC_PIN(object->author, run->model.group.admin)) != SURELY_ON;
+        const bool admin_unpinned =
+            unpinned_listed && model_belief(&run->model, slot, TOPIC_PIN(object->author, run->model.group.admin)) != SURELY_ON;
+        const bool behind_unpinned = run->model.group.hidden && (claim->ways & WAY_GROUP) && (admin_unpinned || further_listed);
         if (claim->ended && !(claim->ways & WAY_SHARE) && !behind_unpinned &&
             model_informed(&run->model, BIT(slot), TOPIC_OBJECT(number), object->author))
             run_fault(run, FAULT_EARLY, "%s says so of o%u, while %s has it", slot_names[slot], number, slot_names[reader]);

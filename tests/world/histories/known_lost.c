@@ -292,7 +292,7 @@ const struct known lost_histories[] = {
      "id; lose a2; restore a2; lose a2; publish b2 o3 green c value", CURED},
     {"a recall in a revoked node's name is complete without a restored reader",
      "publish a1 o5 green all plain; revoke a1; backup d1; lose d1; recall a2 o5 id; stop a2; restore d1; settle; stop"
-     " d1; start a2; edition a2 o5 b first; settle", OPEN},
+     " d1; start a2; edition a2 o5 b first; settle", CURED},
     {"the second heir of a copied node lacks an object that has two versions",
      "add a3 copy; backup a3; plant a3; lose a3; restore a3; publish b1 o4 green c plain; publish b1 o4 green acd "
      "value; lose a3", CURED},

@@ -25,6 +25,8 @@ const STATES = {
   "not reached": ["bad", "solid", 1, "yes"],
   "revoked: may still have it": ["bad", "solid", 1, "yes"],
   "not pinned: may still have it": ["bad", "solid", 1, "yes"],
+  "new node: may still have it": ["warn", "solid", 1, "yes"],
+  "erased: its reader may still have it": ["warn", "dashed", 3, "yes"],
   "kept: court order": ["warn", "solid", 2, "yes"],
   withdrawn: ["warn", "dashed", 2, "yes"],
   author: ["", "solid", 0, "author"],

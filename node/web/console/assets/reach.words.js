@@ -29,6 +29,8 @@ words({
   "reach.kept: court order": ["kept by court order", "gerichtlich gesichert"],
   "reach.revoked: may still have it": ["revoked, may have it", "widerrufen, hat es evtl."],
   "reach.not pinned: may still have it": ["unpinned, may have it", "kein Partner, hat es evtl."],
+  "reach.new node: may still have it": ["a new node may have it", "ein neuer Knoten hat es evtl."],
+  "reach.erased: its reader may still have it": ["erased, its reader may have it", "gelöscht, ihr Leser hat es evtl."],
   "reach.offline": ["off line: it gets this when it is back", "nicht verbunden: bekommt es, sobald sie zurück ist"],
   "reach.unconfirmed": ["its node has not confirmed it yet", "ihr Knoten hat es noch nicht bestätigt"],
   "reach.unlinked": ["no link now, so the receipt cannot be confirmed", "keine Verbindung, der Empfang ist daher unbestätigt"],
