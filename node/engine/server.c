@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* struct ucred, accept4 */
 
 #include "node/process/program_mark.h"
+#include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/factors.h"
 #include "node/engine/admin/recovery.h"
@@ -174,6 +175,7 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
         request_about(about, request, frame->body);
         ledger_act_of(engine, NULL, client, request->name, about, cases_request_secrecy(engine, request, frame->body));
     }
+    if (request->flags & REQUEST_SHOWS) withdraw_retry(engine);
     *acting_of(engine) = (struct acting){.request = request,
                                          .alone = (request->flags & REQUEST_MAY_DESTROY) && !confirmed &&
                                                   two_persons_in_force(engine, bytes_of_text("erase")),

@@ -221,7 +221,10 @@ void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_
 void withdraw_said_again(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                          uint64_t block);
 #define RECALL_DAMAGE_MS 1000 /* between attempts to read a recalled block */
-/* Can the pages be read from which the recall removes items? */
+/* Carries out the recalls that have waited for the disk, if it can be read again. Call before objects are shown: until then,
+   what such a recall has ended counts. */
+void withdraw_retry(struct engine *engine);
+/* Can the pages be read from which the recall removes items, and those with shares of them? */
 bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct recall *recall);
 /* Carries out a recall that an agency makes on behalf of its lost node, which published the items (lost_recall.h): removes the
    items selected in `recall`, drops the payload, and sends receipts. `written_ms`: the date of the statement. */

@@ -284,6 +284,7 @@ bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_
     struct recall_place place;
     struct recall marked;
     struct page page;
+    if (!secondhand_readable(engine, node_id, recall)) return false;
     if (!recall_place_find(engine, node_id, recall->block, &place)) return store_read_since(engine->store, mark) == OK;
     marks_of(&place, recall, false, &marked);
     for (uint32_t i = 0; i < place.items; i++) {
@@ -302,7 +303,7 @@ static bool is_readable(struct engine *engine, const struct recall_waiting *wait
             return false;
     const enum err err = recall_row_get(engine, waiting->node_id, waiting->block, &row);
     if (err != OK) return err == ERR_NOT_FOUND;
-    return withdraw_readable(engine, waiting->node_id, &row.recall) && secondhand_readable(engine, waiting->node_id, &row.recall);
+    return withdraw_readable(engine, waiting->node_id, &row.recall);
 }
 
 /* Removes the recalled items. If some cannot be read, it removes the others; the recall then stays open, and sends no receipt. */
@@ -546,6 +547,17 @@ static void metered(struct engine *engine, struct recall_waiting *waiting, void 
     const struct meter meter = meter_start(waiting->node_id);
     step(engine, waiting);
     meter_stop(engine, &meter, 0);
+}
+
+void withdraw_retry(struct engine *engine) {
+    struct recalls *recalls = recalls_of(engine);
+    for (size_t i = 0; i < recalls->count; i++) {
+        if (recalls->waiting[i].again_ms == 0) continue;
+        if (!store_terms_ready(engine->store) || !is_readable(engine, &recalls->waiting[i])) return;
+        engine_settle(engine);
+        metered(engine, &recalls->waiting[i], withdraw);
+        engine_settle(engine);
+    }
 }
 
 void withdraw_pump(struct engine *engine) {

@@ -320,7 +320,7 @@ const struct known known_histories[] = {
      "settle", CURED},
     {"a recall is called complete without a reader's restored node that never had a link to the author",
      "publish c1 o0 amber b plain; settle; add b2 copy; crash c1 0; settle; wait 30000; stop b2; start c1; recall c1 o0 value; "
-     "settle", OPEN},
+     "settle", CURED},
     {"a revoked node's group object does not go to a member that was suspended at its publication",
      "group a1 history; admit a1 b; admit a1 c; settle; backup a2; suspend a2 c; publish a2 o1 amber group value; lose"
      " a2; resume a1 c", CURED},
