@@ -5,6 +5,7 @@
 #include "gossip/statements/share.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -144,7 +145,11 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
         if (each->shown && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
             standing_ended((struct ends){&end, 1, OK}, &each->version))
             tombstones_hidden(engine, batch, each->cursor, cause);
-    ending_put(engine, batch, name, &end, reason_of("a later version was withdrawn"));
+    const struct ending_reason reason = reason_of("a later version was withdrawn");
+    ending_put(engine, batch, name, &end, reason);
+    /* No notice can follow that lets them stay, so the orphans among them go now. */
+    if (ending_of(engine)->recall_for_lost && !author_is_ours(engine, name.author))
+        ending_again(engine, batch, name, end.kind, reason);
 }
 
 /* The `at_ms` of the END_AGAIN that brought this version back; 0: there is none. */
@@ -269,25 +274,44 @@ void ending_notice(struct engine *engine, struct store_batch *batch, const struc
 
 /* --- versions that come after their end --- */
 
+bool ending_orphaned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct ends ends,
+                     const struct version *version) {
+    struct gossip_log_view log;
+    if (!gossip_log_find(engine->gossip, node_id, &log) || author_is_ours(engine, log.agency_id)) return false;
+    if (!lost_recall_node(engine_agency(engine, log.agency_id), node_id) || revocation_hides(engine, node_id, seq)) return false;
+    if (version->passed_on && reshare_was_recalled(engine, version->node_id, version->seq, version->index)) return true;
+    return ends.err == OK && standing_ended(ends, version);
+}
+
 void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *head = object->head;
     struct share_facts facts;
     struct item inside;
-    if (end_table_of(engine)->count == 0) return;
     const bool passed_on =
         bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &inside, object->item->text) == OK;
     const struct item *item = passed_on ? &inside : object->item;
-    const struct object_name name = {passed_on ? facts.object.entry.agency_id : object->head->agency_id, item->id};
+    if (!passed_on && end_table_of(engine)->count == 0) return;
+    const struct object_name name = {passed_on ? facts.object.entry.agency_id : head->agency_id, item->id};
     /* Its block's date may not be stored yet. The job knows it, and may find nothing to do. */
+    struct version version = {.modified_ms = item->modified_ms};
     const struct ends ends = ends_of(engine, name);
-    const struct end *end = standing_removal(ends, &(struct version){.modified_ms = item->modified_ms}, true);
-    if (end || ends.err != OK)
+    const struct end *end = standing_removal(ends, &version, true);
+    if (passed_on) version = object_version(engine, head, object->cursor, item, &facts);
+    const bool orphan = (passed_on || ends.count > 0) && ending_orphaned(engine, head->node_id, head->seq, ends, &version);
+    if (end || orphan || ends.err != OK)
         ending_again(engine, batch, name, end ? end->kind : END_RECALLED, reason_of("its author has withdrawn it"));
+}
+
+void ending_search(struct engine *engine, struct store_batch *batch) {
+    struct ending *ending = ending_of(engine);
+    if (ending->searches == 0) store_batch_meta(batch, META_ENDING_SEARCH, bytes_of_text("1"));
+    ending->searches = ending->search_at > 0 ? 2 : 1;
+    engine_wake_at(engine, 0);
 }
 
 /* --- ends that a sibling made --- */
 
 void ending_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
-    struct ending *ending = ending_of(engine);
     struct ending_job job;
     if (!ends_learn(engine, batch, fact)) return;
     if (ending_job_read(&job, fact->hint)) {
@@ -295,7 +319,5 @@ void ending_learned(struct engine *engine, struct store_batch *batch, const stru
         ending_one(engine, batch, (struct object_name){job.author, job.id}, 0, job.cause, reason);
         return;
     }
-    if (ending->searches == 0) store_batch_meta(batch, META_ENDING_SEARCH, bytes_of_text("1"));
-    ending->searches = ending->search_at > 0 ? 2 : 1;
-    engine_wake_at(engine, 0);
+    ending_search(engine, batch);
 }

@@ -3,7 +3,8 @@
    of ending an object goes through here.
 
    Meta key "secret/ending/NUMBER": a struct ending_job, written with the end and deleted when nothing is left to do.
-   "ending-search": a sibling's end has come without its object's id, so that all stored ids are compared with the ends. */
+   "ending-search": all stored items have to be compared with the ends, because a sibling's end has come without its object's id,
+   or a node was revoked. */
 #ifndef NODE_ENDING_H
 #define NODE_ENDING_H
 
@@ -79,6 +80,13 @@ void ending_follows_share(struct engine *engine, struct store_batch *batch, stru
 /* Call for each notice of a recall. It may say that the older versions are to stay. */
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice);
+/* Is a partner's item hidden by its author's recall, and its node revoked? Then no recall of the item itself may ever come, and
+   this node removes it. `node_id` and `seq` name its block. */
+bool ending_orphaned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct ends ends,
+                     const struct version *version);
+/* Compares all stored items with the ends, in the background. */
+void ending_search(struct engine *engine, struct store_batch *batch);
+/* Call for an item that may have to go although its object got no new end: it has just come, or something else has changed. */
 void ending_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void ending_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
 

@@ -79,6 +79,7 @@ static enum fate fate_of(struct engine *engine, const struct ending_job *job, co
     const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
     const struct end *end = standing_removal(ends, &held->version, by_author);
     if (ends.err != OK) all->err = ends.err;
+    if (!end && ending_orphaned(engine, held->node_id, held->seq, ends, &held->version)) return FATE_GOES;
     if (!end) return is_late_copy(engine, all, ends, held) ? FATE_GOES : FATE_STAYS;
     if (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq)) return FATE_STAYS;
     const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
@@ -309,7 +310,7 @@ static void own_end(struct engine *engine) {
     engine_wake_at(engine, 0);
 }
 
-/* --- the search for the objects of ends that came without an id --- */
+/* --- the search among all stored items --- */
 
 static void search_go_on(struct engine *engine) {
     struct ending *ending = ending_of(engine);

@@ -31,14 +31,14 @@ static bool text_read(struct lost_recall *lost, struct recall *recall, struct by
 
 /* --- sending --- */
 
-static bool ended(const struct agency *agency, const uint8_t *node_id) {
+bool lost_recall_node(const struct agency *agency, const uint8_t *node_id) {
     const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
     return node && node->revoked && !node->suspended;
 }
 
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    return own->chartered && ended(own, node_id);
+    return own->chartered && lost_recall_node(own, node_id);
 }
 
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark) {
@@ -259,7 +259,7 @@ static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *
 /* Does the recall's maker send a reader what remains of the block? If it is lost too, its agency's other nodes do. */
 static bool sends_remains(const struct engine *engine, const struct agency *agency, const uint8_t *by) {
     uint32_t features = FEATURES_HERE;
-    if (ended(agency, by)) return announced_agency(engine, agency, FEATURE_RETIRED);
+    if (lost_recall_node(agency, by)) return announced_agency(engine, agency, FEATURE_RETIRED);
     if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
     return (features & FEATURE_RETIRED) != 0;
 }
@@ -289,7 +289,8 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     uint64_t seq;
     if (!row_read(&lost, &recall, &seq, value)) return true;
     bool said_here = memcmp(value.data, engine->node_id, NODE_ID_BYTES) == 0;
-    if (!gossip_log_find(engine->gossip, lost.node_id, &log) || !ended(engine_agency(engine, log.agency_id), lost.node_id) ||
+    if (!gossip_log_find(engine->gossip, lost.node_id, &log) ||
+        !lost_recall_node(engine_agency(engine, log.agency_id), lost.node_id) ||
         (!said_here && !gossip_speaks_for(engine->gossip, lost.node_id, value.data, seq))) {
         wait_for(engine, lost.node_id, recall.block);
         return true;

@@ -27,7 +27,9 @@ SCHEMA_FOR(lost_recall);
 
 /* --- on the node that recalls on behalf of the lost node --- */
 
-/* Is this a node of this agency that can no longer recall anything itself? */
+/* Is this a node of the agency, which may be null, that can no longer recall anything itself? */
+bool lost_recall_node(const struct agency *agency, const uint8_t *node_id);
+/* The same for this agency, if its other nodes may recall in that one's place. */
 bool lost_recall_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Adds a stored item of a lost node of this agency to `noted`, the list for lost_recall_make. `id_mark` is from recalled_mark. */
 void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t cursor, uint64_t id_mark);

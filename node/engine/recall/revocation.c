@@ -3,6 +3,7 @@
    A node that was suspended with only an ops key keeps its history: after the cut, only the entries of the last few days are
    hidden, until root keys decide. */
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/recall/ending.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 
@@ -194,6 +195,7 @@ static void cut_go_on(struct engine *engine) {
         if (cut_keep(node_cuts_of(engine), cut->node_id, cut->after, cut->since_ms) != OK)
             engine_fail(engine, "out of memory for a revocation");
         cut->active = false;
+        if (cut->since_ms == 0 && cut->after > 0) ending_search(engine, batch); /* for the orphans that the node has left */
     }
     if (store_batch_bytes(batch) > 0 || tombstones_of(engine)->next > tombstones_of(engine)->last + 1)
         withdraw_commit(engine, batch);

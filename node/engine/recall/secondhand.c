@@ -2,6 +2,7 @@
 
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/held.h"
@@ -45,7 +46,7 @@ static void failure_tell(struct engine *engine, enum err err) {
                     "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
 }
 
-/* A forged share must not end anything. */
+/* Ends the versions before a share whose author has recalled it. A forged share must not end anything. */
 static void older_end(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
     struct object_view view;
     struct item original;
@@ -57,8 +58,10 @@ static void older_end(struct engine *engine, struct store_batch *batch, uint64_t
     if (!found || object_share_check(engine, &view, &original, &why) != OK) return;
     struct held_version last = {.version = object_version(engine, &view.head, cursor, &original, &view.facts)};
     memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
-    if (original.modified_ms == 0 || generate_made(last.author, &original)) return;
-    ending_follows_share(engine, batch, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size), &last);
+    const struct object_name name = {last.author, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size)};
+    if (original.modified_ms != 0 && !generate_made(last.author, &original)) ending_follows_share(engine, batch, name.id, &last);
+    if (lost_recall_node(engine_agency(engine, view.head.agency_id), view.head.node_id))
+        ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
 }
 
 void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor) {

@@ -257,9 +257,9 @@ const struct known lost_histories[] = {
      "group a1 history; admit a1 c; publish a1 o1 amber group plain; backup a1; lose a1; publish a2 o1 green group tied; "
      "admit a2 d", CURED},
     {"a sibling that was away has only the newer version, and leaves the older one hidden in its readers' stores",
-     "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", OPEN},
+     "stop a1; publish a2 o2 green bd plain; publish a2 o2 amber bcd value; days 76; revoke a2; recall a1 o2 value", CURED},
     {"a recalled share stays hidden in its reader's store, when the only node that shared it is restored after 75 days",
-     "publish a2 o2 green bd plain; settle; backup d1; share d1 o2 b; days 76; lose d1; recall a1 o2 value", OPEN},
+     "publish a2 o2 green bd plain; settle; backup d1; share d1 o2 b; days 76; lose d1; recall a1 o2 value", CURED},
     {"a share that is stored after its object has moved to another block ends with it",
      "publish a2 o35 green all plain; wait 35; backup d1; share d1 o3 b; publish a2 o5 green bc value; lose d1; "
      "restore d1; withdraw a2 o3", CURED},
