@@ -137,29 +137,32 @@ void recall_receipt_take(struct engine *engine, struct store_batch *batch, const
 
 /* --- sending --- */
 
-struct statement recall_receipt_statement(const struct recall_receipt *receipt) {
-    return (struct statement){.type = RECALL_RECEIPT_TYPE,
-                              .schema = recall_receipt_schema(),
-                              .record = receipt,
-                              .tlp = TLP_AMBER,
-                              .carriage = CARRIAGE_RELAY,
-                              .valid_until_ms = receipt->time_ms + PUBLISHER_EXPIRE_MS,
-                              .over_link = true};
+/* A receipt that may fall back to the log reaches all nodes of the agency. */
+static bool understood(const struct engine *engine, const uint8_t *agency_id, const uint8_t *only_node, uint32_t feature) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    uint32_t features;
+    if (!only_node) return agency && announced_agency(engine, agency, feature);
+    return announced_find(announced_of(engine), only_node, &features) && (features & feature) != 0;
 }
 
-/* Sends it to one node of the agency, or to all if `node_id` is null. A spare one never falls back to the log. */
-static void send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt, const uint8_t *agency_id,
-                 const uint8_t *node_id, bool spare) {
-    const struct agency *agency = engine_agency(engine, agency_id);
+void recall_receipt_send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt,
+                         const uint8_t *agency_id, const uint8_t *node_id, bool spare) {
     struct recall_receipt told = *receipt;
-    if (told.state == RECALL_DOUBTED && !(agency && announced_agency(engine, agency, FEATURE_RECEIPT_ASK)))
-        told.state = RECALL_ERASED;
-    struct statement statement = recall_receipt_statement(&told);
-    statement.agencies = agency_id;
-    statement.agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    statement.node_id = node_id;
-    statement.only_link = spare;
-    statement.valid_until_ms = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS; /* a repeated one may tell of long ago */
+    const uint8_t *only_node = spare ? node_id : NULL;
+    /* Who does not know "kept" gets "erased" when the hold is lifted. */
+    if (told.state == RECALL_KEPT && !understood(engine, agency_id, only_node, FEATURE_KEPT)) return;
+    if (told.state == RECALL_DOUBTED && !understood(engine, agency_id, only_node, FEATURE_RECEIPT_ASK)) told.state = RECALL_ERASED;
+    const struct statement statement = {.type = RECALL_RECEIPT_TYPE,
+                                        .schema = recall_receipt_schema(),
+                                        .record = &told,
+                                        .agencies = agency_id,
+                                        .agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0,
+                                        .tlp = TLP_AMBER,
+                                        .carriage = CARRIAGE_RELAY,
+                                        .valid_until_ms = engine_wall_ms(engine) + PUBLISHER_EXPIRE_MS,
+                                        .over_link = true,
+                                        .only_link = spare,
+                                        .node_id = node_id};
     const enum err err = statement_publish(engine, batch, &statement);
     if (err != OK && !spare)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",
@@ -188,13 +191,12 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
     const bool here = memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0, lost = author && author->revoked;
     if (!here && !reads) return;
     if (own) said_keep(engine, batch, engine->node_id, &receipt);
-    /* The state "kept" goes only to nodes that know it. Others get "erased" when the hold is lifted. */
-    if (here || (state == RECALL_KEPT && !(agency && announced_agency(engine, agency, FEATURE_KEPT)))) return;
-    send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, false);
+    if (here) return;
+    recall_receipt_send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, false);
     /* The author's node may be off or lost before it has told its siblings. */
     for (size_t i = 0; author && !lost && !own && state != RECALL_WITHDRAWN && i < agency->node_count; i++)
         if (&agency->nodes[i] != author && keeps_memory(engine, &agency->nodes[i]))
-            send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
+            recall_receipt_send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
 }
 
 enum recall_state recall_receipt_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES],
@@ -211,7 +213,7 @@ static void repeat(struct engine *engine, struct store_batch *batch, const uint8
     if (memcmp(to, engine->node_id, NODE_ID_BYTES) == 0)
         said_keep(engine, batch, to, &receipt);
     else
-        send(engine, batch, &receipt, row->agency_id, to, true);
+        recall_receipt_send(engine, batch, &receipt, row->agency_id, to, true);
 }
 
 static void ask_answer(struct engine *engine, struct store_batch *batch, const struct recall_receipt_ask *ask,
@@ -248,22 +250,22 @@ bool recall_receipt_ask(struct engine *engine, struct own_block block, const str
     return statement_publish(engine, NULL, &statement) == OK;
 }
 
-/* The asker has this node's "withdrawn", and lacks its "erased". */
+/* The asker has this node's "withdrawn", and lacks its last receipt. */
 static void relayed_answer(struct engine *engine, struct store_batch *batch, const struct recall_receipt_ask *ask,
                            const struct statement_seen *seen) {
     struct recall_receipt receipt = {.form = RECALL_RECEIPT_PASSED_ON,
                                      .block = ask->block,
                                      .count = 1,
-                                     .state = RECALL_ERASED,
+                                     .state = relayed_receipt_state(engine, ask),
                                      .time_ms = engine_wall_ms(engine),
                                      .index = ask->index};
     struct gossip_log_view log;
     if (!gossip_log_find(engine->gossip, ask->node_id, &log) || memcmp(log.agency_id, seen->agency_id, AGENCY_ID_BYTES) != 0)
         return;
-    if (log.head_durable < ask->block || relayed_receipt_owed(engine, ask)) return;
+    if (log.head_durable < ask->block || receipt.state == RECALL_WITHDRAWN) return;
     memcpy(receipt.node_id, ask->node_id, NODE_ID_BYTES);
     memcpy(receipt.via, ask->via, AGENCY_ID_BYTES);
-    send(engine, batch, &receipt, seen->agency_id, seen->node_id, true);
+    recall_receipt_send(engine, batch, &receipt, seen->agency_id, seen->node_id, true);
 }
 
 void recall_receipt_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {

@@ -246,8 +246,9 @@ void withdraw_commit(struct engine *engine, struct store_batch *batch);
 void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                                uint64_t block, const uint8_t via[static AGENCY_ID_BYTES], const struct recall_place *place,
                                const struct recall *marked);
-/* Has this node yet to erase a share of that item, or cannot it tell? */
-bool relayed_receipt_owed(struct engine *engine, const struct recall_receipt_ask *ask);
+/* How far this node has come with its shares of that item. RECALL_WITHDRAWN also if it cannot tell. */
+enum recall_state relayed_receipt_state(struct engine *engine, const struct recall_receipt_ask *ask);
+/* Call when the block is erased from the files, apart from what a hold keeps. */
 void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);
 

@@ -21,7 +21,10 @@ struct receipt {
 };
 
 /* --- recall_receipt.c: sending and keeping them --- */
-struct statement recall_receipt_statement(const struct recall_receipt *receipt);
+/* Sends it to one node of the agency, or to all if `node_id` is null, in a state that they understand. A spare one never falls
+   back to the log. */
+void recall_receipt_send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt,
+                         const uint8_t *agency_id, const uint8_t *node_id, bool spare);
 /* Tells the block's author that this node has come to this state. */
 void recall_receipt_say(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                         const struct recall_row *row, enum recall_state state);

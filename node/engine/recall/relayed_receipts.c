@@ -1,11 +1,13 @@
 #include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/recall/holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Relayed receipts. A node that got an object from an agency other than its author (PROTOCOL.md 5.10) removes the object when that
@@ -37,18 +39,12 @@ static void say(struct engine *engine, struct store_batch *batch, struct bytes r
     for (struct cursor cursor = cursor_of(rows); cursor.left >= ROW_BYTES;) {
         struct recall_receipt receipt = {
             .form = RECALL_RECEIPT_PASSED_ON, .count = 1, .state = state, .time_ms = engine_wall_ms(engine)};
-        struct statement statement = recall_receipt_statement(&receipt);
-        statement.agencies = cursor_take(&cursor, AGENCY_ID_BYTES).data;
-        statement.agency_count = 1;
-        statement.node_id = receipt.node_id;
+        const uint8_t *author = cursor_take(&cursor, AGENCY_ID_BYTES).data;
         cursor_copy(&cursor, receipt.node_id, NODE_ID_BYTES);
         receipt.block = cursor_u64(&cursor);
         receipt.index = cursor_u32(&cursor);
         memcpy(receipt.via, via, AGENCY_ID_BYTES);
-        enum err err = statement_publish(engine, batch, &statement);
-        if (err != OK)
-            engine_notice(engine, "a receipt for a recall of %s cannot be sent: %s", engine_agency_name(engine, statement.agencies),
-                          err_text(err));
+        recall_receipt_send(engine, batch, &receipt, author, receipt.node_id, false);
     }
 }
 
@@ -79,8 +75,9 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
     char name[STORE_META_KEY_BYTES_MAX + 1];
     name_of(name, node_id, block);
     if (store_meta(engine->store, name, &rows) == OK) {
-        say(engine, batch, bytes_of_buf(&rows), via, RECALL_ERASED);
-        store_batch_meta_delete(batch, name);
+        const bool kept = holds_have(engine, node_id, block);
+        say(engine, batch, bytes_of_buf(&rows), via, kept ? RECALL_KEPT : RECALL_ERASED);
+        if (!kept) store_batch_meta_delete(batch, name);
     }
     buf_free(&rows);
 }
@@ -88,22 +85,35 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
 struct search {
     struct engine *engine;
     const struct recall_receipt_ask *ask;
+    bool kept;
 };
 
+/* Is the block of this row erased, apart from what a hold keeps? */
+static bool is_kept(struct engine *engine, const char *key) {
+    uint8_t node_id[NODE_ID_BYTES];
+    struct recall_row row;
+    const uint64_t block = strtoull(strrchr(key, '/') + 1, NULL, 16);
+    return hex_decode(node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_RECEIPT_OWED), 2ul * NODE_ID_BYTES)) &&
+           recall_row_get(engine, node_id, block, &row) == OK && row.state == RECALL_ERASED && holds_have(engine, node_id, block);
+}
+
 static enum err rows_search(void *context, const char *key, struct bytes rows) {
-    const struct search *search = context;
-    (void)key;
+    struct search *search = context;
     for (struct cursor cursor = cursor_of(rows); cursor.left >= ROW_BYTES;) {
         const uint8_t *node_id = cursor_take(&cursor, AGENCY_ID_BYTES + NODE_ID_BYTES).data + AGENCY_ID_BYTES;
         uint64_t block = cursor_u64(&cursor);
         uint32_t index = cursor_u32(&cursor);
         if (memcmp(node_id, search->ask->node_id, NODE_ID_BYTES) != 0) continue;
         (void)recall_item_follow(search->engine, node_id, &block, &index);
-        if (block == search->ask->block && index == search->ask->index) return ERR_EXISTS;
+        if (block != search->ask->block || index != search->ask->index) continue;
+        search->kept = is_kept(search->engine, key);
+        return search->kept ? OK : ERR_EXISTS;
     }
     return OK;
 }
 
-bool relayed_receipt_owed(struct engine *engine, const struct recall_receipt_ask *ask) {
-    return meta_load(engine->store, META_RECEIPT_OWED, rows_search, &(struct search){engine, ask}) != OK;
+enum recall_state relayed_receipt_state(struct engine *engine, const struct recall_receipt_ask *ask) {
+    struct search search = {.engine = engine, .ask = ask};
+    if (meta_load(engine->store, META_RECEIPT_OWED, rows_search, &search) != OK) return RECALL_WITHDRAWN;
+    return search.kept ? RECALL_KEPT : RECALL_ERASED;
 }

@@ -385,8 +385,7 @@ static bool erased(struct engine *engine, struct store_batch *batch, const struc
     recall_row_put(batch, waiting->node_id, waiting->block, &row);
     const enum recall_state told = recall_receipt_state(engine, waiting->node_id, &row);
     if (told != RECALL_WITHDRAWN) recall_receipt_say(engine, batch, waiting->node_id, &row, told);
-    if (!holds_have(engine, waiting->node_id, waiting->block))
-        relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
+    relayed_receipt_erased(engine, batch, waiting->node_id, waiting->block, row.agency_id);
     meter_stop(engine, &meter, 0);
     return true;
 }

@@ -174,7 +174,7 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         return;
     }
     if (!mesh_said(run, "\"complete\":true")) {
-        if (at_rest && !HAS(run->held, number))
+        if (at_rest)
             run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
         return;
     }

@@ -428,9 +428,8 @@ const struct known known_histories[] = {
     {"an older share is shown in the second after the disk can be read again",
      "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
      "c1 pages; recall a1 o5 id; settle; mend c1; settle", CURED},
-    {"an older share is shown after a recall in a lost node's name that its reader could not read for",
-     "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a2 o5; settle; revoke a2; stop d1; unreadable "
-     "c1 pages; recall a1 o5 id; settle; mend c1; settle", CURED},
+    {"a recall never completes, because a second-hand reader holds the object as evidence",
+     "publish a1 o0 green d plain; settle; share d1 o0 c; settle; hold c1 o0; recall a1 o0 id", CURED},
     {"a recall is called complete although the admin of a hidden group has unpinned a member that is off",
      "group a1 hidden-history; admit a1 b; admit a1 d; settle; publish b1 o0 green group plain; settle; recall b1 o0 id; "
      "crash d1 0; stop a2; settle; start a2; unpin a1 d; settle", CURED},
