@@ -349,6 +349,22 @@ static void test_file_crosses_a_hidden_group(void **state) {
     world_close(world);
 }
 
+#define GREEN_AT_MOST "version: 1\nagencies:\n  a: {label_max: \"TLP:GREEN\"}\n  b: {label_max: \"TLP:GREEN\"}\n"
+
+static void test_dropped_messages_leave_room_for_other_notices(void **state) {
+    struct world *world = *state = world_open(3, 61);
+    alone(world, A, 3);
+    world_must(world, A, "request send --to c --kind context --text Why");
+    for (unsigned i = 0; i < 20; i++) world_must(world, A, ASK);
+    world_must(world, A, "trust suspend c");
+    policy(world, A, GREEN_AT_MOST);
+    world_start(world, B);
+    world_run(world, MINUTE);
+    const char *status = world_must(world, A, "status --json");
+    assert_true(says(status, "no longer go to b") && says(status, "no longer go to c"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -363,6 +379,7 @@ int main(void) {
                                        world_test(test_attachment_ends_with_its_request),
                                        world_test(test_waiting_answer_is_erased),
                                        world_test(test_sibling_erases_what_waited),
-                                       world_test(test_parts_have_one_author)};
+                                       world_test(test_parts_have_one_author),
+                                       world_test(test_dropped_messages_leave_room_for_other_notices)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

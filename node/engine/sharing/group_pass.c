@@ -113,16 +113,15 @@ static size_t readers_find(struct passing *passing, const struct object_view *vi
     struct sharing *sharing = &passing->sharing;
     const struct group *group = passing->known->group;
     size_t count = 0;
+    sharing->leaving.for_group = true;
     for (size_t i = 0; i < group->roster.member_count; i++) {
         const struct roster_member *member = &group->roster.members[i];
         const uint8_t *id = member->agency_id;
-        struct policy_permission permission = {.object_id = sharing->item.id, .verified = true};
         if (old && !lacks_old(passing->known, member, view->head.arrived_ms)) continue;
         if (member->since_ms > passing->first_ms && group->roster.history != ROSTER_HISTORY_ALL) continue;
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || memcmp(id, sharing->author, AGENCY_ID_BYTES) == 0) continue;
         if (group_place(group, id) != ROSTER_MEMBER || roster_admin(&group->roster, id) >= 0) continue;
-        memcpy(permission.to, id, AGENCY_ID_BYTES);
-        if (!sharing_allowed(sharing, engine, id, &permission)) continue;
+        if (!leaving_allowed(engine, &sharing->leaving, id, &sharing->verdict, &sharing->cause)) continue;
         if (sharing->verdict.carriage == CARRIAGE_DIRECT) *carriage = CARRIAGE_DIRECT;
         memcpy(readers[count++], id, AGENCY_ID_BYTES);
     }
@@ -199,7 +198,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     /* Admins seal to the members themselves, and objects of non-members are not passed on. */
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;
     *sharing = (struct sharing){0};
-    enum err err = sharing_begin(sharing, &view);
+    enum err err = sharing_begin(sharing, engine, &view);
     const enum err unread = err == OK ? held_rivals(engine, sharing->item.id).err : OK; /* older ones may have to be taken back */
     if (unread != OK) {
         sharing_free(sharing);

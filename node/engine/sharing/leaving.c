@@ -2,6 +2,7 @@
 
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/policy/facts.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/exchange.h"
@@ -9,39 +10,38 @@
 
 #include <string.h>
 
-struct leaving {
-    const struct item *item; /* the statement, or the object in a share */
-    const struct share_facts *share;
-    struct marks marks;
-    struct verdict verdict;
-};
+bool leaving_allowed(struct engine *engine, const struct leaving_question *leaving, const uint8_t reader[static AGENCY_ID_BYTES],
+                     struct verdict *verdict, struct ledger_basis *cause) {
+    struct policy_permission permission = {.object_id = leaving->item->id, .verified = true};
+    struct policy_object object;
+    struct policy_facts facts;
+    struct marks marks = {0};
+    if (!policy_object_of(&object, &marks, leaving->item)) object.tlp = TLP_NONE; /* which is refused */
+    object.reply = leaving->reply;
+    policy_context_fill(&facts, engine, leaving->author ? POLICY_RESHARE : POLICY_PUBLISH, reader);
+    facts.reader.exception = leaving->exception;
+    if (leaving->author) {
+        object.foreign = true;
+        object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->arrived_ms);
+        policy_context_author(&facts, engine, leaving->author);
+        memcpy(permission.to, reader, AGENCY_ID_BYTES);
+        facts.context.permissions = &permission;
+        facts.context.permission_count =
+            leaving->for_group ? 1 : permission_facts(engine, &permission, 1, leaving->leaf, leaving->author, reader);
+    }
+    policy_decide(verdict, &object, &facts.reader, &facts.context);
+    if (!verdict->allow) return false;
+    ledger_basis_add(cause, NULL, verdict->rule);
+    ledger_clause_add(cause->clauses, verdict);
+    return true;
+}
+
+/* --- what has waited --- */
 
 static bool was_excepted(const struct ledger_basis *cause) {
     for (size_t i = 0; i < LEDGER_RULES_MAX; i++)
         if (strcmp(cause->rules[i], POLICY_RULE_EXCEPTION) == 0) return true;
     return false;
-}
-
-/* The author's group mark is the permission for the admin of a hidden group. */
-static bool is_for_group(const struct leaving *leaving) { return !leaving->share->permitted && leaving->marks.group.size > 0; }
-
-static void decide(struct engine *engine, struct leaving *leaving, const uint8_t *reader, bool exception) {
-    struct policy_permission permission = {.object_id = leaving->item->id, .verified = true};
-    struct policy_object object;
-    struct policy_facts facts;
-    if (!policy_object_of(&object, &leaving->marks, leaving->item)) object.tlp = TLP_NONE; /* which is refused */
-    object.foreign = leaving->share != NULL;
-    policy_context_fill(&facts, engine, leaving->share ? POLICY_RESHARE : POLICY_PUBLISH, reader);
-    facts.reader.exception = exception;
-    if (leaving->share) {
-        const struct proof_facts *proof = &leaving->share->object;
-        policy_context_author(&facts, engine, proof->entry.agency_id);
-        memcpy(permission.to, reader, AGENCY_ID_BYTES);
-        facts.context.permissions = &permission;
-        facts.context.permission_count =
-            is_for_group(leaving) ? 1 : permission_facts(engine, &permission, 1, proof->leaf, proof->entry.agency_id, reader);
-    }
-    policy_decide(&leaving->verdict, &object, &facts.reader, &facts.context);
 }
 
 /* Keys and rosters come by themselves. */
@@ -50,44 +50,48 @@ static bool may_pass(const struct verdict *refusal) {
 }
 
 /* A reader that does not get a correction, or a group's new version, loses the earlier ones. */
-static enum err older_take_back(struct engine *engine, const struct leaving *leaving, const uint8_t *reader) {
+static enum err older_take_back(struct engine *engine, const struct leaving_question *leaving, const uint8_t *reader) {
     const struct item *item = leaving->item;
-    if (!leaving->share || !(is_for_group(leaving) || corrections_is_one(item))) return OK;
+    if (!leaving->author || !(leaving->for_group || corrections_is_one(item))) return OK;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
-    reshare_take_back(engine, batch, leaving->share->object.entry.agency_id, item->id, item->modified_ms, reader);
+    reshare_take_back(engine, batch, leaving->author, item->id, item->modified_ms, reader);
     store_commit(engine->store, batch, 0);
     return OK;
 }
 
-/* The id of a request's message has the request's digits. */
+/* The notice has no id, so that those about one reader and rule are of one kind, of which the log takes only a few. */
 static enum err drop(struct engine *engine, const struct item *statement, const uint8_t *reader, const char *why) {
-    engine_notice(engine, "the message %.*s that waited is dropped, for it may no longer go to %s: %s", (int)statement->id.size,
-                  (const char *)statement->id.data, engine_agency_name(engine, reader), why);
+    engine_notice(engine, "a message (%.*s) that waited is dropped, for it may no longer go to %s: %s", (int)statement->type.size,
+                  (const char *)statement->type.data, engine_agency_name(engine, reader), why);
     return ERR_DENIED;
+}
+
+/* Puts the object in the place of its share. ERR_DENIED: its author has recalled it. ERR_BUSY: that cannot be read. */
+static enum err share_open(struct engine *engine, struct leaving_question *leaving, struct share_facts *share,
+                           struct item *object) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct marks marks;
+    if (share_read(share, object, leaving->item->text) != OK || marks_decode(&marks, object->marks) != OK) return ERR_DENIED;
+    const bool recalled = reshare_was_recalled(engine, share->object.entry.node_id, share->object.entry.seq, share->item_index);
+    leaving->item = object;
+    leaving->author = share->object.entry.agency_id;
+    leaving->arrived_ms = marks.group.size > 0 ? reshare_arrived_ms(engine, leaving->author, object) : 0;
+    leaving->leaf = share->object.leaf;
+    leaving->for_group = !share->permitted && marks.group.size > 0;
+    if (store_read_since(engine->store, reads) != OK) return ERR_BUSY;
+    return recalled ? ERR_DENIED : OK;
 }
 
 enum err leaving_judge(struct engine *engine, const struct item *statement, const uint8_t *reader,
                        const struct ledger_basis *queued, struct ledger_basis *cause) {
-    struct leaving leaving = {.item = statement};
+    struct leaving_question leaving = {.item = statement, .exception = was_excepted(queued)};
     struct share_facts share;
     struct item object;
+    struct verdict verdict;
     if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");
-    if (bytes_equal_text(statement->type, SHARE_TYPE)) {
-        const struct read_mark reads = store_read_mark(engine->store);
-        if (share_read(&share, &object, statement->text) != OK) return ERR_DENIED;
-        const bool recalled = reshare_was_recalled(engine, share.object.entry.node_id, share.object.entry.seq, share.item_index);
-        if (store_read_since(engine->store, reads) != OK) return ERR_BUSY;
-        if (recalled) return ERR_DENIED;
-        leaving.item = &object;
-        leaving.share = &share;
-    }
-    decide(engine, &leaving, reader, was_excepted(queued));
-    if (leaving.verdict.allow) {
-        ledger_basis_add(cause, NULL, leaving.verdict.rule);
-        ledger_clause_add(cause->clauses, &leaving.verdict);
-        return OK;
-    }
-    if (may_pass(&leaving.verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
-    return drop(engine, statement, reader, leaving.verdict.rule);
+    const enum err err = bytes_equal_text(statement->type, SHARE_TYPE) ? share_open(engine, &leaving, &share, &object) : OK;
+    if (err != OK || leaving_allowed(engine, &leaving, reader, &verdict, cause)) return err;
+    if (may_pass(&verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
+    return drop(engine, statement, reader, verdict.rule);
 }

@@ -1,6 +1,7 @@
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/recall/visibility.h"
@@ -360,6 +361,12 @@ static const struct held_version *copy_of(struct engine *engine, const uint8_t *
     return NULL;
 }
 
+uint64_t reshare_arrived_ms(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item) {
+    const struct held_version *source = copy_of(engine, author, item, false, 0);
+    struct object_view view;
+    return source && object_view_at(engine, &view, source->cursor) == OK ? view.head.arrived_ms : 0;
+}
+
 void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     const uint8_t *via = object->head->agency_id;
     const struct item *item = object->item;
@@ -399,13 +406,16 @@ enum err reshare_object_proof(struct engine *engine, const struct object_view *v
     return err == OK ? proof_read(facts, &proof) : err;
 }
 
-enum err sharing_begin(struct sharing *sharing, const struct object_view *view) {
+enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) {
     memcpy(sharing->author, view->author, AGENCY_ID_BYTES);
     buf_put(&sharing->encoded, view->encoded);
     enum err err = buf_result(&sharing->encoded);
     if (err == OK) err = item_decode(&sharing->item, bytes_of_buf(&sharing->encoded));
-    if (err == OK && !policy_object_of(&sharing->policy, &sharing->marks, &sharing->item)) err = ERR_FORMAT;
-    sharing->policy.foreign = true;
+    if (err == OK && marks_decode(&sharing->marks, sharing->item.marks) != OK) err = ERR_FORMAT;
+    sharing->leaving = (struct leaving_question){.item = &sharing->item,
+                                                 .exception = acting_of(engine)->exception,
+                                                 .author = sharing->author,
+                                                 .arrived_ms = view->head.arrived_ms};
     if (err == OK) ledger_basis_add(&sharing->cause, &sharing->item, NULL);
     /* The statement that wraps the re-shared object has no marks of its own, so give it an expiry: the end of the object's
        retention or of its validity, whichever comes first. */
@@ -419,21 +429,6 @@ void sharing_free(struct sharing *sharing) {
     buf_free(&sharing->proof);
 }
 
-bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8_t reader[static AGENCY_ID_BYTES],
-                     const struct policy_permission *permission) {
-    struct policy_facts facts;
-    policy_context_fill(&facts, engine, POLICY_RESHARE, reader);
-    policy_context_author(&facts, engine, sharing->author);
-    facts.context.permissions = permission;
-    facts.context.permission_count = permission != NULL;
-    policy_decide(&sharing->verdict, &sharing->policy, &facts.reader, &facts.context);
-    facts.context.permissions = NULL; /* do not keep the pointer: the permission belongs to the caller */
-    if (!sharing->verdict.allow) return false;
-    ledger_basis_add(&sharing->cause, NULL, sharing->verdict.rule);
-    ledger_clause_add(sharing->cause.clauses, &sharing->verdict);
-    return true;
-}
-
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) {
     const struct share share = {
@@ -445,7 +440,7 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
                                         .text = bytes_of_buf(&text),
                                         .agencies = readers,
                                         .agency_count = reader_count,
-                                        .tlp = sharing->policy.tlp,
+                                        .tlp = sharing->item.tlp,
                                         .carriage = carriage,
                                         .valid_until_ms = sharing->until_ms,
                                         .cause = &sharing->cause};
@@ -461,19 +456,18 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
 static enum err share_one(struct sharing *sharing, struct engine *engine, struct store_batch *batch,
                           const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
     const uint8_t *author = facts->entry.agency_id;
-    struct policy_permission permission;
     struct buf proof = {0};
     if (!engine_agency(engine, reader)) return ERR_UNKNOWN_AUTHOR;
     if (!sharing->again && passed(engine, facts, index, reader)) return ERR_EXISTS;
     enum err err = permission_proof(engine, &proof, facts->leaf, author, reader);
-    if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->policy.tlp, &sharing->marks)) {
+    if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->item.tlp, &sharing->marks)) {
         buf_clear(&proof);
         err = OK;
     }
     /* Look for a permission to re-share exactly this version of the object, by its hash: the id is not enough, because another
        author's object may have the same id. */
-    const bool permitted = permission_facts(engine, &permission, 1, facts->leaf, author, reader) > 0;
-    if (err == OK && !sharing_allowed(sharing, engine, reader, permitted ? &permission : NULL)) err = ERR_DENIED;
+    sharing->leaving.leaf = facts->leaf;
+    if (err == OK && !leaving_allowed(engine, &sharing->leaving, reader, &sharing->verdict, &sharing->cause)) err = ERR_DENIED;
     if (err == OK && batch) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);
     buf_free(&proof);
     return err;
@@ -486,8 +480,7 @@ static enum err view_share(struct engine *engine, struct store_batch *batch, con
     uint32_t index;
     if (agreements_of(engine)->awaited || lifetime_over_here(engine, &view->head, &view->item, engine_wall_ms(engine)))
         return ERR_DENIED;
-    enum err err = sharing_begin(&sharing, view);
-    sharing.policy.author_removed = groups_shut_out(engine, sharing.marks.group, view->author, view->head.arrived_ms);
+    enum err err = sharing_begin(&sharing, engine, view);
     if (err == OK && reshare_object_proof(engine, view, &sharing.proof, &facts, &index) != OK) err = ERR_CORRUPT;
     if (err == OK) err = share_one(&sharing, engine, batch, &facts, index, reader);
     sharing_free(&sharing);
@@ -579,8 +572,7 @@ enum err reshare_ask(struct engine *engine, struct client *client, const struct 
     if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine)))
         return server_refuse(client, ERR_NOT_FOUND, "the object's retention time here has passed: nobody may have it any more");
     sharing = (struct sharing){0};
-    err = sharing_begin(&sharing, &view);
-    sharing.policy.author_removed = groups_shut_out(engine, sharing.marks.group, view.author, view.head.arrived_ms);
+    err = sharing_begin(&sharing, engine, &view);
     if (err == OK) err = reshare_object_proof(engine, &view, &sharing.proof, &facts, &index);
     err = err == OK ? share_all(&sharing, engine, client, frame, &facts, index)
                     : server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));

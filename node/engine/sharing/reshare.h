@@ -7,7 +7,7 @@
 #include "gossip/records/proof.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/object.h"
-#include "node/engine/runtime/module.h"
+#include "node/engine/sharing/leaving.h"
 
 struct recall_place;
 
@@ -15,7 +15,7 @@ struct sharing {
     struct buf encoded; /* a copy of the object, because building its proof may invalidate pointers into the store's pages */
     struct item item;
     struct marks marks;
-    struct policy_object policy; /* the object's label and marks, in the form in which the policy checks them */
+    struct leaving_question leaving; /* the question for the policy; the caller sets `leaf` or `for_group` */
     uint8_t author[AGENCY_ID_BYTES];
     struct buf proof;
     uint64_t until_ms;         /* when the re-shared copy expires; 0: never */
@@ -25,11 +25,8 @@ struct sharing {
 };
 
 /* Prepares to pass the object on. `sharing` must be zeroed first. Call sharing_free even after an error. */
-enum err sharing_begin(struct sharing *sharing, const struct object_view *view) MUST_USE;
+enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) MUST_USE;
 void sharing_free(struct sharing *sharing);
-/* Does this node's policy allow sending the object to this reader, with this permission from its author (null: none)? */
-bool sharing_allowed(struct sharing *sharing, struct engine *engine, const uint8_t reader[static AGENCY_ID_BYTES],
-                     const struct policy_permission *permission);
 /* Sends these readers a share: the object with its proof, and the proof of the permission if there is one. */
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) MUST_USE;
@@ -42,6 +39,8 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
    policy are checked again. Views end. */
 enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                        const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* When this version of the author's object arrived here; 0: it is not stored. Views end. */
+uint64_t reshare_arrived_ms(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item);
 /* May this agency have passed on an object with this id? Reads no page. */
 bool reshare_any(struct engine *engine, struct bytes id);
 /* Appends the ids of the agencies to which this node passed on a version of the object from before `modified_ms` and no later

@@ -1,9 +1,9 @@
 /* The policy checks messages that contain free text (requests for information and their answers) and messages about an object. It
    treats them as objects with their own marks. */
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/policy/facts.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/leaving.h"
 #include "node/engine/sharing/topic.h"
 
 #include <string.h>
@@ -13,20 +13,12 @@ static struct verdict verdict;
 static uint8_t reader[AGENCY_ID_BYTES];
 
 static bool allowed(struct engine *engine, const struct topic_said *said, struct ledger_basis *cause) {
-    struct policy_facts facts;
-    struct marks marks;
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
-    struct policy_object object;
-    /* invalid marks: TLP_NONE makes the policy refuse the message */
-    if (!policy_object_of(&object, &marks, &item)) object.tlp = TLP_NONE;
-    object.reply = said->known_there;
+    const struct leaving_question leaving = {.item = &item, .exception = acting_of(engine)->exception, .reply = said->known_there};
     memcpy(reader, said->to, AGENCY_ID_BYTES);
-    policy_context_fill(&facts, engine, POLICY_PUBLISH, reader);
-    policy_decide(&verdict, &object, &facts.reader, &facts.context);
-    if (!verdict.allow) return false;
+    if (!leaving_allowed(engine, &leaving, reader, &verdict, cause)) return false;
     if (!said->known_there) acting_undeclared(engine, acting_without(engine, REQUEST_DISCLOSES));
-    ledger_basis_add(cause, &item, verdict.rule);
-    ledger_clause_add(cause->clauses, &verdict);
+    ledger_basis_add(cause, &item, NULL);
     return true;
 }
 
