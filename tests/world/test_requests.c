@@ -1,5 +1,8 @@
 /* Requests and alerts between officers: urgent ones come first, everybody knows who has received and who has seen one, and
    deadlines count from the receipt. */
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/sharing/request_preserve.h"
+#include "node/formats/json/document_map.h"
 #include "tests/world/police.h"
 
 #include <setjmp.h>
@@ -365,6 +368,20 @@ static void test_dropped_messages_leave_room_for_other_notices(void **state) {
     world_close(world);
 }
 
+/* The node names a request's marks even if there are none. Without them, no attachment may go. */
+static void test_unknown_marks_are_an_error(void **unused) {
+    (void)unused;
+    const struct invocation invocation = {.command = &cmd_request};
+    for (unsigned told = 0; told < 2; told++) {
+        struct attachments none = {0};
+        struct buf sent = {0};
+        document_map(&sent, KEY_IF(told, KEY("marks", "")), KEY("state", "draft"));
+        assert_int_equal(attachments_send(&invocation, &none, TLP_AMBER, bytes_of_buf(&sent)),
+                         told ? OUTCOME_SUCCESS : OUTCOME_INTERNAL);
+        buf_free(&sent);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -380,6 +397,7 @@ int main(void) {
                                        world_test(test_waiting_answer_is_erased),
                                        world_test(test_sibling_erases_what_waited),
                                        world_test(test_parts_have_one_author),
-                                       world_test(test_dropped_messages_leave_room_for_other_notices)};
+                                       world_test(test_dropped_messages_leave_room_for_other_notices),
+                                       world_test(test_unknown_marks_are_an_error)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

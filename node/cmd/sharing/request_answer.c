@@ -19,19 +19,26 @@ struct answered {
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
 };
 
+enum outcome request_marks_read(const struct invocation *invocation, struct bytes document, uint8_t room[static MARKS_BYTES_MAX],
+                                struct marks *out) {
+    const struct bytes digits = document_string(document, "marks");
+    const size_t size = digits.size / 2;
+    if (digits.data && size <= MARKS_BYTES_MAX && hex_decode(room, size, digits) && marks_decode(out, bytes_of(room, size)) == OK)
+        return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_INTERNAL, "the node's answer does not tell the request's markings");
+}
+
 static enum outcome answered_find(const struct invocation *invocation, struct answered *out) {
     struct buf document = {0};
     enum outcome outcome = client_fetch(
         invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
     if (outcome == OUTCOME_SUCCESS) {
         struct bytes name = document_string(bytes_of_buf(&document), "asker");
-        struct bytes digits = document_string(bytes_of_buf(&document), "marks");
-        size_t size = digits.size / 2;
-        bool good = name.size > 0 && name.size < sizeof out->asker && size <= sizeof out->encoded;
+        bool good = name.size > 0 && name.size < sizeof out->asker;
         if (!tlp_parse(&out->tlp, document_string(bytes_of_buf(&document), "tlp"))) out->tlp = TLP_AMBER;
         if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
-        if (!good || !hex_decode(out->encoded, size, digits) || marks_decode(&out->marks, bytes_of(out->encoded, size)) != OK)
-            outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
+        outcome = good ? request_marks_read(invocation, bytes_of_buf(&document), out->encoded, &out->marks)
+                       : command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
     }
     buf_free(&document);
     return outcome;

@@ -5,6 +5,7 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/ledger/standing_hold.h"
 #include "node/cmd/publish/own_object.h"
+#include "node/cmd/sharing/request_answer.h"
 #include "node/formats/json/document.h"
 #include "node/formats/text/when.h"
 
@@ -34,13 +35,9 @@ enum outcome request_options_read(const struct invocation *invocation, struct in
 
 enum outcome attachments_send(const struct invocation *invocation, struct attachments *files, enum tlp tlp, struct bytes sent) {
     struct audience_request request = {.tlp = tlp != TLP_NONE ? tlp : TLP_AMBER, .to = command_value(invocation, "to")};
-    const struct bytes digits = document_string(sent, "marks");
     uint8_t encoded[MARKS_BYTES_MAX];
     struct marks marks;
-    enum outcome outcome = OUTCOME_SUCCESS;
-    if (digits.size / 2 > sizeof encoded || !hex_decode(encoded, digits.size / 2, digits) ||
-        marks_decode(&marks, bytes_of(encoded, digits.size / 2)) != OK)
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
+    enum outcome outcome = request_marks_read(invocation, sent, encoded, &marks);
     for (uint32_t i = 0; i < files->count && outcome == OUTCOME_SUCCESS; i++)
         outcome =
             own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the attachment"},
