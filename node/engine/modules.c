@@ -55,6 +55,7 @@
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/traces.h"
+#include "node/engine/sharing/unsent.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/runtime/acting.h"
@@ -437,6 +438,7 @@ static const struct module list[] = {
      .withdrawn = lapses_withdrawn,
      .matters = lapses_matters},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
+    {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},
     {.name = "words about requests", .work = inquiry_words_pump},
     {.name = "trust", STATE(foreign_records), .load = foreign_records_load, .free = foreign_records_free, .matters = trust_matters},
     {.name = "introductions",

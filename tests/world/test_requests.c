@@ -382,6 +382,80 @@ static void test_unknown_marks_are_an_error(void **unused) {
     }
 }
 
+static void test_dropped_request_says_so(void **state) {
+    for (unsigned unpinned = 0; unpinned < 2; unpinned++) {
+        struct world *world = *state = world_open(3, 62 + unpinned);
+        alone(world, A, 3);
+        world_must(world, A, ASK);
+        assert_false(police_says(world, A, "request list --json", "\"dropped\""));
+        if (unpinned) world_must(world, A, "trust remove b");
+        if (!unpinned) policy(world, A, GREEN_AT_MOST);
+        world_start(world, C);
+        world_run(world, 5 * MINUTE);
+        const char *list = world_must(world, A, "request list --json");
+        assert_true(says(list, "\"dropped\":true") && says(list, "\"state\":\"draft\""));
+        assert_true(police_says(world, A, "request list", "NOT SENT"));
+        world_close(world);
+    }
+}
+
+/* A asks, and B is without a link afterwards. */
+static void asked_alone(struct world *world, size_t count, char id[static 64], const char *more) {
+    snprintf(id, 64, "%s", value_of(world_must(world, A, ASK "--json %s", more), "id"));
+    world_run(world, MINUTE);
+    alone(world, B, count);
+}
+
+static bool state_is(struct world *world, size_t node, const char *state) {
+    return strcmp(value_of(world_must(world, node, "request list --json"), "state"), state) == 0;
+}
+
+/* Words or a file, dropped by an erasure or by the policy. The file is too strict for it, but the request is not. */
+static void test_dropped_answer_leaves_the_request_open(void **state) {
+    for (unsigned variant = 0; variant < 4; variant++) {
+        const bool file = variant & 1, erased = variant & 2;
+        struct world *world = *state = world_open(2, 64 + variant);
+        const size_t sibling = police_sibling(world, B);
+        char id[64];
+        asked_alone(world, 3, id, file ? "--tlp green" : "");
+        if (file) world_must(world, B, "request answer %s '%s' --file --tlp amber", id, world_file(world, "Anna Beispiel", "Hers"));
+        if (!file) world_must(world, B, "request answer %s --text 'Anna Beispiel has it'", id);
+        assert_true(state_is(world, B, "answered"));
+        world_refused(world, B, "already", "request answer %s --none", id);
+        if (erased) world_must(world, B, "ledger erase 'Anna Beispiel' --reason wrong");
+        if (!erased) policy(world, B, GREEN_AT_MOST);
+        world_start(world, A);
+        world_start(world, sibling);
+        world_run(world, 5 * MINUTE);
+        for (size_t node = A; node <= sibling; node++) assert_true(state_is(world, node, "acknowledged"));
+        assert_true(police_says(world, B, "matter list", "asks for information"));
+        policy(world, B, "version: 1\n");
+        world_must(world, B, "request answer %s --none", id);
+        world_run(world, MINUTE);
+        for (size_t node = A; node <= sibling; node++) assert_true(state_is(world, node, "answered"));
+        world_close(world);
+    }
+}
+
+/* It outlasts a restart, follows its file at once, and wins against a cancellation that it crosses. */
+static void test_waiting_answer_counts(void **state) {
+    struct world *world = *state = world_open(2, 68);
+    char id[64];
+    asked_alone(world, 2, id, "");
+    world_must(world, B, "request answer %s %s --file", id, world_file(world, "letter.txt", "Hers"));
+    alone(world, B, 2);
+    assert_true(state_is(world, B, "answered") && police_says(world, B, "request list", "waits to be sent"));
+    assert_false(police_says(world, B, "matter list", "asks for information"));
+    world_stop(world, B);
+    world_start(world, A);
+    world_must(world, A, "request cancel %s", id);
+    world_start(world, B);
+    world_run(world, 20 * SECOND);
+    assert_true(has_file(world, A) && state_is(world, A, "answered") && state_is(world, B, "answered"));
+    assert_false(police_says(world, B, "request list", "waits to be sent"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -398,6 +472,9 @@ int main(void) {
                                        world_test(test_sibling_erases_what_waited),
                                        world_test(test_parts_have_one_author),
                                        world_test(test_dropped_messages_leave_room_for_other_notices),
-                                       world_test(test_unknown_marks_are_an_error)};
+                                       world_test(test_unknown_marks_are_an_error),
+                                       world_test(test_dropped_request_says_so),
+                                       world_test(test_dropped_answer_leaves_the_request_open),
+                                       world_test(test_waiting_answer_counts)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -111,6 +111,9 @@ static void state_cell(struct buf *out, struct bytes row, struct bytes document)
         buf_put_text(out, document_number(row, "seen_ms") ? "seen by a person" : "received");
     else
         buf_put(out, state);
+    if (document_flag(row, "dropped")) buf_put_text(out, ", NOT SENT");
+    if (document_flag(row, "waiting")) buf_put_text(out, ", waits to be sent");
+    if (document_flag(row, "waiting_unknown")) buf_put_text(out, ", the queue cannot be read");
     if (document_flag(row, "overdue")) buf_put_text(out, ", OVERDUE");
     if (document_flag(row, "late")) buf_put_text(out, ", late");
 }
@@ -139,6 +142,8 @@ static enum err one_words(struct buf *out, struct bytes document) {
     print_facts(out, document,
                 "attached, follows, days to preserve: period_days, preserved until (UTC): preserved_until_ms, wished until (UTC): "
                 "wished_until_ms");
+    if (document_flag(document, "dropped")) buf_put_text(out, "The request was dropped while it waited, and will NOT be sent.\n");
+    if (document_flag(document, "waiting")) buf_put_text(out, "This agency's last message about it waits to be sent.\n");
     if (document_count(document, "attached") > 0) buf_put_text(out, "`comity get ID --out FILE` saves an attachment.\n");
     const struct bytes about = document_string(document, "about");
     if (!bytes_equal_text(document_string(document, "direction"), "asked of us")) return buf_result(out);

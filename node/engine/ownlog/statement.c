@@ -195,9 +195,14 @@ static bool record_read(struct record *out, struct bytes bytes) {
     return !reader.cursor.failed;
 }
 
+/* False: it is damaged or too old. */
+static bool record_sendable(const struct engine *engine, struct record *out, struct bytes bytes) {
+    return record_read(out, bytes) && out->head.created_ms + STATEMENT_WAIT_MS >= engine_wall_ms(engine);
+}
+
 bool statement_record_item(struct engine *engine, struct bytes bytes, struct bytes *item, unsigned *needs) {
     struct record record;
-    if (!record_read(&record, bytes) || record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) return false;
+    if (!record_sendable(engine, &record, bytes)) return false;
     struct item decoded;
     if (record.head.version == ONLY_LINK && item_decode(&decoded, record.item) == OK && decoded.valid_until_ms != 0 &&
         decoded.valid_until_ms < engine_wall_ms(engine))
@@ -205,6 +210,16 @@ bool statement_record_item(struct engine *engine, struct bytes bytes, struct byt
     *item = record.item;
     *needs = record.head.needs;
     return true;
+}
+
+enum err statement_queued(const struct engine *engine, uint64_t number, struct buf *record, struct item *out) {
+    struct record queued;
+    char name[40];
+    record_name(name, number);
+    buf_clear(record);
+    const enum err err = store_meta(engine->store, name, record);
+    if (err != OK) return err;
+    return record_sendable(engine, &queued, bytes_of_buf(record)) && item_decode(out, queued.item) == OK ? OK : ERR_NOT_FOUND;
 }
 
 /* Resolves the audience. ERR_NOT_FOUND: none of the named agencies is pinned any more. ERR_NO_PREKEY: one of them cannot be sealed
@@ -241,7 +256,7 @@ static enum err readers_judge(struct engine *engine, struct record *record) {
     const struct bytes readers = record->head.readers;
     struct item item;
     size_t size = 0;
-    if (!discloses(record) || readers.size == 0) return OK;
+    if (readers.size == 0) return OK;
     if (item_decode(&item, record->item) != OK) return ERR_DENIED;
     const struct ledger_basis queued = record->cause;
     memset(record->cause.rules, 0, sizeof queued.rules);
@@ -268,9 +283,8 @@ static bool is_held_back(const struct engine *engine, const struct record *recor
 static bool record_put(struct engine *engine) {
     struct statements *waiting = statements_of(engine);
     struct record record;
-    if (!record_read(&record, bytes_of_buf(&waiting->record)) ||
-        record.head.created_ms + STATEMENT_WAIT_MS < engine_wall_ms(engine)) {
-        number_taken(waiting); /* damaged or too old: drop it */
+    if (!record_sendable(engine, &record, bytes_of_buf(&waiting->record))) {
+        number_taken(waiting);
         return true;
     }
     const enum err judged = is_held_back(engine, &record) ? ERR_BUSY : readers_judge(engine, &record);

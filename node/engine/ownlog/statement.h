@@ -98,6 +98,9 @@ bool statement_take_said(struct engine *engine, struct store_batch *batch, const
 bool statement_record_item(struct engine *engine, struct bytes record, struct bytes *item, unsigned *needs);
 enum err statement_again_publish(struct engine *engine, struct store_batch *batch, struct bytes record) MUST_USE;
 
+/* Reads the queued statement with this number; `record` holds it. ERR_NOT_FOUND: it has left the queue, or will never be sent. */
+enum err statement_queued(const struct engine *engine, uint64_t number, struct buf *record, struct item *out) MUST_USE;
+
 /* Removes the queued statements for which `takes` is true, and adds their number to *dropped. Call engine_settle before, and again
    when the batch is committed. Without a batch, `takes` only sees them. */
 typedef bool statement_takes_back(void *context, const struct item *item);

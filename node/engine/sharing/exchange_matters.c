@@ -6,6 +6,7 @@
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sharing_matters.h"
+#include "node/engine/sharing/unsent.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -146,6 +147,7 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
         if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms))
             permission_tell(engine, visitor, topic_records(engine, permissions)->rows[i].number, &asked);
     for (size_t i = 0; (i = topic_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        unsent_apply(engine, &row);
         if (!topic_open(inquiries, &row, visitor->now_ms)) continue;
         if (inquiry_row_preserved(&row))
             preserved_tell(engine, visitor, &row);

@@ -9,6 +9,7 @@
 #include "node/formats/markings/conditions.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/unsent.h"
 #include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
 
@@ -100,6 +101,8 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
     }
     bool cancelled = row.head.state == INQUIRY_CANCEL_SENT;
     if (!row.head.of_us || (!heard->first && !cancelled)) return;
+    /* An answer that crosses the cancellation counts, also while it waits. */
+    if (cancelled && unsent_apply(engine, &row) == OK && row.head.state != INQUIRY_CANCEL_SENT) return;
     struct inquiry_news news = {.state = cancelled ? INQUIRY_CANCELLED : INQUIRY_ACKNOWLEDGED};
     enum err err = inquiry_say(engine, batch, index, cancelled ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
     if (err != OK) engine_notice(engine, "a request of %s cannot be acknowledged: %s", other, err_text(err));
@@ -148,8 +151,21 @@ static const struct topic_message messages[] = {
     {INQUIRY_LONGER_TYPE, inquiry_term_schema, .says = TOPIC_ASKER, .take = longer_take},
     {0}};
 
+static void foreseen(const struct engine *engine, void *row) { unsent_apply(engine, row); }
+
+/* A draft stays at its node, for only that one knows whether it still waits. The others get the request from the log. */
+static bool plain(void *row) { return ((const struct inquiry_row *)row)->head.state != INQUIRY_DRAFT; }
+
+static bool copied(struct engine *engine, struct store_batch *batch, const void *held, void *row) {
+    (void)engine;
+    (void)batch;
+    (void)held;
+    return plain(row);
+}
+
 static void put(const struct engine *engine, struct buf *out, const void *from) {
-    const struct inquiry_row *row = from;
+    struct inquiry_row shown = *(const struct inquiry_row *)from, *row = &shown;
+    const enum err unsent = unsent_apply(engine, row);
     const struct inquiry *inquiry = &row->inquiry;
     const struct topic_state *state = &states[row->head.state];
     uint64_t now_ms = engine_wall_ms(engine), due_ms = inquiry_row_due_ms(row);
@@ -161,24 +177,27 @@ static void put(const struct engine *engine, struct buf *out, const void *from) 
     struct marks marks;
     const bool marked = row->marks.size > 0 && marks_decode(&marks, row->marks) == OK;
     if (marked) conditions_line(&conditions, &marks);
-    document_map(
-        out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)), KEY("asked_ms", inquiry->asked_ms),
-        KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)), KEY("changed_ms", row->head.at_ms),
-        KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))), KEY("deadline_ms", due_ms),
-        KEY_IF(row->delay.size > 0, KEY("delay", row->delay)), KEY("direction", row->head.of_us ? "asked of us" : "asked by us"),
-        KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
-        KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
-        KEY("legal_basis", inquiry->legal_basis),
-        KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
-               KEY("no_record", (bool)true)),
-        KEY("objects", row->objects), KEY("overdue", overdue),
-        KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
-        KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
-        KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
-        KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
-        KEY("state", overdue && !topic_open(&topic_inquiries, row, now_ms) ? "expired" : state->name), KEY("text", inquiry->text),
-        KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("urgency", inquiry_urgency_name(inquiry->urgency)),
-        KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
+    document_map(out, KEY("about", inquiry->about_text), KEY("agency", AGENCY(engine, row->head.other)),
+                 KEY("asked_ms", inquiry->asked_ms), KEY_IF(inquiry->attached.count > 0, KEY("attached", inquiry->attached)),
+                 KEY("changed_ms", row->head.at_ms), KEY_IF(marked, KEY("conditions", bytes_of_buf(&conditions))),
+                 KEY("deadline_ms", due_ms), KEY_IF(row->delay.size > 0, KEY("delay", row->delay)),
+                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"),
+                 KEY_IF(row->head.state == INQUIRY_DRAFT && unsent == ERR_NOT_FOUND, KEY("dropped", (bool)true)),
+                 KEY_IF(inquiry->follows.size > 0, KEY_HEX("follows", inquiry->follows.data, inquiry->follows.size)),
+                 KEY_HEX("id", inquiry->id, INQUIRY_ID_BYTES), KEY("kind", inquiry_kind_name(inquiry->kind)), KEY("late", late),
+                 KEY("legal_basis", inquiry->legal_basis),
+                 KEY_IF(answered && row->objects.count == 0 && bytes_equal_text(row->reason, INQUIRY_NO_RECORD),
+                        KEY("no_record", (bool)true)),
+                 KEY("objects", row->objects), KEY("overdue", overdue),
+                 KEY_IF(inquiry->period_ms > 0, KEY("period_days", (inquiry->period_ms + DAY_MS - 1) / DAY_MS)),
+                 KEY_IF(preserved, KEY("preserved_until_ms", due_ms)), KEY("purpose", inquiry->purpose), KEY("reason", row->reason),
+                 KEY_IF(row->received_ms != 0, KEY("received_ms", row->received_ms)),
+                 KEY_IF(row->seen_ms != 0, KEY("seen_ms", row->seen_ms)),
+                 KEY("state", overdue && !topic_open(&topic_inquiries, row, now_ms) ? "expired" : state->name),
+                 KEY("text", inquiry->text), KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))),
+                 KEY("urgency", inquiry_urgency_name(inquiry->urgency)), KEY_IF(unsent == OK, KEY("waiting", (bool)true)),
+                 KEY_IF(unsent != OK && unsent != ERR_NOT_FOUND, KEY("waiting_unknown", (bool)true)),
+                 KEY_IF(row->wished_ms > due_ms, KEY("wished_until_ms", row->wished_ms)));
     buf_free(&conditions);
 }
 
@@ -213,11 +232,14 @@ const struct topic topic_inquiries = {
     .late = late,
     .repeated = repeated,
     .running = running,
+    .plain = plain,
+    .copied = copied,
     .source = source_of,
     .words = offsetof(struct inquiry_row, reason),
     .ended = ended,
     .asked = {FRAME_ASK_REQUEST, VERB_REQUEST_LIST},
     .list = "requests",
+    .foreseen = foreseen,
     .put = put,
     .secrecy = secrecy_of,
 };
@@ -227,6 +249,7 @@ const struct topic topic_inquiries = {
 enum err inquiry_answer(const struct engine *engine, struct client *client, const struct frame *frame, size_t index) {
     struct inquiry_row row;
     if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
+    unsent_apply(engine, &row);
     const uint64_t kept_ms = inquiry_retention_ms(row.marks);
     const bool cut = row.until_ms != 0 && kept_ms != 0 && kept_ms < row.until_ms && !row.inquiry.movable;
     const bool attaches = !row.head.of_us && row.head.state == INQUIRY_DRAFT && row.inquiry.attached.count > 0;
@@ -254,7 +277,11 @@ enum err inquiry_named(struct engine *engine, struct client *client, struct byte
     struct id_choice choice = {.typed = id};
     bool good = id.size == 2 * INQUIRY_ID_BYTES && hex_decode(wanted.inquiry.id, INQUIRY_ID_BYTES, id);
     *at = good ? topic_find(engine, &topic_inquiries, &wanted, row) : begun_find(engine, client, &choice, row);
-    if (*at != SIZE_MAX && topic_shown(engine, client, &topic_inquiries, row)) return OK;
+    if (*at != SIZE_MAX && topic_shown(engine, client, &topic_inquiries, row)) {
+        const enum err err = unsent_apply(engine, row);
+        if (err == OK || err == ERR_NOT_FOUND) return OK;
+        return server_refuse(client, err, "the messages that wait to be sent cannot be read: %s", err_text(err));
+    }
     if (choice.count > 1) return id_choice_refuse(&choice, client, "requests");
     return server_refuse(client, ERR_NOT_FOUND, "no request of that id is known here; `comity request list` shows them");
 }
@@ -295,13 +322,17 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
                              "a request to preserve data is confirmed with `comity request preserve`, or refused");
     if (!topic_follows(&topic_inquiries, &row.head, ask->state))
         return server_refuse(client, ERR_DENIED, "that request is already in a later state");
+    if (unsent_objects_left(engine, ask->objects) == ERR_NOT_FOUND)
+        return server_refuse(client, ERR_DENIED, "the answer names an object that is not stored here: the request stays open");
     return inquiry_say_for(engine, client, frame, at, cancel ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
 }
 
 size_t inquiry_overdue(const struct engine *engine, uint64_t now_ms) {
     struct inquiry_row row;
     size_t count = 0;
-    for (size_t i = 0; (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++)
+    for (size_t i = 0; (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        unsent_apply(engine, &row);
         count += topic_overdue(&topic_inquiries, &row, now_ms);
+    }
     return count;
 }

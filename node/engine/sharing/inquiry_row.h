@@ -37,13 +37,13 @@ enum tlp inquiry_row_tlp(const struct inquiry_row *row);
 /* The label to store in a request's row. The default, TLP:AMBER, becomes TLP_NONE, so that a request without newer fields is stored
    as in the first release. */
 static inline enum tlp inquiry_tlp_kept(enum tlp tlp) { return tlp == TLP_AMBER ? TLP_NONE : tlp; }
-/* Finds the request for information with the id that a client gave, and returns its stored row and that row's index. After an
-   error, the error message for the client is set. */
+/* Finds the request for information with the id that a client gave, and returns its row as users see it (unsent.h) and that row's
+   index. After an error, the error message for the client is set. */
 enum err inquiry_named(struct engine *engine, struct client *client, struct bytes id, size_t *at, struct inquiry_row *row) MUST_USE;
 
 /* The following functions (inquiry_say.c) send the messages that follow a request for information, such as a change of its state or
    its cancellation. */
-/* Sends the other agency a follow-up message of this type about the stored request for information at `index`, at once. The
+/* Sends the other agency a follow-up message of this type about the stored request for information at `index`. The
    message's reason is free text, so the policy checks the message as if it had the request's marks. ERR_DENIED: the policy
    refuses. */
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type,

@@ -207,19 +207,26 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
 
 /* Sends a follow-up message about a request for information: a new state, a reason, a delay, or that a person has seen the request.
    The policy checks any free text under the request's marks, and that text is recalled with the request. A message without free
-   text needs no check, because it reveals nothing new to the other agency. */
+   text needs no check, because it reveals nothing new to the other agency. One with text or objects goes through the log, and may
+   be dropped while it waits for that, so it does not change the row here (unsent.h). */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
     struct marks marks;
     const bool words = news->reason.size > 0;
-    struct topic_said said = {.type = type, .message = news, .uuid = news->id, .over_link = !words, .marks = words ? &marks : NULL};
     struct inquiry_row row;
+    struct topic_said said = {.type = type,
+                              .message = news,
+                              .to = row.head.other,
+                              .uuid = news->id,
+                              .over_link = !words && news->objects.count == 0,
+                              .marks = words ? &marks : NULL};
     if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
     memcpy(news->id, row.inquiry.id, INQUIRY_ID_BYTES);
     news->at_ms = engine_wall_ms(engine);
     said.tlp = inquiry_row_tlp(&row);
     enum err err = words ? marks_of(&marks, &row) : OK;
-    if (err == OK) err = topic_answer(engine, batch, &topic_inquiries, index, &said);
+    if (err == OK)
+        err = said.over_link ? topic_answer(engine, batch, &topic_inquiries, index, &said) : topic_say(engine, batch, &said);
     buf_free(&said.encoded);
     return err;
 }

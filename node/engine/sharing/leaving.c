@@ -7,6 +7,7 @@
 #include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/reshare.h"
+#include "node/engine/sharing/unsent.h"
 
 #include <string.h>
 
@@ -89,6 +90,11 @@ enum err leaving_judge(struct engine *engine, const struct item *statement, cons
     struct share_facts share;
     struct item object;
     struct verdict verdict;
+    struct inquiry_news answer;
+    const bool answers = bytes_equal_text(statement->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&answer, statement->text);
+    const enum err left = answers ? unsent_objects_left(engine, answer.objects) : OK;
+    if (left != OK) return left == ERR_BUSY ? left : drop(engine, statement, reader, "one of its objects has not left");
+    if (queued->rules[0][0] == '\0') return OK; /* it discloses nothing */
     if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");
     const enum err err = bytes_equal_text(statement->type, SHARE_TYPE) ? share_open(engine, &leaving, &share, &object) : OK;
     if (err != OK || leaving_allowed(engine, &leaving, reader, &verdict, cause)) return err;

@@ -221,6 +221,21 @@ void topic_hear(struct engine *engine, struct store_batch *batch, const struct s
     exchange_kept(engine, seen->agency_id, err);
 }
 
+void topic_foresee(const struct engine *engine, const struct item *item, void *row) {
+    const struct topic *topic;
+    const struct topic_message *kind = message_of(item->type, &topic);
+    union topic_any text, after;
+    struct topic_heard heard = {.engine = engine,
+                                .kind = kind,
+                                .message = &text,
+                                .agency_id = engine->agency_id,
+                                .at_ms = engine_wall_ms(engine),
+                                .own = true};
+    if (!kind || schema_read(&text, kind->schema(), item->text) != OK) return;
+    memcpy(&after, row, topic->row()->bytes);
+    if (message_take(topic, &heard, &after) && comes_after(topic, &heard, row, &after)) memcpy(row, &after, topic->row()->bytes);
+}
+
 enum err topic_say(struct engine *engine, struct store_batch *batch, struct topic_said *said) {
     const struct topic *topic;
     struct ledger_basis cause = {0};
@@ -295,10 +310,12 @@ enum err topic_list(struct engine *engine, struct client *client, const struct f
     for (size_t i = 0; (i = topic_next(engine, topic, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         if (!topic_shown(engine, client, topic, &row)) continue;
         count++;
+        if (rows.values.size <= FRAME_BODY_BYTES_MAX - 128 * 1024) {
+            topic->put(engine, &rows.values, &row);
+            rows.count++;
+        }
+        if (topic->foreseen) topic->foreseen(engine, &row);
         overdue += topic_overdue(topic, &row, engine_wall_ms(engine));
-        if (rows.values.size > FRAME_BODY_BYTES_MAX - 128 * 1024) continue;
-        topic->put(engine, &rows.values, &row);
-        rows.count++;
     }
     reply(client, frame, KEY("count", count), KEY_IF(topic->deadline_ms != NULL, KEY("overdue", overdue)), KEY(topic->list, &rows));
     buf_free(&rows.values);

@@ -131,6 +131,8 @@ struct topic {
     } asked;
     /* name of the member that holds the array of rows in the reply when a client asks to list these rows */
     const char *list;
+    /* Applies the messages that wait to be sent to a copy of a stored row, for the list's count of overdue ones; may be null. */
+    void (*foreseen)(const struct engine *engine, void *row);
     /* writes one row into the answer to a client's list request */
     void (*put)(const struct engine *engine, struct buf *out, const void *row);
     /* who may see a row; null: only a login. May read pages. */
@@ -165,6 +167,8 @@ bool topic_open(const struct topic *topic, const void *row, uint64_t now_ms);
 bool topic_overdue(const struct topic *topic, const void *row, uint64_t now_ms);
 
 statement_handler topic_hear; /* handles a message of any topic */
+/* Changes a copy of a stored row as this agency's message about it will, once that is in the log. */
+void topic_foresee(const struct engine *engine, const struct item *item, void *row);
 /* A message that this agency is about to send to another agency as part of an exchange, such as a request for information. */
 struct topic_said {
     const char *type;    /* the message's type, such as "comity-request" */
