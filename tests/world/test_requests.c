@@ -456,6 +456,61 @@ static void test_waiting_answer_counts(void **state) {
     world_close(world);
 }
 
+static void answer_in_parts(struct world *world, const char *id) {
+    char words[600];
+    memset(words, 'x', sizeof words - 1);
+    words[sizeof words - 1] = 0;
+    world_must(world, B, "request answer %s --partly --text 'Utrecht %s'", id, words);
+    world_must(world, B, "request answer %s %s --file --linked-to " PERSON_ID(1), id, world_file(world, "letter.txt", "Hers"));
+}
+
+static bool has_answer(struct world *world, size_t node) {
+    return world_holds(world, node, "Utrecht") || world_holds(world, node, "artifact--") ||
+           world_holds(world, node, "letter.txt") || world_holds(world, node, "related-to");
+}
+
+/* At the asker, at the agency that has answered, and there while the answer waits. */
+static void test_erasure_takes_the_answer(void **state) {
+    for (unsigned variant = 0; variant < 3; variant++) {
+        const size_t eraser = variant == 0 ? A : B;
+        const bool waits = variant == 2;
+        struct world *world = *state = world_open(2, 70 + variant);
+        char id[64];
+        asked_alone(world, 2, id, "--about 'Anna Beispiel'");
+        if (!waits) world_start(world, A);
+        answer_in_parts(world, id);
+        world_run(world, MINUTE);
+        assert_true(waits || (has_file(world, A) && world_holds(world, A, "Utrecht")));
+        world_must(world, eraser, "ledger erase 'Anna Beispiel' --reason wrong");
+        world_start(world, A);
+        world_run(world, 5 * MINUTE);
+        assert_false(has_answer(world, A) || has_answer(world, eraser));
+        world_close(world);
+    }
+}
+
+/* A linked file, an answer's ordinary objects and the answer to another request stay. The link to the person goes. */
+static void test_erasure_spares_what_stands_alone(void **state) {
+    struct world *world = *state = world_open(2, 73);
+    char id[64], other[64];
+    snprintf(id, sizeof id, "%s", value_of(world_must(world, A, ASK "--about 'Anna Beispiel' --json"), "id"));
+    snprintf(other, sizeof other, "%s", value_of(world_must(world, A, ASK "--json"), "id"));
+    world_must(world, A, "publish %s --tlp amber --to b " GROUNDS,
+               police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
+    world_run(world, MINUTE);
+    world_must(world, B, "publish %s --file --linked-to " PERSON_ID(1) " --tlp amber --to a " GROUNDS,
+               world_file(world, "street.txt", "A street"));
+    world_must(world, B, "request answer %s %s --format list --tlp amber", id, world_file(world, "list", "evil.example"));
+    world_must(world, B, "request answer %s %s --file", other, world_file(world, "letter.txt", "His"));
+    world_run(world, MINUTE);
+    assert_true(world_holds(world, A, "related-to"));
+    world_must(world, A, "ledger erase 'Anna Beispiel' --reason wrong");
+    assert_false(world_holds(world, A, "related-to"));
+    assert_true(world_holds(world, A, "street.txt") && world_holds(world, A, "letter.txt") &&
+                world_finds(world, A, "evil.example"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -475,6 +530,8 @@ int main(void) {
                                        world_test(test_unknown_marks_are_an_error),
                                        world_test(test_dropped_request_says_so),
                                        world_test(test_dropped_answer_leaves_the_request_open),
-                                       world_test(test_waiting_answer_counts)};
+                                       world_test(test_waiting_answer_counts),
+                                       world_test(test_erasure_takes_the_answer),
+                                       world_test(test_erasure_spares_what_stands_alone)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -10,6 +10,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/json/document.h"
+#include "node/formats/stix/request_object.h"
 #include "node/formats/text/uuid.h"
 
 #include <assert.h>
@@ -74,8 +75,8 @@ static void link_put(struct json_out *json, const char *file_id, const char *oth
     json_out_object_end(json);
 }
 
-static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, struct bytes content,
-                       char id[static FILE_ID_BYTES]) {
+static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, const char *answers,
+                       struct bytes content, char id[static FILE_ID_BYTES]) {
     const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
     char ids[FILE_OBJECT_PARTS_MAX][64];
     const char *slash = strrchr(path, '/');
@@ -102,6 +103,7 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
     json_out_uint(&json, content.size);
     sha256_put(&json, content);
     if (about) json_out_keys(&json, KEY("x_comity_about", about));
+    if (answers) json_out_keys(&json, KEY(REQUEST_ANSWERED_KEY, answers));
     if (count == 1) {
         json_out_key(&json, "content_ref");
         json_out_text(&json, ids[0]);
@@ -118,7 +120,7 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
     json_out_object_end(&json);
 }
 
-enum outcome file_parts_read(const struct invocation *invocation, const char *path, struct buf *out,
+enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES]) {
     struct buf content = {0};
     const int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
@@ -137,7 +139,7 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
     else
-        bundle_put(invocation, out, path, bytes_of_buf(&content), id);
+        bundle_put(invocation, out, path, answers, bytes_of_buf(&content), id);
     if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
@@ -154,12 +156,12 @@ enum outcome file_parts_links_check(const struct invocation *invocation) {
     return OUTCOME_SUCCESS;
 }
 
-enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) {
+enum outcome file_parts_option(const struct invocation *invocation, const char *path, const char *answers, struct buf *out) {
     const bool file = command_has(invocation, "file");
     if (!file && (command_has(invocation, "about") || command_has(invocation, "linked-to")))
         return command_usage(invocation, "--about and --linked-to describe a photograph or document: give --file too");
     enum outcome outcome = file_parts_links_check(invocation);
-    if (outcome == OUTCOME_SUCCESS && file) outcome = file_parts_read(invocation, path, out, (char[FILE_ID_BYTES]){0});
+    if (outcome == OUTCOME_SUCCESS && file) outcome = file_parts_read(invocation, path, answers, out, (char[FILE_ID_BYTES]){0});
     if (outcome != OUTCOME_SUCCESS) buf_free(out);
     return outcome;
 }

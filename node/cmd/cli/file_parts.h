@@ -21,11 +21,12 @@ enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
 enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
 /* Appends a STIX bundle with the objects that represent the file at `path`, and gives the id of the one that names it. */
 #define FILE_ID_BYTES 64
-enum outcome file_parts_read(const struct invocation *invocation, const char *path, struct buf *out,
+enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES]) MUST_USE;
 /* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the
-   reason and appends nothing. */
-enum outcome file_parts_option(const struct invocation *invocation, const char *path, struct buf *out) MUST_USE;
+   reason and appends nothing. `answers`: the value of REQUEST_ANSWERED_KEY; null: the file stands alone. */
+enum outcome file_parts_option(const struct invocation *invocation, const char *path, const char *answers,
+                               struct buf *out) MUST_USE;
 /* Reassembles the file with this id, checks it, and writes it to `path`, readable only by the user. `from`: its author's name;
    null: any author. */
 enum outcome file_parts_save(const struct invocation *invocation, enum file_source source, const char *id, const char *from,

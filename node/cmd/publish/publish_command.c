@@ -78,7 +78,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = cover_check(invocation, &task.cover);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
     struct buf file = {0};
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, &file);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, NULL, &file);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     task.data = bytes_of_buf(&file);
     outcome = marking_talk_open(&talk, invocation);

@@ -8,12 +8,14 @@
 #include "node/cmd/publish/own_object.h"
 #include "node/control/requests_sharing.h"
 #include "node/formats/json/document.h"
+#include "node/formats/stix/request_object.h"
 
 #include <stdio.h>
 
 /* The request that is answered: who asked (it must be pinned here still, or nothing can be sealed to it), and under which marks. */
 struct answered {
     char asker[256];
+    char id[REQUEST_OBJECT_ID_BYTES]; /* as the answer's file or note names it */
     enum tlp tlp;
     struct marks marks;
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
@@ -34,7 +36,12 @@ static enum outcome answered_find(const struct invocation *invocation, struct an
         invocation, QUESTION(REQUEST, ask_numbered, VERB_REQUEST_ASKER, bytes_of_text(invocation->arguments[1])), &document);
     if (outcome == OUTCOME_SUCCESS) {
         struct bytes name = document_string(bytes_of_buf(&document), "asker");
-        bool good = name.size > 0 && name.size < sizeof out->asker;
+        uint8_t id[INQUIRY_ID_BYTES] = {0};
+        char uuid[UUID_CHARS + 1];
+        bool good = name.size > 0 && name.size < sizeof out->asker &&
+                    hex_decode(id, sizeof id, document_string(bytes_of_buf(&document), "id"));
+        request_object_uuid(uuid, id);
+        (void)snprintf(out->id, sizeof out->id, REQUEST_OBJECT_TYPE "--%s", uuid);
         if (!tlp_parse(&out->tlp, document_string(bytes_of_buf(&document), "tlp"))) out->tlp = TLP_AMBER;
         if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
         outcome = good ? request_marks_read(invocation, bytes_of_buf(&document), out->encoded, &out->marks)
@@ -73,14 +80,14 @@ static enum outcome records_collect(const struct invocation *invocation, struct 
     return outcome;
 }
 
-static enum outcome note_write(const struct invocation *invocation, struct buf *out, struct bytes words) {
+static enum outcome note_write(const struct invocation *invocation, struct buf *out, struct bytes words, const char *answers) {
     struct json_out json = json_out_of(out);
     char uuid[UUID_CHARS + 1];
     const uint64_t now_ms = clock_wall_ms();
     enum outcome outcome = own_object_id(invocation, words, now_ms, uuid);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     own_object_begin(&json, OWN_NOTE_TYPE, uuid, now_ms);
-    json_out_keys(&json, KEY("description", words));
+    json_out_keys(&json, KEY("description", words), KEY(REQUEST_ANSWERED_KEY, answers));
     json_out_object_end(&json);
     return out->failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
 }
@@ -114,14 +121,14 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request.tlp);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS) outcome = answered_find(invocation, &answered);
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, path ? path : "", &file);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, path ? path : "", answered.id, &file);
     const bool recorded = command_has(invocation, "record");
     /* The answer's text normally travels in the reply message, under the request's label and marks. If it is long, or the options
        give it a stricter label or any marks, it is published as an object instead. */
     const bool protected = outcome == OUTCOME_SUCCESS && (request.tlp > answered.tlp || !marks_empty(&marks));
     const bool worded = command_has(invocation, "text") || command_has(invocation, "none") || (!path && !recorded);
     if (outcome == OUTCOME_SUCCESS && worded && (protected || out->words.size > INQUIRY_WORD_BYTES_MAX)) {
-        outcome = note_write(invocation, &note, out->words);
+        outcome = note_write(invocation, &note, out->words, answered.id);
         out->words = bytes_of(NULL, 0);
     }
     if (outcome == OUTCOME_SUCCESS) {

@@ -26,7 +26,7 @@ enum outcome request_options_read(const struct invocation *invocation, struct in
     while (outcome == OUTCOME_SUCCESS && (path = command_value_at(invocation, "attach", files->count))) {
         if (files->count == INQUIRY_ATTACHED_MAX)
             return command_usage(invocation, "a request has at most %d attachments", INQUIRY_ATTACHED_MAX);
-        outcome = file_parts_read(invocation, path, &files->bundles[files->count++], id);
+        outcome = file_parts_read(invocation, path, NULL, &files->bundles[files->count++], id);
         if (outcome == OUTCOME_SUCCESS) pack_write_str(&files->ids, bytes_of_text(id));
     }
     inquiry->attached = (struct schema_list){files->count, bytes_of_buf(&files->ids)};

@@ -75,7 +75,7 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
                      const struct item *item) {
     if (!ledger_erase_covers(erasing->engine, erasing->asked.bound, head->node_id, head->seq, item)) return;
     ledger_id_add(&erasing->ids, item->id);
-    parts_add(&erasing->parts, erasing->engine, author, item);
+    parts_erased(&erasing->parts, erasing->engine, author, item);
     buf_put_u64(&erasing->found, cursor);
 }
 
@@ -108,7 +108,7 @@ static void named_find(struct erasing *erasing) {
         kept_head(erasing->engine, &head, &item);
         item_add(erasing, &head, cursor, head.agency_id, &item);
         if (share && object_view_at(erasing->engine, &view, cursor) == OK)
-            parts_add(&erasing->parts, erasing->engine, view.author, &view.item);
+            parts_erased(&erasing->parts, erasing->engine, view.author, &view.item);
     }
     erasing->err = store_read_since(erasing->engine->store, mark);
     buf_free(&words);
@@ -124,22 +124,33 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     erasing->err = walk_end(&walk);
 }
 
+/* Looks up the id that stands at *at in the list: as an id if `kind` is 0, otherwise as a reference. */
+static void part_find(struct erasing *erasing, const struct buf *ids, size_t *at, enum observable_kind kind) {
+    struct walk walk = {.engine = erasing->engine, .depth = WALK_UNVERIFIED};
+    struct object_view view;
+    struct pack_reader rest = pack_reader_of(bytes_of(ids->data + *at, ids->size - *at));
+    uint8_t copy[ITEM_ID_BYTES_MAX]; /* the list may move */
+    const struct bytes id = pack_read_str(&rest);
+    *at = ids->size - rest.cursor.left;
+    walk_find(&walk, (struct observable){kind, bytes_of(memcpy(copy, id.data, id.size), id.size)});
+    while (walk_next(&walk, &view))
+        if (parts_erase_takes(&erasing->parts, erasing->engine, view.author, &view.item))
+            item_add(erasing, &view.head, view.cursor, view.author, &view.item);
+    erasing->err = walk_end(&walk);
+}
+
 static void parts_find(struct erasing *erasing) {
-    const struct buf *ids = &erasing->parts.ids;
-    for (size_t at = 0; erasing->err == OK && !ids->failed && at < ids->size;) {
-        struct walk walk = {.engine = erasing->engine, .depth = WALK_UNVERIFIED};
-        struct object_view view;
-        struct pack_reader rest = pack_reader_of(bytes_of(ids->data + at, ids->size - at));
-        uint8_t copy[ITEM_ID_BYTES_MAX]; /* the list may move */
-        const struct bytes id = pack_read_str(&rest);
-        at = ids->size - rest.cursor.left;
-        walk_find(&walk, (struct observable){.value = bytes_of(memcpy(copy, id.data, id.size), id.size)});
-        while (walk_next(&walk, &view))
-            if (parts_have(&erasing->parts, (struct object_name){view.author, view.item.id}))
-                item_add(erasing, &view.head, view.cursor, view.author, &view.item);
-        erasing->err = walk_end(&walk);
+    const struct buf *ids = &erasing->parts.ids, *wholes = &erasing->parts.wholes;
+    for (size_t id_at = 0, whole_at = 0; erasing->err == OK;) {
+        if (ids->failed || wholes->failed)
+            erasing->err = ERR_MEMORY;
+        else if (id_at < ids->size)
+            part_find(erasing, ids, &id_at, 0);
+        else if (whole_at < wholes->size)
+            part_find(erasing, wholes, &whole_at, OBSERVABLE_TEXT);
+        else
+            break;
     }
-    if (erasing->err == OK) erasing->err = buf_result(ids);
 }
 
 /* --- their ends --- */
@@ -257,16 +268,15 @@ static void key_ensure(struct engine *engine) {
 
 static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8_t author[static AGENCY_ID_BYTES]) {
     kept_author(author, erasing->engine, item);
-    return parts_have(&erasing->parts, (struct object_name){author, item->id}) || waiting_tells(erasing, item);
+    return parts_erase_takes(&erasing->parts, erasing->engine, author, item) || waiting_tells(erasing, item);
 }
 
-/* A file stands behind its parts, so this is a pass of its own. */
+/* A whole may stand behind its parts, so this is a pass of its own. */
 static bool waiting_parts_add(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
     struct erasing *erasing = context;
     uint8_t author[AGENCY_ID_BYTES];
-    if (bytes_equal_text(item->type, "file") && waiting_goes(erasing, item, author))
-        parts_add(&erasing->parts, erasing->engine, author, item);
+    if (waiting_goes(erasing, item, author)) parts_erased(&erasing->parts, erasing->engine, author, item);
     return false;
 }
 
@@ -285,7 +295,7 @@ static bool waiting_erase(void *context, const struct item *item, const struct o
 static bool statement_parts_add(void *context, const struct item *item) {
     struct erasing *erasing = context;
     if (bytes_equal_text(item->type, INQUIRY_TYPE) && waiting_tells(erasing, item))
-        parts_add(&erasing->parts, erasing->engine, erasing->engine->agency_id, item);
+        parts_erased(&erasing->parts, erasing->engine, erasing->engine->agency_id, item);
     return false;
 }
 

@@ -1,15 +1,20 @@
 #include "node/engine/recall/parts.h"
 
 #include "gossip/statements/inquiry.h"
+#include "node/engine/objects/held.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/request_object.h"
+#include "node/formats/text/person.h"
+#include "node/formats/values/stixid.h"
 
-static uint64_t mark_of(const struct parts *parts, struct object_name name) {
-    uint8_t both[16];
-    put_be64(both, inflight_mark_of(&parts->names, bytes_of(name.author, AGENCY_ID_BYTES)));
-    put_be64(both + 8, inflight_mark_of(&parts->names, name.id));
-    return inflight_mark_of(&parts->names, bytes_of(both, sizeof both));
+static uint64_t mark_of(const struct inflight *set, struct object_name name, uint64_t modified_ms) {
+    uint8_t all[24];
+    put_be64(all, inflight_mark_of(set, bytes_of(name.author, AGENCY_ID_BYTES)));
+    put_be64(all + 8, inflight_mark_of(set, name.id));
+    put_be64(all + 16, modified_ms);
+    return inflight_mark_of(set, bytes_of(all, sizeof all));
 }
 
 void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *whole) {
@@ -25,9 +30,11 @@ void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&content));
     for (uint32_t i = 0; i < count; i++) {
         const struct object_name name = {author, pack_read_str(&ids)};
-        if (name.id.size == 0 || name.id.size > ITEM_ID_BYTES_MAX || !inflight_add(&parts->names, mark_of(parts, name))) continue;
+        if (name.id.size == 0 || name.id.size > ITEM_ID_BYTES_MAX ||
+            !inflight_add(&parts->names, mark_of(&parts->names, name, END_ALL)))
+            continue;
         pack_write_str(&parts->ids, name.id);
-        parts->ids.failed |= !inflight_has(&parts->names, mark_of(parts, name));
+        parts->ids.failed |= !inflight_has(&parts->names, mark_of(&parts->names, name, END_ALL));
         parts->count++;
     }
     parts->ids.failed |= content.failed;
@@ -35,10 +42,65 @@ void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[
 }
 
 bool parts_have(const struct parts *parts, struct object_name name) {
-    return parts->count > 0 && inflight_has(&parts->names, mark_of(parts, name));
+    return parts->count > 0 && inflight_has(&parts->names, mark_of(&parts->names, name, END_ALL));
+}
+
+/* --- parts that name their whole --- */
+
+/* False: it was there already. */
+static bool erased_add(struct parts *parts, uint64_t mark) {
+    const bool added = inflight_add(&parts->erased, mark);
+    parts->wholes.failed |= !inflight_has(&parts->erased, mark);
+    return added;
+}
+
+void parts_erased(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                  const struct item *whole) {
+    char room[REQUEST_OBJECT_ID_BYTES];
+    const struct bytes request = request_object_id(room, whole->id);
+    const struct object_name name = {author, request.size > 0 ? request : whole->id};
+    const bool file = bytes_equal_text(whole->type, "file") && jsonpick_exists(whole->text, FILE_OBJECT_PARTS_KEY);
+    parts_add(parts, engine, author, whole);
+    if (request.size == 0 && !file && !person_record_type(whole->type)) return;
+    if (parts->wholes.size == 0) random_bytes(&engine->random, parts->erased.key, sizeof parts->erased.key);
+    if (erased_add(parts, inflight_mark_of(&parts->erased, name.id))) pack_write_str(&parts->wholes, name.id);
+    erased_add(parts, mark_of(&parts->erased, name, file ? END_ALL : whole->modified_ms));
+}
+
+static bool id_is_erased(const struct parts *parts, struct bytes id) {
+    return inflight_has(&parts->erased, inflight_mark_of(&parts->erased, id));
+}
+
+/* A reference names no author and no version, so it outlasts the erasure if any record of that id does. */
+static bool person_is_erased(const struct parts *parts, struct engine *engine, struct bytes id) {
+    if (!person_record_type(stixid_type(id)) || !id_is_erased(parts, id)) return false;
+    const struct held_versions held = held_versions(engine, id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        const uint64_t mark = mark_of(&parts->erased, (struct object_name){each->author, id}, each->version.modified_ms);
+        if (each->current && !inflight_has(&parts->erased, mark)) return false;
+    }
+    return held.err == OK;
+}
+
+bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                       const struct item *item) {
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    if (parts_have(parts, (struct object_name){author, item->id})) return true;
+    if (parts->wholes.size == 0) return false;
+    if (!bytes_equal_text(item->type, "relationship")) {
+        const struct bytes request = jsonpick_string(item->text, REQUEST_ANSWERED_KEY, room, sizeof room);
+        return bytes_equal_text(stixid_type(request), REQUEST_OBJECT_TYPE) && id_is_erased(parts, request);
+    }
+    const struct object_name file = {author, jsonpick_string(item->text, "source_ref", room, sizeof room)};
+    if (!bytes_equal_text(stixid_type(file.id), "file") || !jsonpick_has(item->text, "relationship_type", "related-to"))
+        return false;
+    return inflight_has(&parts->erased, mark_of(&parts->erased, file, END_ALL)) ||
+           person_is_erased(parts, engine, jsonpick_string(item->text, "target_ref", room, sizeof room));
 }
 
 void parts_free(struct parts *parts) {
     buf_free(&parts->ids);
     inflight_free(&parts->names);
+    buf_free(&parts->wholes);
+    inflight_free(&parts->erased);
 }

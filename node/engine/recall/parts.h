@@ -1,5 +1,8 @@
 /* parts: what is recalled and erased together with an object: the content of a file, and the attachments and copy of a request.
-   Only objects of the same author count, or a partner could have anything erased by listing it. */
+   Only objects of the same author count, or a partner could have anything erased by listing it.
+
+   An erasure also takes what names the erased object as its own whole: the file or note that was made to answer a request, and the
+   relationship that ties a file to something, with that file or with the person. */
 #ifndef NODE_PARTS_H
 #define NODE_PARTS_H
 
@@ -11,10 +14,18 @@ struct parts {
     struct buf ids; /* MessagePack strings, once for each author */
     uint32_t count;
     struct inflight names;
+    struct buf wholes; /* MessagePack strings: ids under which the index may have references from further parts */
+    struct inflight erased;
 };
 
 void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *whole);
 bool parts_have(const struct parts *parts, struct object_name name);
+/* parts_add for a version that is erased. */
+void parts_erased(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                  const struct item *whole);
+/* Is the item listed as a part, or does it name a whole that is erased? Views of the store end; those of a walk stay. */
+bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                       const struct item *item);
 void parts_free(struct parts *parts);
 
 #endif

@@ -6,6 +6,8 @@
 
 #define REQUEST_OBJECT_TYPE     "x-comity-request"
 #define REQUEST_OBJECT_ID_BYTES (sizeof REQUEST_OBJECT_TYPE + 2 + UUID_CHARS)
+/* In a file or note that was made to answer a request: the id of the request's copy, whether or not one was sent. */
+#define REQUEST_ANSWERED_KEY "x_comity_answers"
 
 void request_object_uuid(char out[static UUID_CHARS + 1], const uint8_t request[static UUID_BYTES]);
 /* The copy's id, in `room`, from the id of the request's item; empty for any other id. */
