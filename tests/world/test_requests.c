@@ -511,6 +511,24 @@ static void test_erasure_spares_what_stands_alone(void **state) {
     world_close(world);
 }
 
+static void test_status_tells_of_a_held_attachment(void **state) {
+    struct world *world = *state = world_open(2, 74);
+    const size_t sibling = police_sibling(world, A);
+    char id[64], file[64], status[100];
+    attached_send(world, id, "");
+    world_run(world, MINUTE);
+    snprintf(file, sizeof file, "%.42s", strstr(world_must(world, B, "feed"), "file--"));
+    snprintf(status, sizeof status, "recall status %s", id);
+    world_must(world, B, "evidence hold %s --order 'court of Lyon 12'", file);
+    world_must(world, A, "recall %s --reason wrong", id);
+    world_run(world, 5 * MINUTE);
+    assert_true(police_says(world, A, status, "kept: court order") && police_says(world, sibling, status, "kept: court order"));
+    world_must(world, B, "evidence release %s --reason over", file);
+    world_run(world, 5 * MINUTE);
+    assert_false(police_says(world, A, status, "kept"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_time_runs_from_receipt),
                                        world_test(test_date_stays),
@@ -532,6 +550,7 @@ int main(void) {
                                        world_test(test_dropped_answer_leaves_the_request_open),
                                        world_test(test_waiting_answer_counts),
                                        world_test(test_erasure_takes_the_answer),
-                                       world_test(test_erasure_spares_what_stands_alone)};
+                                       world_test(test_erasure_spares_what_stands_alone),
+                                       world_test(test_status_tells_of_a_held_attachment)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

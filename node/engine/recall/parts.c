@@ -1,6 +1,7 @@
 #include "node/engine/recall/parts.h"
 
 #include "gossip/statements/inquiry.h"
+#include "node/engine/memory/memory.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
@@ -8,6 +9,8 @@
 #include "node/formats/stix/request_object.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/stixid.h"
+
+#include <string.h>
 
 static uint64_t mark_of(const struct inflight *set, struct object_name name, uint64_t modified_ms) {
     uint8_t all[24];
@@ -103,4 +106,32 @@ void parts_free(struct parts *parts) {
     inflight_free(&parts->names);
     buf_free(&parts->wholes);
     inflight_free(&parts->erased);
+}
+
+/* --- the parts of a request that has ended --- */
+
+/* The id of a request's copy is random, so its hash needs no key. */
+static struct bytes fact_key(uint8_t room[static HASH_BYTES], struct bytes copy) {
+    hash_of(room, "comity-fact-attached", copy, bytes_of(NULL, 0));
+    return bytes_of(room, 16);
+}
+
+enum err parts_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) {
+    char copy[REQUEST_OBJECT_ID_BYTES] = REQUEST_OBJECT_TYPE "--";
+    uint8_t room[HASH_BYTES];
+    if (request->attached.count == 0) return OK;
+    request_object_uuid(copy + strlen(copy), request->id);
+    const struct memory_fact fact = {
+        .kind = FACT_ATTACHED, .key = fact_key(room, bytes_of_text(copy)), .value = request->attached.values};
+    return memory_put(engine, batch, &fact);
+}
+
+enum err parts_remembered(const struct engine *engine, struct bytes id, struct buf *out) {
+    char text[REQUEST_OBJECT_ID_BYTES];
+    uint8_t room[HASH_BYTES];
+    const struct bytes copy = request_object_id(text, id);
+    if (copy.size == 0) return OK;
+    pack_write_str(out, copy);
+    const enum err err = memory_get(engine, FACT_ATTACHED, fact_key(room, copy), out);
+    return err == OK || err == ERR_NOT_FOUND ? buf_result(out) : err;
 }

@@ -9,6 +9,10 @@
 #include "node/engine/objects/ends.h"
 #include "node/engine/ownlog/inflight.h"
 
+#define FACT_ATTACHED 19 /* a hash of the id of an own request: the ids of its attachments. gossip/AGENCY.md 6.2 */
+
+struct inquiry;
+
 /* Zero-initialise. A part may have parts itself, so the list grows while it is worked off. */
 struct parts {
     struct buf ids; /* MessagePack strings, once for each author */
@@ -27,5 +31,10 @@ void parts_erased(struct parts *parts, struct engine *engine, const uint8_t auth
 bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                        const struct item *item);
 void parts_free(struct parts *parts);
+
+/* Call when an own request is accepted: its attachments must still be known when its text is gone. */
+enum err parts_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) MUST_USE;
+/* If it is the item id of an own request, appends the ids of its copy and attachments as MessagePack strings. */
+enum err parts_remembered(const struct engine *engine, struct bytes id, struct buf *out) MUST_USE;
 
 #endif

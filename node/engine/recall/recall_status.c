@@ -4,13 +4,13 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/recall/orders.h"
+#include "node/engine/recall/parts.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
-#include "node/formats/stix/request_object.h"
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/inherited.h"
@@ -98,6 +98,21 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
     return held.err != OK ? held.err : ends.err;
 }
 
+/* A request's copy and attachments are in other blocks, which have readers and receipts of their own. */
+static enum err parts_get(struct engine *engine, struct bytes id, struct object_recall *recall) {
+    struct buf parts = {0};
+    bool ended = false;
+    enum err err = parts_remembered(engine, id, &parts);
+    struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
+    while (err == OK && ids.cursor.left > 0) {
+        const struct bytes part = pack_read_str(&ids);
+        err = part.size > 0 ? object_recall_get(engine, part, recall) : ERR_CORRUPT;
+        if (err == OK) err = stored_await(engine, part, recall, &ended);
+    }
+    buf_free(&parts);
+    return err;
+}
+
 /* A sibling's recall under an earlier release has left an order, but no fact that leads from the id to its blocks. Any of that
    node's unfinished recalls may be the one. */
 static void ordered_put(struct status *status) {
@@ -127,11 +142,7 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     uint64_t last_ms = 0;
     enum err err = object_recall_get(engine, id, recall);
     if (err == OK) err = stored_await(engine, id, recall, &known);
-    /* A request's copy has other readers. */
-    char room[REQUEST_OBJECT_ID_BYTES];
-    const struct bytes copy = known ? request_object_id(room, id) : bytes_of(NULL, 0);
-    if (err == OK && copy.size > 0) err = object_recall_get(engine, copy, recall);
-    if (err == OK && copy.size > 0) err = stored_await(engine, copy, recall, &known);
+    if (err == OK && known) err = parts_get(engine, id, recall);
     for (size_t i = 0; err == OK && i < recall->count; i++) {
         const struct recalled_from *from = &recall->blocks[i];
         if (from->time_ms >= last_ms) status->reason = bytes_of_buf(&from->reason);
