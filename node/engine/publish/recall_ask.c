@@ -44,9 +44,10 @@ struct recalling {
     struct ask_recall *ask; /* a copy: the ids of the parts are added to it */
     uint32_t asked_count;   /* of the ids that the client gave */
     struct buf ids;
-    struct parts parts;
-    struct store_batch *batch; /* null in a dry run */
-    struct buf targets;        /* struct target */
+    struct parts parts, staying; /* of the versions that end, and of those that do not */
+    bool part;                   /* the object at hand is one: the cursors of the request do not choose among its versions */
+    struct store_batch *batch;   /* null in a dry run */
+    struct buf targets;          /* struct target */
     struct buf blocks;
     struct secrecy source; /* of all that is recalled: the reason may mention any of it */
     struct name {
@@ -77,7 +78,7 @@ static struct target target_of(struct recalling *recalling, const struct item *i
     struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
     kept_author(target.author, recalling->engine, item);
-    if (!alone || cursor == 0) parts_add(&recalling->parts, recalling->engine, target.author, item);
+    parts_add(&recalling->parts, recalling->engine, target.author, item);
     if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
     secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
     return target;
@@ -158,11 +159,12 @@ static enum err waiting_find(struct recalling *recalling, struct store_batch *ba
 /* --- what is stored --- */
 
 /* Does the request include this version? A request without cursors includes every version. */
-static bool chosen(const struct ask_recall *ask, uint64_t cursor) {
+static bool chosen(const struct recalling *recalling, uint64_t cursor) {
+    const struct ask_recall *ask = recalling->ask;
     struct pack_reader reader = pack_reader_of(ask->cursors.values);
     for (uint32_t i = 0; i < ask->cursors.count; i++)
         if (pack_read_uint(&reader) == cursor) return true;
-    return !by_cursors(ask);
+    return recalling->part || !by_cursors(ask);
 }
 
 /* Can this node recall what that node of its agency published, or have it recalled? */
@@ -189,7 +191,7 @@ static uint64_t staying_ms(const struct recalling *recalling, struct held_versio
         if (!each->shown || each->version.passed_on || memcmp(each->author, author, AGENCY_ID_BYTES) != 0) continue;
         const bool read = store_item(engine->store, each->cursor, &head, &item, &encoded) == OK;
         if (read && statement_is(item.type) && !bytes_equal_text(item.type, INQUIRY_TYPE)) continue;
-        if (!read || !principal_sees(&recalling->client->principal, &item) || !chosen(recalling->ask, each->cursor))
+        if (!read || !principal_sees(&recalling->client->principal, &item) || !chosen(recalling, each->cursor))
             return each->version.modified_ms;
     }
     return END_ALL;
@@ -215,7 +217,10 @@ static struct versions_found author_add(struct recalling *recalling, struct held
         const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
         const bool seen = principal_sees(&recalling->client->principal, &item);
         found.hidden = found.hidden || (ours && !seen);
-        if (!seen || !chosen(recalling->ask, each->cursor)) continue;
+        if (!seen || !chosen(recalling, each->cursor)) {
+            if (ours && each->shown) parts_add(&recalling->staying, engine, engine->agency_id, &item);
+            continue;
+        }
         if (!here && !(ours && answers_for(engine, each->node_id))) {
             found.foreign = each->author;
             continue;
@@ -292,8 +297,7 @@ static struct versions_found hidden_add(struct recalling *recalling, struct byte
     return found;
 }
 
-/* A `part` may be gone already. */
-static enum err object_add(struct recalling *recalling, struct bytes id, bool part) {
+static enum err object_add(struct recalling *recalling, struct bytes id) {
     struct engine *engine = recalling->engine;
     struct client *client = recalling->client;
     const bool value = stixid_type(id).size == 0 && is_general(recalling->ask) && list_rows_of(engine)->count > 0;
@@ -317,7 +321,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id, bool pa
         recall_asked_of(client)->objects++;
         return OK;
     }
-    if (part) return OK;
+    if (recalling->part) return OK; /* it may be gone already */
     if (found.foreign && memcmp(found.foreign, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(
             client, ERR_DENIED,
@@ -366,21 +370,25 @@ static enum err targets_find(struct recalling *recalling) {
     enum err err = recalling->names ? waiting_find(recalling, NULL) : ERR_MEMORY;
     if (err != OK)
         return server_refuse(recalling->client, err, "the outbox cannot be read: %s; nothing was recalled", err_text(err));
-    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++)
-        err = object_add(recalling, pack_read_str(&ids), i >= recalling->asked_count);
+    for (uint32_t i = 0; err == OK && i < recalling->ask->ids.count; i++) {
+        recalling->part = i >= recalling->asked_count;
+        err = object_add(recalling, pack_read_str(&ids));
+    }
+    if (err == OK) err = buf_result(&recalling->staying.ids);
     return err == OK ? buf_result(&recalling->targets) : err;
 }
 
-/* Adds the parts that the request does not name yet. False: there are none. */
+/* Adds the parts that the request does not name yet, and that no staying version needs. False: there are none. */
 static bool parts_name(struct recalling *recalling) {
     struct schema_list *ids = &recalling->ask->ids;
     struct pack_reader parts = pack_reader_of(bytes_of_buf(&recalling->parts.ids));
     uint32_t added = 0;
-    if (recalling->parts.count == 0 || by_cursors(recalling->ask)) return false;
+    if (recalling->parts.count == 0) return false;
     if (recalling->ids.size == 0) buf_put(&recalling->ids, ids->values);
     for (uint32_t i = 0; i < recalling->parts.count; i++) {
         const struct bytes id = pack_read_str(&parts);
-        if (name_find(recalling, id)) continue;
+        if (name_find(recalling, id) || parts_have(&recalling->staying, (struct object_name){recalling->engine->agency_id, id}))
+            continue;
         pack_write_str(&recalling->ids, id);
         added++;
     }
@@ -466,6 +474,7 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     buf_free(&recalling.targets);
     buf_free(&recalling.ids);
     parts_free(&recalling.parts);
+    parts_free(&recalling.staying);
     free(recalling.names);
     if (recalling.batch) {
         store_commit(engine->store, recalling.batch, 0);
