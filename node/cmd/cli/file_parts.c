@@ -4,6 +4,7 @@
 #include "node/base/clock.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/private_file.h"
+#include "node/cmd/cli/recall_notice.h"
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
@@ -249,8 +250,9 @@ static enum outcome file_find(struct joining *joining, const char *id) {
         outcome = file_parts_ids(joining->client, FILE_EVIDENCE, bytes_of_text(id), &held, &count);
     buf_free(&held);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    if (count == 0 || joining->author[0])
-        return command_fail(joining->client->invocation, OUTCOME_NOT_FOUND, "%s is not a file stored here", id);
+    if (joining->found)
+        return command_fail(joining->client->invocation, OUTCOME_NOT_FOUND, "%s is not a file that was published with --file", id);
+    if (count == 0 || joining->author[0]) return recall_notice_unreadable(joining->client->invocation, id);
     return command_fail(joining->client->invocation, OUTCOME_NOT_FOUND,
                         "this file is only kept as evidence: `comity evidence export %s --out FILE` writes it", id);
 }
@@ -267,7 +269,8 @@ enum outcome file_parts_save(const struct invocation *invocation, enum file_sour
     for (uint32_t i = 0; i < joining.file.count && outcome == OUTCOME_SUCCESS; i++) {
         outcome = object_ask(&joining, pack_read_str(&ids));
         if (outcome == OUTCOME_SUCCESS && !joining.found)
-            outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "part %u of %u of %s has not arrived yet, or was recalled", i + 1,
+            outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
+                                   "part %u of %u of %s has not arrived yet, was recalled, or is not readable here", i + 1,
                                    joining.file.count, id);
     }
     if (outcome == OUTCOME_SUCCESS) outcome = whole(invocation, &joining, id);

@@ -27,3 +27,12 @@ void recall_notice_put(struct buf *out, const struct invocation *invocation, con
     }
     buf_free(&document);
 }
+
+enum outcome recall_notice_unreadable(const struct invocation *invocation, const char *id) {
+    struct buf notice = {0};
+    recall_notice_put(&notice, invocation, id);
+    const enum outcome outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object with the id %s is readable here%.*s", id,
+                                              (int)notice.size, (const char *)notice.data);
+    buf_free(&notice);
+    return outcome;
+}

@@ -89,13 +89,7 @@ static enum outcome get_run(const struct invocation *invocation) {
     uint64_t count = 0;
     const struct ask_get ask = {asked_text(invocation->arguments[0]), asked_text(command_value(invocation, "from"))};
     enum outcome outcome = client_objects(invocation, QUESTION_OF(GET, ask_get, &ask), get_words, &count, 1);
-    if (outcome != OUTCOME_SUCCESS || count > 0) return outcome;
-    struct buf notice = {0};
-    recall_notice_put(&notice, invocation, invocation->arguments[0]);
-    outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object with the id %s is readable here%.*s", invocation->arguments[0],
-                           (int)notice.size, (const char *)notice.data);
-    buf_free(&notice);
-    return outcome;
+    return outcome != OUTCOME_SUCCESS || count > 0 ? outcome : recall_notice_unreadable(invocation, invocation->arguments[0]);
 }
 
 static const struct command_option feed_options[] = {
