@@ -48,6 +48,11 @@ static bool step_start(struct run *run, const struct step *step) {
     return true;
 }
 
+static bool step_replace(struct run *run, const struct step *step) {
+    if (run->places[step->slot].lost) files_restoring(run, step->slot);
+    return step_restore(run, step);
+}
+
 static bool step_line(struct run *run, const struct step *step) {
     size_t one = run->places[step->slot].node, other = run->places[step->other].node;
     if (!HAS(run->model.living, step->slot) || !HAS(run->model.living, step->other)) return false;
@@ -72,6 +77,7 @@ static bool step_time(struct run *run, const struct step *step) {
     for (unsigned object = 0; object < OBJECTS; object++)
         for (unsigned slot = 0; slot < SLOTS && run->model.objects[object].count > 0; slot++)
             if (run->model.objects[object].author == agency_of(slot)) check_recall_status(run, slot, object, false);
+    files_settled(run);
     return true;
 }
 
@@ -105,8 +111,8 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_BACKUP] = step_backup,
     [STEP_BACKUP_ANEW] = step_backup,
     [STEP_LOSE] = step_lose,
-    [STEP_RESTORE] = step_restore,
-    [STEP_RESTORE_ALONE] = step_restore,
+    [STEP_RESTORE] = step_replace,
+    [STEP_RESTORE_ALONE] = step_replace,
     [STEP_RELOAD] = step_reload,
     [STEP_STOP] = step_down,
     [STEP_CRASH] = step_down,
@@ -129,6 +135,10 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_MEND] = step_mend,
     [STEP_EDITION] = step_edition,
     [STEP_UNLIST] = step_unlist,
+    [STEP_FILE] = step_file,
+    [STEP_RECALL_FILE] = step_recall_file,
+    [STEP_ERASE_FILE] = step_erase_file,
+    [STEP_SHARE_FILE] = step_share_file,
 };
 
 static void announce(const struct run *run, const struct step *step) {
@@ -168,6 +178,7 @@ static void judge(struct run *run) {
         if (round > 0) linger(run);
         announce(run, NULL);
         check_at_rest(run);
+        files_check(run);
         const unsigned written = outcome->faults || HAS(run->ignored, FAULT_RESTLESS) ? 0 : idle_hour(run);
         if (written)
             run_fault(run, FAULT_RESTLESS, "%u blocks or recalls in an idle hour, lastly %s", written, stored_last_written(run));
@@ -189,7 +200,7 @@ void run_history(struct run *run, const struct history *history) {
         run->outcome->skipped[i] = !(run->twin ? twin_step : run_step)(run, history->steps[i]);
     run_calm(run);
     for (unsigned slot = 0; slot < SLOTS; slot++)
-        if (step_restore(run, &(struct step){.slot = slot})) run_calm(run);
+        if (step_replace(run, &(struct step){.slot = slot})) run_calm(run);
     judge(run);
     twin_compare(run);
     lists_check(run);

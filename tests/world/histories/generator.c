@@ -268,6 +268,12 @@ static void group_begin(struct generator *g) {
     (void)now(g, STEP_SETTLE, 0);
 }
 
+static void insert(struct history *history, size_t at, struct step step) {
+    if (history->count == STEPS_MAX) return;
+    for (size_t i = history->count++; i > at; i--) history->steps[i] = history->steps[i - 1];
+    history->steps[at] = step;
+}
+
 /* Lists have values of their own, so their steps are mixed into a finished history. */
 static void editions_mix(struct generator *g) {
     struct history *history = g->history;
@@ -278,9 +284,40 @@ static void editions_mix(struct generator *g) {
             step.how = ONE_OF(g, HOW_FIRST, HOW_FIRST, HOW_NEWEST, HOW_SELF);
             step.to = (1 + below(g, BIT(AGENCIES - 1) - 1)) << 1;
         }
-        const size_t at = below(g, (unsigned)history->count + 1);
-        for (size_t i = history->count++; i > at; i--) history->steps[i] = history->steps[i - 1];
-        history->steps[at] = step;
+        insert(history, below(g, (unsigned)history->count + 1), step);
+    }
+}
+
+/* What becomes of the file that this step publishes. */
+static struct step file_act(struct generator *g, const struct step *file) {
+    const unsigned author = agency_of(file->slot), reader = member_of(g, file->to), dice = below(g, 100);
+    const bool passes = file->label == GREEN && dice >= 60;
+    struct step step = {.kind = passes      ? STEP_SHARE_FILE
+                                : dice < 30 ? STEP_RECALL_FILE
+                                            : STEP_ERASE_FILE,
+                        .objects = file->objects};
+    step.slot = node_of(g, dice < 45 ? author : passes || chance(g, 70) ? reader : other_than(g, BIT(author)));
+    if (step.kind == STEP_RECALL_FILE) step.how = ONE_OF(g, HOW_ID, HOW_VALUE);
+    if (passes) step.whom = other_than(g, BIT(author) | BIT(reader));
+    return step;
+}
+
+/* So are those of files. Each act follows the one before, often at once. */
+static void files_mix(struct generator *g) {
+    struct history *history = g->history;
+    for (unsigned number = 0, count = chance(g, 25) ? FILES : 0; number < count; number++) {
+        struct step file = {.kind = STEP_FILE, .slot = node_of(g, ONE_OF(g, 0, 0, 1, 2)), .objects = BIT(number)};
+        file.to = BIT(other_than(g, BIT(agency_of(file.slot))));
+        file.to |= below(g, TO_ALL) & ~BIT(agency_of(file.slot));
+        file.label = ONE_OF(g, GREEN, GREEN, AMBER, RED);
+        file.how = ONE_OF(g, HOW_PLAIN, HOW_PARTS);
+        size_t at = below(g, (unsigned)history->count);
+        insert(history, at++, file);
+        for (unsigned left = below(g, 4); left > 0 && at <= history->count; left--) {
+            const unsigned room = (unsigned)(history->count - at) + 1;
+            at += below(g, chance(g, 40) && room > 3 ? 3 : room);
+            insert(history, at++, file_act(g, &file));
+        }
     }
 }
 
@@ -309,4 +346,5 @@ void history_generate(struct history *history, uint64_t seed) {
         if (pause >= 80) now(g, STEP_WAIT, 0)->number = ms;
     }
     editions_mix(g);
+    files_mix(g);
 }

@@ -28,7 +28,8 @@
     X(SIBLINGS, "siblings-differ")                                                                                                 \
     X(TWINS, "twins-differ")                                                                                                       \
     X(VERIFY, "verify-fails")                                                                                                      \
-    X(RESIDUE, "residue") /* an erased or recalled value is still stored */                                                        \
+    X(RESIDUE, "residue")  /* an erased or recalled value is still stored */                                                       \
+    X(APART, "file-apart") /* a file without its content, or the other way round */                                                \
     X(EVIDENCE, "evidence-lost")                                                                                                   \
     X(ALONE, "one-person") /* did what needs two */                                                                                \
     X(LOOT, "thief-admitted")                                                                                                      \

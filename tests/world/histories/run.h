@@ -56,6 +56,28 @@ struct lists_model {
     bool raced;        /* a recall may have missed an edition, or the other way round */
 };
 
+struct filed {
+    unsigned parts; /* 0: it is not published */
+    unsigned author, label;
+    unsigned to, shared; /* agencies: the author and those that it named; those to which a reader may have passed it on */
+    unsigned torn;       /* those for which it could not pass on all parts */
+    unsigned slots;      /* the nodes that the sender knew */
+    size_t sent;         /* a fact */
+    uint64_t sent_ms;
+    char hash[65], id[ID_TEXT]; /* the id is empty until a node has shown it */
+    bool doubled;               /* the command was repeated, so there may be two */
+    bool recalled;
+    bool ended_waiting; /* it may have ended in an outbox that a backup has */
+    bool lost;          /* its author may have lost it with an only node */
+    struct file_claim {
+        enum end ended;
+        size_t fact;    /* of that end */
+        bool by_reader; /* the end is this reader's own erasure */
+        enum exemption unsure;
+    } claims[AGENCIES];
+    const struct world_node *shown_by[SLOTS]; /* the slot's last node that has shown it */
+};
+
 struct run {
     bool twin;
     const struct outcome *calm; /* for the second of two twins: how the first has ended */
@@ -66,6 +88,7 @@ struct run {
     struct world *world;
     struct model model;
     struct lists_model lists;
+    struct filed files[FILES];
     struct place places[SLOTS];
     char ids[OBJECTS][ID_TEXT];   /* that of a list's value is empty until a node has shown it */
     unsigned held;                /* objects under an evidence hold somewhere */
@@ -137,6 +160,12 @@ step_function step_edition, step_unlist;
 void lists_check(struct run *run);                   /* at rest; it publishes */
 void lists_restored(struct run *run, unsigned slot); /* call when an agency's only node is */
 
+/* --- files.c --- */
+step_function step_file, step_recall_file, step_erase_file, step_share_file;
+void files_restoring(struct run *run, unsigned slot); /* call before a lost node is restored */
+void files_settled(struct run *run);
+void files_check(struct run *run); /* at rest */
+
 /* --- guards.c --- */
 step_function step_suspend, step_two_persons, step_agree, step_terminate, step_plant;
 /* Like mesh_ask, for a command that `two_persons` holds back. A second person then confirms it. */
@@ -173,6 +202,8 @@ unsigned stored_writings(const struct run *run);
 const char *stored_last_written(const struct run *run); /* the type of the newest item, and its node */
 /* Counts the blocks of the agency's revoked nodes that still stand, and whose payload no node has. */
 unsigned stored_nowhere(const struct run *run, unsigned agency);
+/* The row or page in which the node has this text; null: in none. Valid until the next call. */
+const char *stored_where(struct run *run, unsigned slot, const char *text);
 void residue_note(struct run *run, unsigned object); /* before the step that takes a value back */
 void residue_check(struct run *run, unsigned slot, unsigned object);
 

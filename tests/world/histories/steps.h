@@ -12,6 +12,7 @@
 
 #define AGENCIES  4
 #define OBJECTS   7
+#define FILES     2
 #define STEPS_MAX 128
 
 /* A slot is a node's place in its agency: a restored node takes the slot of the lost one. Steps add a3 and b2. */
@@ -39,6 +40,10 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(AGAIN_TO, "again-to", "nw")                                                                                                  \
     X(EDITION, "edition", "noth") /* of the list "first" or "newest", or of one for "self" */                                      \
     X(UNLIST, "unlist", "no")     /* a recall of one of their values */                                                            \
+    X(FILE, "file", "nolth")      /* publishes the file with this number, which is below FILES */                                  \
+    X(RECALL_FILE, "recall-file", "noh")                                                                                           \
+    X(ERASE_FILE, "erase-file", "no")                                                                                              \
+    X(SHARE_FILE, "share-file", "now")                                                                                             \
     X(GROUP, "group", "nh")                                                                                                        \
     X(ADMIT, "admit", "nw")                                                                                                        \
     X(REMOVE, "remove", "nw")                                                                                                      \
@@ -95,7 +100,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(SOME, "some") /* every other page */                                                                                         \
     X(INDEX, "index")                                                                                                              \
     X(EMPTY, "empty")                                                                                                              \
-    X(COPY, "copy")
+    X(COPY, "copy")                                                                                                                \
+    X(PARTS, "parts") /* a file with several */
 
 #define X(name, ...) STEP_##name,
 enum step_kind { STEP_KINDS(X) STEP_KIND_COUNT };

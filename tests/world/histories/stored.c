@@ -63,6 +63,14 @@ static bool row_search(void *context, const char *key, struct bytes value) {
     return false;
 }
 
+const char *stored_where(struct run *run, unsigned slot, const char *text) {
+    static struct search search;
+    search = (struct search){.text = text};
+    if (store_meta_each(mesh_node(run, slot)->engine->store, "", row_search, &search) != OK) return "rows that cannot be read";
+    if (search.key[0]) return search.key;
+    return world_holds(run->world, run->places[slot].node, text) ? "a page" : NULL;
+}
+
 /* A node is a mere relay for what was sealed to its siblings alone. */
 static bool opens(struct run *run, unsigned slot, const struct block *block) {
     return HAS(block->openers, slot) || recall_reads(mesh_node(run, slot)->engine, block->node_id, block->seq) == OURS_YES;
@@ -72,16 +80,12 @@ void residue_check(struct run *run, unsigned slot, unsigned object) {
     struct store *store = mesh_node(run, slot)->engine->store;
     for (unsigned value = 0; value < run->model.objects[object].count; value++) {
         if (!gone(run, agency_of(slot), object, value)) continue;
-        struct search search = {.text = value_text(object, value)};
-        if (store_meta_each(store, "", row_search, &search) != OK)
-            (void)snprintf(search.key, sizeof search.key, "rows that cannot be read");
-        if (search.key[0]) run_fault(run, FAULT_RESIDUE, "%s has %s in %s", slot_names[slot], search.text, search.key);
-        if (world_holds(run->world, run->places[slot].node, search.text))
-            run_fault(run, FAULT_RESIDUE, "%s has %s in a page", slot_names[slot], search.text);
+        const char *text = value_text(object, value), *where = stored_where(run, slot, text);
+        if (where) run_fault(run, FAULT_RESIDUE, "%s has %s in %s", slot_names[slot], text, where);
         for (const struct block *block = run->blocks; block < run->blocks + run->block_count; block++)
             if (block->object == object && block->value == value && opens(run, slot, block) &&
                 store_payload_exists(store, block->node_id, block->seq))
-                run_fault(run, FAULT_RESIDUE, "%s has %s in the payload of block %llu", slot_names[slot], search.text,
+                run_fault(run, FAULT_RESIDUE, "%s has %s in the payload of block %llu", slot_names[slot], text,
                           (unsigned long long)block->seq);
     }
 }
