@@ -46,6 +46,8 @@ MUTANTS = [
      r"publish (\w+) .* crash \1 "),
     ("an end misses the version that it names", "(modified_ms == end->modified_ms && written_ms <= end->written_ms)", "false",
      "recall"),
+    ("only the first part of a file ends with it", "uint32_t count = file_object_parts(&content, whole);",
+     "uint32_t count = file_object_parts(&content, whole) > 0;", r"file \w+ o(\d) \S+ \w+ parts;.* (recall|erase)-file \w+ o\1"),
 ]
 
 
