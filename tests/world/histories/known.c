@@ -428,6 +428,9 @@ const struct known known_histories[] = {
     {"an older share is shown in the second after the disk can be read again",
      "publish a2 o5 green d plain; settle; share d1 o5 c; settle; correct a1 o5; settle; stop a2; stop d1; unreadable "
      "c1 pages; recall a1 o5 id; settle; mend c1; settle", CURED},
+    {"an older share is shown after a recall in a lost node's name, which came while its reader could not read",
+     "publish a1 o5 red d plain; settle; share d1 o5 c; settle; correct a2 o5; settle; add a3 copy; settle; revoke a2; "
+     "settle; stop a1; stop d1; unreadable c1 pages; recall a3 o5 id; settle; mend c1; settle", CURED},
     {"a recall never completes, because a second-hand reader holds the object as evidence",
      "publish a1 o0 green d plain; settle; share d1 o0 c; settle; hold c1 o0; recall a1 o0 id", CURED},
     {"a recall is called complete although the admin of a hidden group has unpinned a member that is off",
