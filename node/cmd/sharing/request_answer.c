@@ -37,11 +37,9 @@ static enum outcome answered_find(const struct invocation *invocation, struct an
     if (outcome == OUTCOME_SUCCESS) {
         struct bytes name = document_string(bytes_of_buf(&document), "asker");
         uint8_t id[INQUIRY_ID_BYTES] = {0};
-        char uuid[UUID_CHARS + 1];
         bool good = name.size > 0 && name.size < sizeof out->asker &&
                     hex_decode(id, sizeof id, document_string(bytes_of_buf(&document), "id"));
-        request_object_uuid(uuid, id);
-        (void)snprintf(out->id, sizeof out->id, REQUEST_OBJECT_TYPE "--%s", uuid);
+        (void)request_object_id_of(out->id, id);
         if (!tlp_parse(&out->tlp, document_string(bytes_of_buf(&document), "tlp"))) out->tlp = TLP_AMBER;
         if (good) snprintf(out->asker, sizeof out->asker, "%.*s", (int)name.size, (const char *)name.data);
         outcome = good ? request_marks_read(invocation, bytes_of_buf(&document), out->encoded, &out->marks)

@@ -117,12 +117,11 @@ static struct bytes fact_key(uint8_t room[static HASH_BYTES], struct bytes copy)
 }
 
 enum err parts_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) {
-    char copy[REQUEST_OBJECT_ID_BYTES] = REQUEST_OBJECT_TYPE "--";
+    char copy[REQUEST_OBJECT_ID_BYTES];
     uint8_t room[HASH_BYTES];
     if (request->attached.count == 0) return OK;
-    request_object_uuid(copy + strlen(copy), request->id);
     const struct memory_fact fact = {
-        .kind = FACT_ATTACHED, .key = fact_key(room, bytes_of_text(copy)), .value = request->attached.values};
+        .kind = FACT_ATTACHED, .key = fact_key(room, request_object_id_of(copy, request->id)), .value = request->attached.values};
     return memory_put(engine, batch, &fact);
 }
 

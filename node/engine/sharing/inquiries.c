@@ -10,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/unsent.h"
+#include "node/formats/stix/request_object.h"
 #include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
 
@@ -304,7 +305,9 @@ enum err inquiry_asker(struct engine *engine, struct client *client, const struc
     size_t at;
     enum err err = asked_find(engine, client, ((const struct ask_numbered *)frame->record)->id, true, &at, &row);
     if (err != OK) return err;
-    return reply(client, frame, KEY("asker", AGENCY(engine, row.head.other)), KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),
+    char copy[REQUEST_OBJECT_ID_BYTES];
+    return reply(client, frame, KEY("asker", AGENCY(engine, row.head.other)),
+                 KEY("copy", request_object_id_of(copy, row.inquiry.id)), KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),
                  KEY_HEX("marks", row.marks.data, row.marks.size), KEY("state", states[row.head.state].name),
                  KEY("tlp", tlp_name(inquiry_row_tlp(&row))));
 }

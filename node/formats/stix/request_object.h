@@ -10,7 +10,9 @@
 #define REQUEST_ANSWERED_KEY "x_comity_answers"
 
 void request_object_uuid(char out[static UUID_CHARS + 1], const uint8_t request[static UUID_BYTES]);
-/* The copy's id, in `room`, from the id of the request's item; empty for any other id. */
+/* The copy's id, in `room`, which ends with a null byte. */
+struct bytes request_object_id_of(char room[static REQUEST_OBJECT_ID_BYTES], const uint8_t request[static UUID_BYTES]);
+/* The same from the id of the request's item; empty for any other id. */
 struct bytes request_object_id(char room[static REQUEST_OBJECT_ID_BYTES], struct bytes item_id);
 
 #endif

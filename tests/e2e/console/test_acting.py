@@ -302,6 +302,8 @@ def requests(page, node, police):
     note, = must(lambda: request_of(police, made).get("objects"), 20, "it is an object")
     must(lambda: [each["object"]["description"] for each in police.feed() if each["object"]["id"] == note] == [long], 20,
          "which arrives whole")
+    named, = [each["object"].get("x_comity_answers", "") for each in police.feed() if each["object"]["id"] == note]
+    check(named.startswith("x-comity-request--" + made[:8]), "and names its request, with which it is erased")
     made = asked("Any record? " + HOSTILE)
     page.click("No record")
     page.click("Send")

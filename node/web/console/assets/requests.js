@@ -94,8 +94,8 @@ function answer_dialog(row, page) {
   const begun = new_object(NOTE);
   const submit = async (words) => {
     if (bytes_in(words) <= WORDS_BYTES_MAX) return request("request tell", { id: row.id, state: ANSWERED, reason: words });
-    const { asker, tlp: label, marks } = await told("request asker", { id: row.id }),
-      text = JSON.stringify({ ...begun, description: words });
+    const { asker, copy, tlp: label, marks } = await told("request asker", { id: row.id }),
+      text = JSON.stringify({ ...begun, description: words, x_comity_answers: copy });
     one_sent(await reasoned("share", { text, step: "send", to: asker, tlp: label ?? "TLP:AMBER", marks }));
     return request("request tell", { id: row.id, state: ANSWERED, objects: [begun.id] });
   };
@@ -166,6 +166,7 @@ function question(row, page) {
 }
 
 function state_badge(row) {
+  if (row.dropped) return badge(t("requests.dropped"), "bad");
   const state = row.state === "acknowledged" && row.seen ? "seen" : row.state;
   const tone = row.overdue || state === "refused" ? "bad" : state === "answered" ? "good" : is_open(row) ? "info" : "";
   return badge(row.overdue ? t("requests.overdue") : t_or("request.state." + state, state), tone);

@@ -36,6 +36,7 @@ words({
   "request.state.expired": ["expired", "verfallen"],
   "request.state.cancel-sent": ["being cancelled", "wird zurückgenommen"],
   "request.state.cancelled": ["cancelled", "zurückgenommen"],
+  "requests.dropped": ["not sent", "nicht gesendet"],
   "requests.overdue": ["overdue", "überfällig"],
   "requests.of.us": ["Waiting for our answer", "Wartet auf unsere Antwort"],
   "requests.by.us": ["Waiting for a partner", "Wartet auf einen Partner"],
