@@ -411,6 +411,24 @@ static bool state_is(struct world *world, size_t node, const char *state) {
 }
 
 /* Words or a file, dropped by an erasure or by the policy. The file is too strict for it, but the request is not. */
+/* The file leaves the outbox for this agency alone. */
+static void test_answer_to_a_suspended_partner(void **state) {
+    struct world *world = *state = world_open(2, 69);
+    char id[64];
+    asked_alone(world, 2, id, "");
+    world_must(world, B, "request answer %s %s --file", id, world_file(world, "letter.pdf", "Dear colleague"));
+    world_must(world, B, "trust suspend a");
+    world_start(world, A);
+    world_run(world, 5 * MINUTE);
+    for (size_t node = A; node <= B; node++) assert_true(state_is(world, node, "acknowledged"));
+    world_must(world, B, "trust resume a");
+    world_must(world, B, "request answer %s %s --file", id, world_file(world, "letter.pdf", "Dear colleague"));
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= B; node++) assert_true(state_is(world, node, "answered"));
+    assert_true(police_says(world, A, "feed --type file", "letter.pdf"));
+    world_close(world);
+}
+
 static void test_dropped_answer_leaves_the_request_open(void **state) {
     for (unsigned variant = 0; variant < 4; variant++) {
         const bool file = variant & 1, erased = variant & 2;
@@ -547,6 +565,7 @@ int main(void) {
                                        world_test(test_dropped_messages_leave_room_for_other_notices),
                                        world_test(test_unknown_marks_are_an_error),
                                        world_test(test_dropped_request_says_so),
+                                       world_test(test_answer_to_a_suspended_partner),
                                        world_test(test_dropped_answer_leaves_the_request_open),
                                        world_test(test_waiting_answer_counts),
                                        world_test(test_erasure_takes_the_answer),

@@ -325,8 +325,6 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
                              "a request to preserve data is confirmed with `comity request preserve`, or refused");
     if (!topic_follows(&topic_inquiries, &row.head, ask->state))
         return server_refuse(client, ERR_DENIED, "that request is already in a later state");
-    if (unsent_objects_left(engine, ask->objects) == ERR_NOT_FOUND)
-        return server_refuse(client, ERR_DENIED, "the answer names an object that is not stored here: the request stays open");
     return inquiry_say_for(engine, client, frame, at, cancel ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
 }
 

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/traces.h"
+#include "node/engine/sharing/unsent.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/formats/json/document.h"
@@ -209,8 +210,8 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
 
 /* Sends a follow-up message about a request for information: a new state, a reason, a delay, or that a person has seen the request.
    The policy checks any free text under the request's marks, and that text is recalled with the request. A message without free
-   text needs no check, because it reveals nothing new to the other agency. One with text or objects goes through the log, and may
-   be dropped while it waits for that, so it does not change the row here (unsent.h). */
+   text needs no check, because it reveals nothing new to the other agency. One with text, or with objects in the outbox, goes through
+   the log. It may be dropped while it waits for that, so it does not change the row here (unsent.h). */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
     struct marks marks;
@@ -220,7 +221,7 @@ enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t in
                               .message = news,
                               .to = row.head.other,
                               .uuid = news->id,
-                              .over_link = !words && news->objects.count == 0,
+                              .over_link = !words && !unsent_objects_wait(engine, news->objects),
                               .marks = words ? &marks : NULL};
     if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
     memcpy(news->id, row.inquiry.id, INQUIRY_ID_BYTES);

@@ -92,7 +92,7 @@ enum err leaving_judge(struct engine *engine, const struct item *statement, cons
     struct verdict verdict;
     struct inquiry_news answer;
     const bool answers = bytes_equal_text(statement->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&answer, statement->text);
-    const enum err left = answers ? unsent_objects_left(engine, answer.objects) : OK;
+    const enum err left = answers ? unsent_objects_left(engine, &answer, reader) : OK;
     if (left != OK) return left == ERR_BUSY ? left : drop(engine, statement, reader, "one of its objects has not left");
     if (queued->rules[0][0] == '\0') return OK; /* it discloses nothing */
     if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");

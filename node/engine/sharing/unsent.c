@@ -1,5 +1,6 @@
 #include "node/engine/sharing/unsent.h"
 
+#include "node/engine/objects/holders.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
@@ -62,20 +63,37 @@ enum err unsent_apply(const struct engine *engine, struct inquiry_row *row) {
     return err != OK || waits ? err : ERR_NOT_FOUND;
 }
 
-enum err unsent_objects_left(struct engine *engine, struct schema_list objects) {
-    const struct read_mark reads = store_read_mark(engine->store);
+bool unsent_objects_wait(struct engine *engine, struct schema_list objects) {
     struct pack_reader ids = pack_reader_of(objects.values);
-    bool waits = false, lost = false;
-    for (uint32_t i = 0; i < objects.count; i++) {
-        const struct bytes id = pack_read_str(&ids);
-        uint64_t cursor;
-        if (outbox_has(engine, id))
-            waits = true;
-        else
-            lost |= store_find_id(engine->store, id, &cursor, 1) == 0;
+    for (uint32_t i = 0; i < objects.count; i++)
+        if (outbox_has(engine, pack_read_str(&ids))) return true;
+    return false;
+}
+
+/* Has this agency's object left the outbox without this reader? */
+static bool is_withheld(struct engine *engine, struct held_versions held, const uint8_t *reader) {
+    const struct held_version *own = held_current(held, engine->agency_id);
+    struct holders holders = {0};
+    if (!own || memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0) return false;
+    holders_of(engine, held, own->version.modified_ms, NULL, &holders);
+    const bool withheld = !holders.unknown && !holders_agency(&holders, reader);
+    holders_free(&holders);
+    return withheld;
+}
+
+enum err unsent_objects_left(struct engine *engine, const struct inquiry_news *answer, const uint8_t *reader) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct pack_reader ids = pack_reader_of(answer->objects.values);
+    bool lost = false;
+    if (unsent_objects_wait(engine, answer->objects)) {
+        unsent_of(engine)->outbox_at = 1 + outbox_of(engine)->first;
+        return ERR_BUSY;
     }
-    if (waits) unsent_of(engine)->outbox_at = 1 + outbox_of(engine)->first;
-    if (waits || store_read_since(engine->store, reads) != OK) return ERR_BUSY;
+    for (uint32_t i = 0; i < answer->objects.count && !lost; i++) {
+        const struct held_versions held = held_versions(engine, pack_read_str(&ids));
+        lost = held.count == 0 ? answer->reason.size == 0 : is_withheld(engine, held, reader);
+    }
+    if (store_read_since(engine->store, reads) != OK) return ERR_BUSY;
     return lost ? ERR_NOT_FOUND : OK;
 }
 

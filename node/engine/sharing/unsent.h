@@ -21,9 +21,11 @@ MODULE_STATE(unsent);
    ERR_NOT_FOUND: none does. Any other error: the queue cannot be read. */
 enum err unsent_apply(const struct engine *engine, struct inquiry_row *row);
 
-/* An answer follows the objects that it names. ERR_BUSY: some wait in the outbox, or cannot be read. ERR_NOT_FOUND: one of them
-   has not left, and will not. */
-enum err unsent_objects_left(struct engine *engine, struct schema_list objects) MUST_USE;
+/* Are some of them in the outbox? */
+bool unsent_objects_wait(struct engine *engine, struct schema_list objects);
+/* An answer follows the objects that it names. ERR_BUSY: some wait, or cannot be read. ERR_NOT_FOUND: one of them has not gone to
+   the reader, and will not. An answer with a text may also name objects that are not stored here. */
+enum err unsent_objects_left(struct engine *engine, const struct inquiry_news *answer, const uint8_t *reader) MUST_USE;
 
 void unsent_work(struct engine *engine);
 void unsent_free(struct engine *engine);

@@ -513,6 +513,8 @@ static void bytes_of_the_release(void **state) {
     treaty_propose(B, C);
     fixture_hear_all();
     for (size_t i = 0; i < 3; i++) {
+        /* The fixture has delivered the messages without taking them from the queue, where they would count as waiting. */
+        statements_of(fixture_agencies[i].engine)->first = statements_of(fixture_agencies[i].engine)->next;
         assert_int_equal(agreement_does(i, "list", bytes_of(NULL, 0), &answer), OK);
         buf_put(&all, answer);
         for (size_t k = 0; k < sizeof kept / sizeof *kept; k++) fixture_rows(&all, i, kept[k]);
