@@ -243,6 +243,42 @@ static void test_further_reader_that_is_gone(void **state) {
     world_close(world);
 }
 
+/* The author has not pinned the reader that keeps a share, and gets no receipt from it. */
+static void test_stranger_keeps_a_share(void **state) {
+    struct world *world = *state = world_open(3, 46);
+    char id[64];
+    world_must(world, A, "trust remove c");
+    world_publish(world, A, "wrong.example", "green", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "wrong.example"));
+    world_must(world, B, "share %s --to c", id);
+    world_run(world, MINUTE);
+    world_must(world, C, "evidence hold %s --order 26/118", id);
+    recall(world, A, "wrong.example");
+    world_run(world, 2 * MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(status_has(world, id, "its reader may still have it"));
+    world_close(world);
+}
+
+/* A revoked reader is left out of each replacement, and still has what the first block had. */
+static void test_revoked_reader_of_a_replaced_block(void **state) {
+    struct world *world = *state = world_open(2, 47);
+    char id[64];
+    const size_t theirs = sibling(world, B);
+    world_publish(world, A, "one.example\ntwo.example", "amber", "b");
+    world_run(world, MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "two.example"));
+    retire(world, B, theirs);
+    recall(world, A, "one.example");
+    world_run(world, MINUTE);
+    recall(world, A, "two.example");
+    world_run(world, MINUTE);
+    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(status_has(world, id, "revoked: may still have it"));
+    world_close(world);
+}
+
 /* A reader's new node may be a copy. It is named until it has had a link to the author. */
 static void test_node_that_was_never_met(void **state) {
     struct world *world = *state = world_open(3, 45);
@@ -332,6 +368,8 @@ int main(void) {
         world_test(test_ahead_in_a_row),
         world_test(test_readers_that_are_gone),
         world_test(test_further_reader_that_is_gone),
+        world_test(test_stranger_keeps_a_share),
+        world_test(test_revoked_reader_of_a_replaced_block),
         world_test(test_node_that_was_never_met),
         world_test(test_for_a_revoked_node),
         world_test(test_for_a_revoked_node_and_erased),

@@ -105,7 +105,9 @@ struct counting {
 static void reader_count(void *context, const struct recall_reader *reader) {
     struct counting *counting = context;
     counting->waiting += reader->outlook == OUTLOOK_AWAITED;
-    counting->doubted |= reader->outlook == OUTLOOK_DOUBTED;
+    /* The author may never hear from a reader that keeps a share. Of this agency's own holds it is told directly. */
+    const bool own = agency_node_find(gossip_agency(counting->engine->gossip, 0), reader->receipt.node_id) != NULL;
+    counting->doubted |= reader->outlook == OUTLOOK_DOUBTED || (reader->outlook == OUTLOOK_KEPT && !own);
     if (counting->asks && reader->outlook == OUTLOOK_AWAITED && !reader->unknown)
         counting->asked |= recall_receipt_ask(counting->engine, counting->block, &reader->receipt);
 }

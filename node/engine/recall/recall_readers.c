@@ -126,7 +126,8 @@ static void others_tell(const struct listing *listing, bool readers_known) {
     }
 }
 
-/* A reader that was left out of a replacement has its objects from the first block. One that cannot be asked would never answer. */
+/* A reader that was left out of a replacement has its objects from the first block. One that cannot be asked would be
+   awaited for ever. */
 static enum err first_readers_add(struct listing *listing, struct own_block block) {
     struct engine *engine = listing->engine;
     struct sent_readers first = {0}, *readers = &listing->readers;
@@ -138,7 +139,7 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
         const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
         uint32_t features;
         (void)announced_find(announced_of(engine), reader->node_id, &features);
-        if (sent_to_node(readers, reader->node_id) || (node && (node->revoked || !(features & FEATURE_RECEIPT_ASK)))) continue;
+        if (sent_to_node(readers, reader->node_id) || (node && !node->revoked && !(features & FEATURE_RECEIPT_ASK))) continue;
         err = sent_reader_add(readers, reader->node_id, reader->agency_id, reader->heir);
     }
     sent_readers_free(&first);
