@@ -210,8 +210,8 @@ void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const s
 
 /* Sends a follow-up message about a request for information: a new state, a reason, a delay, or that a person has seen the request.
    The policy checks any free text under the request's marks, and that text is recalled with the request. A message without free
-   text needs no check, because it reveals nothing new to the other agency. One with text, or with objects in the outbox, goes through
-   the log. It may be dropped while it waits for that, so it does not change the row here (unsent.h). */
+   text needs no check, because it reveals nothing new to the other agency. One with text, or with objects in the outbox, goes
+   through the log. It may be dropped while it waits for that, so it does not change the row here (unsent.h). */
 
 enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
     struct marks marks;
