@@ -86,10 +86,16 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     return err == OK ? audience_named(engine, client, &ask->recipients, rows) : err;
 }
 
+/* Ends an input that was not committed. Some of it may have been published, unless it was to go whole. */
+static void input_break(struct engine *engine, struct client *client) {
+    if (publishing_of(client)->route.whole) parts_forget(client);
+    parts_close(engine, client);
+}
+
 enum err publish_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct publication *publication = &publishing_of(client)->publication;
     struct buf rows = {0}, body = {0};
-    parts_close(engine, client);
+    input_break(engine, client);
     publisher_drop(engine, publication);
     edition_left(engine, client);
     publishing_of(client)->over = NULL;
@@ -161,7 +167,7 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
 /* Aborts the client's publication, and refuses further requests for it. The connection stays open, because a process such as the
    web server shares it among users. */
 static void stop(struct engine *engine, struct client *client, const char *why) {
-    parts_close(engine, client);
+    input_break(engine, client);
     publisher_drop(engine, &publishing_of(client)->publication);
     publishing_of(client)->stalled = false;
     publishing_of(client)->over = why;
@@ -198,17 +204,18 @@ static enum err publication_open(struct engine *engine, struct client *client) {
 
 /* --- items --- */
 
+static enum err not_kept(struct engine *engine, struct client *client, enum err err) {
+    const char *full = "256 MiB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
+                       "`comity peers` shows a link";
+    stop(engine, client, STOPPED);
+    return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
+}
+
 static enum err items_done(struct engine *engine, struct client *client) {
     struct publishing *publishing = publishing_of(client);
     struct publication *publication = &publishing->publication;
-    enum err err = publication->boxed ? outbox_put(engine, publication) : owed_keep(engine, publication);
-    if (err != OK) {
-        const char *full =
-            "256 MiB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
-            "`comity peers` shows a link";
-        stop(engine, client, STOPPED);
-        return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
-    }
+    const enum err err = route_frame_end(engine, client);
+    if (err != OK) return not_kept(engine, client, err);
     uint64_t counts[3] = {publishing->frame_accepted, publishing->frame_known, publishing->frame_refused};
     struct buf body = {0};
     publication->accepted += counts[0];
@@ -323,7 +330,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
 }
 
 void publish_left(struct engine *engine, struct client *client) {
-    if (!engine->stopping) parts_close(engine, client);
+    if (!engine->stopping) input_break(engine, client);
     publisher_drop(engine, &publishing_of(client)->publication);
     buf_free(&publishing_of(client)->answer);
 }
@@ -334,7 +341,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
     if (err == ERR_BUSY && !why) return OK;
     if (err != OK) return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
-    if (!outbox_durable(engine, publication)) return OK;
+    if (!outbox_durable(engine, publication) || outbox_awaits(engine, publishing_of(client)->route.whole_end)) return OK;
     if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;
     if (publication->last_seq > publisher_of(engine)->durable)
         return server_refuse(client, ERR_FORK, "publishing stopped: %s", err_text(ERR_FORK));
@@ -357,7 +364,8 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     struct publication *publication = &publishing_of(client)->publication;
-    publishing_of(client)->route.bytes = 0;
+    err = route_commit(engine, client);
+    if (err != OK) return not_kept(engine, client, err);
     renewals_send(engine);
     parts_close(engine, client);
     if (publication->accepted > 0 && !publication->lint) {

@@ -442,6 +442,43 @@ static void test_get_says_the_same_with_out(void **state) {
     world_close(world);
 }
 
+static size_t count_shown(struct world *world, size_t node, const char *type) {
+    assert_in_range(world_ask(world, node, "feed --type %s --json", type), 0, 1);
+    return count_of(world_said(world), "\n");
+}
+
+static void test_a_crash_leaves_no_content_without_its_file(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    size_t broken_off = 0;
+    for (uint64_t commits = 0; commits < 10; commits++) {
+        world_crash_at(world, A, commits);
+        broken_off += world_ask(world, A, "publish %s --file --tlp amber --to b", police_photograph(world, 600000)) != 0;
+        world_crash(world, A);
+        world_start(world, A);
+        world_run(world, MINUTE);
+        assert_int_equal(count_shown(world, B, "artifact"), 5 * count_shown(world, B, "file"));
+    }
+    assert_in_range(broken_off, 1, 9);
+    world_close(world);
+}
+
+static void test_a_refused_file_sends_no_content(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1);
+    world_must(world, B, "publish %s --tlp red --to a " GROUNDS,
+               police_person(world, PERSON_ID(1), "Anna Beispiel", "1980-01-02", ""));
+    world_run(world, 5 * SECOND);
+    const char *photograph = police_photograph(world, 300000);
+    assert_int_equal(world_ask(world, A, "publish %s --file --linked-to " PERSON_ID(1) " --tlp green --to b", photograph), 3);
+    assert_has(world_said(world), "0 accepted, 0 known already, 5 refused");
+    assert_has(world_said(world), "Nothing was published");
+    world_run(world, MINUTE);
+    assert_int_equal(count_shown(world, B, "artifact") + count_shown(world, B, "file"), 0);
+    assert_has(world_must(world, A, "publication list --json"), "\"publications\":[]");
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_title_makes_a_report),
@@ -460,6 +497,8 @@ int main(void) {
         world_test(test_a_deletion_takes_the_content),
         world_test(test_a_version_that_stays_keeps_its_content),
         world_test(test_get_says_the_same_with_out),
+        world_test(test_a_crash_leaves_no_content_without_its_file),
+        world_test(test_a_refused_file_sends_no_content),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

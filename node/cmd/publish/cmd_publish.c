@@ -410,12 +410,20 @@ static void id_fetch(struct work *work, struct client *client) {
     if (work->task->continues && work->publication_id[0]) memcpy(work->task->continues, work->publication_id, PUBLISH_ID_BYTES);
 }
 
+/* A node that still runs an earlier release does not know the request, and takes the objects one by one. A broken connection shows
+   when they are sent. */
+static bool whole_ask(struct client *client) {
+    struct link_end end = {0};
+    return link_ask(&client->link, QUESTION(PUBLICATION, ask_verb, asked_text("whole")), &end) == OK;
+}
+
 static enum outcome publish(struct work *work, struct client *client, const struct audience_request *request, int fd) {
     struct buf audience = {0};
     enum outcome outcome = audience_open(client, request, &audience), commit;
     if (outcome == OUTCOME_SUCCESS && work->task->continues && work->task->continues[0])
         outcome = client_exchange(
             client, QUESTION(PUBLICATION, ask_named, asked_text("continue"), asked_text(work->task->continues)), NULL, NULL, NULL);
+    const bool whole = outcome == OUTCOME_SUCCESS && work->task->whole && !work->lint && whole_ask(client);
     if (work->lint) client_policy_note(work->invocation);
     if (outcome == OUTCOME_SUCCESS && work->folder && remembers(work) &&
         misp_folder_begin(work->folder, work->options.agency_id, bytes_of_buf(&audience), request->tlp, work->options.marks) != OK)
@@ -425,6 +433,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         if (!command_has(work->invocation, "quiet")) work->neverblock_warning = neverblock_warning_new(work->invocation->dir);
         outcome = work->folder ? folder_read(work) : input_read(work, fd);
         if (outcome == OUTCOME_SUCCESS) outcome = cover_publish(work);
+        if (whole) publication_whole(work->publication, work->complete && work->refused_here == 0);
         commit = publication_commit(work->publication, &work->counts);
         if (commit == OUTCOME_SUCCESS && !request->edition) id_fetch(work, client);
         progress_end(&work->progress);

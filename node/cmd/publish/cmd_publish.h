@@ -48,6 +48,7 @@ struct publish_task {
     struct cover_words cover;       /* of the report that is made of the input; no title: none */
     /* The id of the publication that the input continues, or ""; afterwards, that of its own. Null: a publication of its own. */
     char *continues;
+    bool whole;          /* `data` is a file and its content, which go together or not at all */
     bool strict;         /* objects that are no valid STIX are refused */
     bool recall_missing; /* of MISP events and feeds: however much is gone from them */
     uint64_t *missing;   /* how many attributes were kept, because too much was gone; null: likewise */

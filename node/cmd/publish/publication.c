@@ -31,6 +31,7 @@ struct publication {
     struct buf references; /* of the item that is being added */
     struct buf answers;    /* by which it may go */
     uint64_t refused_here;
+    bool whole, torn;     /* publication_whole */
     bool begun, further;  /* an input was begun; the next item is the first of a further one */
     enum outcome outcome; /* of a failure that was said already */
     struct item *item;    /* scratch for refusals */
@@ -267,9 +268,18 @@ void publication_input_end(struct publication *publication) {
 
 void publication_drain(struct publication *publication) { (void)all_answered(publication); }
 
+void publication_whole(struct publication *publication, bool all_added) {
+    publication->whole = true;
+    publication->torn = !all_added;
+}
+
 enum outcome publication_commit(struct publication *publication, struct publication_counts *counts) {
     uint64_t told[4];
-    if (all_answered(publication) == OK) {
+    const enum err err = all_answered(publication);
+    if (publication->whole && (publication->torn || publication->refused_here > 0)) {
+        publication->counts.refused += publication->counts.accepted;
+        publication->counts.accepted = 0;
+    } else if (err == OK) {
         publication->outcome = client_counts(publication->client, QUESTION(COMMIT, ask_nothing), NULL, NULL, told, 4);
         if (publication->outcome == OUTCOME_SUCCESS)
             publication->counts =

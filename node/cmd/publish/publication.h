@@ -48,6 +48,9 @@ struct publication_counts {
 
 /* Sends what is queued, and waits for the answers. publication_commit returns a failure. */
 void publication_drain(struct publication *publication);
+/* Call before publication_commit if the engine takes the items as a whole. If any is missing, there is no commit, and all count as
+   refused. */
+void publication_whole(struct publication *publication, bool all_added);
 /* Sends the rest, waits for all answers and for the engine's sync. On anything but success it was said why, and the counts tell only
    what was answered. */
 enum outcome publication_commit(struct publication *publication, struct publication_counts *counts) MUST_USE;

@@ -81,6 +81,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, NULL, &file);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     task.data = bytes_of_buf(&file);
+    task.whole = file.size > 0;
     outcome = marking_talk_open(&talk, invocation);
     if (outcome == OUTCOME_SUCCESS) {
         outcome = publish_run(invocation, &task);

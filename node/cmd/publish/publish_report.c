@@ -172,11 +172,16 @@ static void report_text(const struct work *work, struct bytes audience, bool com
                    work->counts.known - work->recalled.count, work->counts.refused + work->refused_here,
                    intake_format_name(work->format));
     if (part) publish_part_text(&out, part->lines_before + part->lines, publish_part_resume_line(part));
-    if (committed && !part) buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
+    if (committed && work->task->whole && work->counts.accepted == 0)
+        buf_put_text(&out, " Nothing was published: a file goes whole or not at all.\n");
+    else if (committed && !part)
+        buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
     if (committed && !part && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
     if (work->cover.left_out > 0)
         buf_put_format(&out, "note: the report names the first %d objects; the publication has all.\n", COVER_PARTS_MAX);
-    if (!committed) buf_put_text(&out, " NOT confirmed to be on disk: publish again, which creates no duplicates.\n");
+    if (!committed)
+        buf_put_format(&out, " NOT confirmed to be on disk: publish again, %s.\n",
+                       work->task->whole ? "unless `comity feed --type file` lists it" : "which creates no duplicates");
     if (!work->complete && !part)
         buf_put_format(&out, "%s was not read to its end: correct it and publish again, which creates no duplicates.\n",
                        work->path);

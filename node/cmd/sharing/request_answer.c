@@ -138,7 +138,9 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
     task.basis_yields = !command_has(invocation, "legal-basis");
     task.case_yields = !command_has(invocation, "case");
+    task.whole = file.size > 0;
     if (outcome == OUTCOME_SUCCESS && path) outcome = objects_publish(invocation, &task);
+    task.whole = false;
     task.path = "the own records";
     task.data = bytes_of_buf(&records);
     if (outcome == OUTCOME_SUCCESS && records.size > 0) outcome = objects_publish(invocation, &task);

@@ -38,10 +38,9 @@ enum outcome attachments_send(const struct invocation *invocation, struct attach
     uint8_t encoded[MARKS_BYTES_MAX];
     struct marks marks;
     enum outcome outcome = request_marks_read(invocation, sent, encoded, &marks);
+    const struct publish_task task = {.request = &request, .marks = &marks, .path = "the attachment", .whole = true};
     for (uint32_t i = 0; i < files->count && outcome == OUTCOME_SUCCESS; i++)
-        outcome =
-            own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the attachment"},
-                               &files->bundles[i], NULL, NULL);
+        outcome = own_object_publish(invocation, task, &files->bundles[i], NULL, NULL);
     return outcome == OUTCOME_SUCCESS ? outcome
                                       : command_fail(invocation, outcome, "the request was sent, but not all of its attachments");
 }

@@ -134,6 +134,11 @@ void parts_close(struct engine *engine, struct client *client) {
     parts_of(client)->continues = 0;
 }
 
+void parts_forget(struct client *client) {
+    buf_free(&parts_of(client)->notes);
+    *parts_of(client) = (struct parts){0};
+}
+
 void parts_left(struct engine *engine, struct client *client) {
     (void)engine;
     buf_free(&parts_of(client)->notes);

@@ -21,6 +21,8 @@ void parts_note(struct engine *engine, struct client *client, const struct item 
                 const struct item_verdict *verdict);
 /* Call at the end of an input, also if it is broken off, and before its publication is dropped. */
 void parts_close(struct engine *engine, struct client *client);
+/* Call instead if nothing of the input was published. */
+void parts_forget(struct client *client);
 void parts_left(struct engine *engine, struct client *client);
 
 /* Did the recall of a publication take this object from one of the recipients, and leave it to others? Then it stays recalled for

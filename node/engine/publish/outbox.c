@@ -61,6 +61,10 @@ enum err outbox_item(struct engine *engine, struct publication *publication, str
     return buf_result(&publication->box);
 }
 
+bool outbox_fits(struct engine *engine, const struct publication *publication) {
+    return outbox_of(engine)->bytes + publication->box.size <= OUTBOX_BYTES_MAX;
+}
+
 enum err outbox_put(struct engine *engine, struct publication *publication) {
     struct outbox *outbox = outbox_of(engine);
     struct buf value = {0};
@@ -78,7 +82,7 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
                                    .valid_for_ms = publication->valid_for_ms,
                                    .items = bytes_of_buf(&publication->box)};
     if (publication->box_items == 0) return OK;
-    if (outbox->bytes + publication->box.size > OUTBOX_BYTES_MAX) return ERR_FULL;
+    if (!outbox_fits(engine, publication)) return ERR_FULL;
     memcpy(record.group_id, publication->group_id, HASH_BYTES);
     memcpy(record.by, publication->user.by, sizeof record.by);
     enum err err = outbox_record_write(&value, &record);

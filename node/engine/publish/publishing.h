@@ -9,11 +9,13 @@
 /* For one connection: whether its items go through the outbox, and which outbox records it must wait for (route.h). */
 struct route {
     bool queued;     /* the log could not be written when the publication began, so all its items go through the outbox */
+    bool whole;      /* its items wait in memory until the commit, and then become one record of the outbox */
     bool decided;    /* publication.boxed is set for the current frame */
     uint64_t bytes;  /* bytes of the client's frames of items since its last commit */
     uint64_t before; /* the outbox records below this number were written before the client's current frame of items */
     /* for each label: the number after that of the last outbox record with this label from before the client's current frame */
     uint64_t label_ends[TLP_RED + 1];
+    uint64_t whole_end;                 /* the commit waits for the records below this number; 0: it does not */
     bool asked;                         /* a question of this client has waited for the outbox already */
     uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
 };

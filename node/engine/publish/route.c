@@ -1,7 +1,9 @@
 #include "node/engine/publish/route.h"
 
+#include "node/engine/publications/parts.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
+#include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
@@ -15,6 +17,16 @@ void route_open(struct engine *engine, struct client *client) {
        the outbox takes items that it cannot write to the log yet. */
     publishing->route.queued = publishing->publication.audience.count == 0 || (outbox_takes(engine) && !outbox_flows(engine));
     publishing->route.bytes = 0;
+    publishing->route.whole = false;
+}
+
+enum err route_ask_whole(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct publishing *publishing = publishing_of(client);
+    (void)engine;
+    if (!publishing->publication.open || publishing->route.bytes > 0)
+        return server_refuse(client, ERR_FORMAT, "no publication has just been opened on this connection");
+    publishing->route.whole = !publishing->publication.lint;
+    return server_counts(client, frame->tag, NULL, 0);
 }
 
 void route_frame(struct engine *engine, struct client *client, size_t bytes) {
@@ -36,7 +48,7 @@ bool route_ready(struct engine *engine, struct client *client) {
     if (route->decided) return true;
     if (publication->lint || block_begun(publication)) {
         publication->boxed = false;
-    } else if (route->queued) {
+    } else if (route->queued || route->whole) {
         publication->boxed = true;
     } else if (route->bytes > OUTBOX_BULK_BYTES && outbox_flows(engine)) {
         /* A large publication fills blocks of its own, after those that were acknowledged before it. */
@@ -68,6 +80,31 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
     for (unsigned tlp = item.tlp + 1; tlp <= TLP_RED; tlp++)
         if ((publication->user.labels >> tlp & 1) && outbox_awaits(engine, route->label_ends[tlp])) return ERR_BUSY;
     return OK;
+}
+
+enum err route_frame_end(struct engine *engine, struct client *client) {
+    struct publication *publication = &publishing_of(client)->publication;
+    if (publishing_of(client)->route.whole) return outbox_fits(engine, publication) ? OK : ERR_FULL;
+    return publication->boxed ? outbox_put(engine, publication) : owed_keep(engine, publication);
+}
+
+enum err route_commit(struct engine *engine, struct client *client) {
+    struct publication *publication = &publishing_of(client)->publication;
+    struct route *route = &publishing_of(client)->route;
+    route->bytes = route->whole_end = 0;
+    if (!route->whole) return OK;
+    if (publication->refused > 0) {
+        engine->counters.published -= publication->accepted;
+        publication->refused += publication->accepted;
+        publication->accepted = publication->box_items = 0;
+        buf_free(&publication->box);
+        parts_forget(client);
+    }
+    /* A question would not wait long enough for so much. */
+    if (publication->box.size >= OUTBOX_BULK_BYTES) route->whole_end = outbox_of(engine)->next + 1;
+    const enum err err = outbox_put(engine, publication);
+    route->whole = err != OK;
+    return err;
 }
 
 bool route_holds(struct engine *engine, struct client *client, const struct request *request) {

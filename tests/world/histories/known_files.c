@@ -9,7 +9,7 @@ const struct known file_histories[] = {
      "file a1 o0 green b parts; settle; share-file b1 o0 c; settle; erase-file c1 o0; share-file b1 o0 d; settle; "
      "recall-file a2 o0 id", CURED},
     {"a node crashes between a file's first parts and the file, and the repeated command leaves those parts at the readers",
-     "crash b1 6; file b1 o1 amber ac parts", OPEN},
+     "crash b1 6; file b1 o1 amber ac parts", CURED},
 };
 /* clang-format on */
 const size_t file_count = sizeof file_histories / sizeof *file_histories;
