@@ -1,6 +1,6 @@
 /* Persons and their telephones, accounts and cars, from a table or a MISP event to a partner's search, match and ledger. All people
    are invented. */
-#include "tests/world/world.h"
+#include "tests/world/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -197,10 +197,49 @@ static void test_misp(void **unused) {
     world_close(world);
 }
 
+#define ASK_ABOUT "request send --to b --kind context --text "
+
+/* At the agency that was asked, at the asker, and there while the record and the request wait. */
+static void test_erasure_takes_requests_about_the_record(void **state) {
+    (void)state;
+    for (unsigned variant = 0; variant < 3; variant++) {
+        const size_t eraser = variant == 0 ? B : A;
+        const bool waits = variant == 2;
+        struct world *world = world_of_police(20 + variant);
+        if (waits) {
+            world_stop(world, B);
+            world_stop(world, A);
+            world_start(world, A);
+        }
+        world_must(world, A, "publish %s --tlp amber --to b " GROUNDS,
+                   police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
+        world_must(world, A, ASK_ABOUT "'Where does she live?' --about " PERSON_ID(1) " --attach %s",
+                   world_file(world, "order.txt", "The order"));
+        world_must(world, A, ASK_ABOUT "'Where does he live?' --about " PERSON_ID(2));
+        world_run(world, MINUTE);
+        assert_true(waits || world_holds(world, B, "order.txt"));
+        world_must(world, eraser, "ledger erase 'Anna Beispiel' --reason wrong");
+        world_start(world, B);
+        world_run(world, 5 * MINUTE);
+        for (size_t node = eraser; node <= B; node++) {
+            assert_false(police_says(world, node, "request list --json", "does she live"));
+            assert_has(world_said(world), "does he live");
+            assert_false(world_holds(world, node, "does she live") || world_holds(world, node, "order.txt") ||
+                         world_holds(world, node, "artifact--"));
+        }
+        world_close(world);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_table_of_suspects), world_test(test_only_with_personal),  world_test(test_match),
-        world_test(test_erasure),           world_test(test_ledger_after_recall), world_test(test_misp),
+        world_test(test_table_of_suspects),
+        world_test(test_only_with_personal),
+        world_test(test_match),
+        world_test(test_erasure),
+        world_test(test_ledger_after_recall),
+        world_test(test_misp),
+        world_test(test_erasure_takes_requests_about_the_record),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

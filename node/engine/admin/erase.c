@@ -33,6 +33,8 @@
 #define ROWS_MAX       20000
 #define RETRY_MS       50
 
+#define REQUEST_ID_BYTES (sizeof INQUIRY_TYPE + 2 + UUID_CHARS)
+
 struct erasing {
     struct engine *engine;
     struct client *client;
@@ -139,8 +141,24 @@ static void part_find(struct erasing *erasing, const struct buf *ids, size_t *at
     erasing->err = walk_end(&walk);
 }
 
+static struct bytes request_id(char room[static REQUEST_ID_BYTES], const struct inquiry *request) {
+    memcpy(room, INQUIRY_TYPE "--", sizeof INQUIRY_TYPE + 1);
+    uuid_text(room + sizeof INQUIRY_TYPE + 1, request->id);
+    return bytes_of_text(room);
+}
+
+/* No index has what a request is about. */
+static void requests_list(struct erasing *erasing) {
+    char id[REQUEST_ID_BYTES];
+    struct inquiry_row row;
+    for (size_t i = 0; (i = topic_next(erasing->engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++)
+        if (parts_erase_request(&erasing->parts, erasing->engine, &row.inquiry))
+            pack_write_str(&erasing->parts.ids, request_id(id, &row.inquiry));
+}
+
 static void parts_find(struct erasing *erasing) {
     const struct buf *ids = &erasing->parts.ids, *wholes = &erasing->parts.wholes;
+    requests_list(erasing);
     for (size_t id_at = 0, whole_at = 0; erasing->err == OK;) {
         if (ids->failed || wholes->failed)
             erasing->err = ERR_MEMORY;
@@ -292,12 +310,7 @@ static bool waiting_erase(void *context, const struct item *item, const struct o
 }
 
 /* The attachments of a request that was not sent yet. */
-static bool statement_parts_add(void *context, const struct item *item) {
-    struct erasing *erasing = context;
-    if (bytes_equal_text(item->type, INQUIRY_TYPE) && waiting_tells(erasing, item))
-        parts_erased(&erasing->parts, erasing->engine, erasing->engine->agency_id, item);
-    return false;
-}
+static bool statement_parts_add(void *context, const struct item *item) { return waiting_parts_add(context, item, NULL); }
 
 /* The end of a request also removes its row, at all nodes of the agency. */
 static bool statement_erase(void *context, const struct item *item) {
@@ -307,7 +320,8 @@ static bool statement_erase(void *context, const struct item *item) {
     struct buf words = {0};
     const bool has_words = ledger_words(item, &words).size > 0;
     buf_free(&words);
-    if (!(request || has_words) || !waiting_tells(erasing, item)) return false;
+    if (request ? !waiting_goes(erasing, item, (uint8_t[AGENCY_ID_BYTES]){0}) : !has_words || !waiting_tells(erasing, item))
+        return false;
     if (!request) {
         inquiry_withdrawn(erasing->engine, erasing->batch, &(struct withdrawn){.item = item, .author = name.author});
         return true;
@@ -320,15 +334,14 @@ static bool statement_erase(void *context, const struct item *item) {
 /* A request to an agency that was unpinned meanwhile stands only in its row, from which it would be sent later. */
 static void unsent_each(struct erasing *erasing, statement_takes_back *takes) {
     struct engine *engine = erasing->engine;
-    char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS] = INQUIRY_TYPE "--";
+    char id[REQUEST_ID_BYTES];
     struct inquiry_row row;
     struct buf text = {0};
     uint64_t cursor;
     for (size_t i = 0; erasing->err == OK && (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         if (row.head.of_us || row.received_ms != 0) continue;
         if (erasing->asked.bound.before_ms > 0 && row.inquiry.asked_ms > erasing->asked.bound.before_ms) continue;
-        uuid_text(id + strlen(INQUIRY_TYPE "--"), row.inquiry.id);
-        const struct object_name name = {engine->agency_id, bytes_of_text(id)};
+        const struct object_name name = {engine->agency_id, request_id(id, &row.inquiry)};
         if (store_find_id(engine->store, name.id, &cursor, 1) > 0 || ends_of(engine, name).count > 0) continue;
         buf_clear(&text);
         erasing->err = inquiry_write(&text, &row.inquiry);
@@ -431,8 +444,11 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
                                                                                               : ERR_FORMAT;
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
-    if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);
-    if (erasing.err == OK) erasing.err = outbox_take_back(engine, NULL, waiting_parts_add, &erasing, &erasing.waited);
+    /* A request may be about a record that waits, and have attachments that wait. */
+    for (int round = 0; round < 2; round++) {
+        if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);
+        if (erasing.err == OK) erasing.err = outbox_take_back(engine, NULL, waiting_parts_add, &erasing, &erasing.waited);
+    }
     if (erasing.err == OK) parts_find(&erasing);
     found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);

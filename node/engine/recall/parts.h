@@ -2,7 +2,7 @@
    Only objects of the same author count, or a partner could have anything erased by listing it.
 
    An erasure also takes what names the erased object as its own whole: the file or note that was made to answer a request, and the
-   relationship that ties a file to something, with that file or with the person. */
+   relationship that ties a file to something, with that file or with the person; and a request about the person's record. */
 #ifndef NODE_PARTS_H
 #define NODE_PARTS_H
 
@@ -30,6 +30,8 @@ void parts_erased(struct parts *parts, struct engine *engine, const uint8_t auth
 /* Is the item listed as a part, or does it name a whole that is erased? Views of the store end; those of a walk stay. */
 bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                        const struct item *item);
+/* Is it about the record of a person who is erased? Views of the store end. */
+bool parts_erase_request(const struct parts *parts, struct engine *engine, const struct inquiry *request);
 void parts_free(struct parts *parts);
 
 /* Call when an own request is accepted: its attachments must still be known when its text is gone. */
