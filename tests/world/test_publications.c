@@ -185,6 +185,7 @@ static void test_parts_that_wait_in_the_outbox(void **state) {
     world_start(world, A);
     const struct id first = publish(world, A, "both.example\nfirst.example\n", "--tlp green --to b");
     publish(world, A, "both.example\n", "--tlp green --to c");
+    assert_has(world_must(world, A, "publication show %s --json", first.text), "\"state\":\"waits\"");
     recall(world, A, first, "2 parts withdrawn");
     world_heal(world, A, B);
     world_heal(world, A, C);
@@ -199,6 +200,7 @@ static void test_a_later_node_lacks_parts(void **state) {
     struct world *world = world_open(2, 11);
     const struct id before = publish(world, A, "one.example\ntwo.example\n", "--tlp green --to b");
     const size_t later = sibling_add(world);
+    assert_has(world_must(world, later, "publication show %s --json", before.text), "\"state\":\"unknown\"");
     const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
     world_refused(world, later, "lacks parts", "publication recall %s --reason x", before.text);
     assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 1);

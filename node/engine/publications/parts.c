@@ -54,13 +54,6 @@ static bool heads_alike(const struct publication_head *a, const struct publicati
 
 /* --- which publication is continued --- */
 
-static bool is_member(struct engine *engine, uint64_t id, uint64_t mark) {
-    const struct inclusions found = register_of_mark(engine, mark);
-    for (size_t i = 0; i < found.count; i++)
-        if (found.list[i].id == id) return true;
-    return false;
-}
-
 /* The standing publication that has three quarters of the input, if those are more than half of its last input; 0: none. */
 static uint64_t repeated_find(struct engine *engine, const struct publication_head *head, const struct note *notes, size_t count) {
     uint64_t tried[CANDIDATES_MAX];
@@ -74,7 +67,7 @@ static uint64_t repeated_find(struct engine *engine, const struct publication_he
             const struct registered *row = seen == tried_count ? register_find(engine, id, &other) : NULL;
             if (!row || row->recalled_ms != 0 || !heads_alike(head, &other)) continue;
             tried[tried_count++] = id;
-            for (size_t n = 0; n < count; n++) common += is_member(engine, id, notes[n].part.mark);
+            for (size_t n = 0; n < count; n++) common += register_includes(engine, id, notes[n].part.mark);
             if (4 * common >= 3 * count && 2 * common > other.last_count) return id;
         }
     }

@@ -178,6 +178,13 @@ struct inclusions register_of_mark(struct engine *engine, uint64_t mark) {
     return found_add(engine, mark);
 }
 
+bool register_includes(struct engine *engine, uint64_t id, uint64_t mark) {
+    const struct inclusions found = register_of_mark(engine, mark);
+    for (size_t i = 0; i < found.count; i++)
+        if (found.list[i].id == id) return true;
+    return false;
+}
+
 struct inclusions register_of_object(struct engine *engine, struct bytes id) {
     struct inclusions found = {0};
     uint8_t hash[END_HASH_BYTES];

@@ -91,6 +91,7 @@ enum err register_open(struct engine *engine) MUST_USE;
 /* Null: unknown. `head`, which may be null, points into the register. */
 const struct registered *register_find(const struct engine *engine, uint64_t id, struct publication_head *head);
 struct inclusions register_of_mark(struct engine *engine, uint64_t mark);
+bool register_includes(struct engine *engine, uint64_t id, uint64_t mark); /* in any version */
 struct inclusions register_of_object(struct engine *engine, struct bytes id);
 
 /* Needs no index: a publication's head, which points into `value`. ERR_NOT_FOUND: unknown, or recalled. */

@@ -10,6 +10,8 @@
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/recall/recalled.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -240,18 +242,25 @@ struct answers {
         const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
         enum recall_outlook outlook;
         enum recall_state reached;
-        bool received, seen, waits;
+        const char *sent; /* as why_sent says of the newest part; null: no part is stored */
+        bool received, seen;
     } * by_name;
+    bool queued; /* a part is in this node's outbox */
 };
 
 static void block_note(void *context, uint64_t mark, struct own_block block) {
     struct answers *answers = context;
-    const struct inclusions found = register_of_mark(answers->engine, mark);
-    size_t i = 0;
-    while (i < found.count && found.list[i].id != answers->id) i++;
-    for (size_t at = 0; at < answers->blocks.size && i < found.count; at += sizeof block)
+    if (!register_includes(answers->engine, answers->id, mark)) return;
+    for (size_t at = 0; at < answers->blocks.size; at += sizeof block)
         if (memcmp(answers->blocks.data + at, &block, sizeof block) == 0) return;
-    if (i < found.count) buf_put_raw(&answers->blocks, &block, sizeof block);
+    buf_put_raw(&answers->blocks, &block, sizeof block);
+}
+
+static bool queued_note(void *context, const struct item *item, const struct outbox_record *record) {
+    struct answers *answers = context;
+    (void)record;
+    answers->queued |= register_includes(answers->engine, answers->id, recalled_mark(answers->engine, NULL, item->id));
+    return false;
 }
 
 static void answer_note(void *context, const struct recall_reader *reader) {
@@ -322,8 +331,15 @@ static void progress_note(struct answers *answers, const struct sorting *sorting
         const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
         const struct sent sent = why_sent(engine, agency_id, name, &view);
         answers->by_name[i].received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
-        answers->by_name[i].waits = strcmp(sent.state, "waits") == 0; /* perhaps at a sibling */
+        answers->by_name[i].sent = sent.state;
     }
+}
+
+/* Of a publication that stands. A part may also wait at a sibling. */
+static const char *state_of(const struct answer_of *answer, bool waits) {
+    if (waits || (answer->sent && strcmp(answer->sent, "waits") == 0)) return "waits";
+    if (!answer->sent || !answer->sent[0]) return "unknown";
+    return strcmp(answer->sent, "yes") == 0 ? "sent" : "unsent";
 }
 
 static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,
@@ -335,6 +351,8 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
     const bool recalled = row->id != 0 && register_find(engine, row->id, NULL)->recalled_ms != 0;
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
     if (err == OK && !recalled) progress_note(&answers, sorting);
+    if (err == OK && !recalled && row->id != 0 && row->parts < register_find(engine, row->id, NULL)->parts)
+        err = outbox_take_back(engine, NULL, queued_note, &answers, &(uint64_t){0});
     later_find(engine, row, &later);
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < engine->name_count; i++) {
@@ -344,7 +362,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
         const char *state = answers.by_name[i].state;
         if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
         if (!state && recalled) state = "nothing recalled";
-        if (!state) state = answers.by_name[i].waits || is_waiting(engine, sorting, agency_id) ? "waits" : "sent";
+        if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
         document_row(out, KEY("agency", engine->names[i].name),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
                      KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state));

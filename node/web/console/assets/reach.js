@@ -310,7 +310,8 @@ export function reach_of(object, signal, title = t("reach")) {
 /** The readers of all parts of an own publication. @param {string} id its own, or a part's @param {AbortSignal} signal */
 export function publication_reach(id, signal) {
   const settled = (row) =>
-    ["erased", "nothing recalled"].includes(row.state) || (row.state === "sent" && (row.received || !row.linked));
+    ["erased", "nothing recalled", "unsent"].includes(row.state) ||
+    (row.state === "sent" && (row.received || !row.linked));
   const draw = (whole) => [reach_picture(t("reach.whole"), reader_rows(whole)), !whole.readers.every(settled)];
   return followed(() => told("publication show", { id, limit: 1 }, signal), draw, signal);
 }
