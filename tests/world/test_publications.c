@@ -453,15 +453,15 @@ static void test_a_crash_leaves_no_content_without_its_file(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
     size_t broken_off = 0;
-    for (uint64_t commits = 0; commits < 10; commits++) {
+    for (uint64_t commits = 0; commits < 16; commits += 2) {
         world_crash_at(world, A, commits);
-        broken_off += world_ask(world, A, "publish %s --file --tlp amber --to b", police_photograph(world, 600000)) != 0;
+        broken_off += world_ask(world, A, "publish %s --file --tlp amber --to b", police_photograph(world, 1000000)) != 0;
         world_crash(world, A);
         world_start(world, A);
         world_run(world, MINUTE);
-        assert_int_equal(count_shown(world, B, "artifact"), 5 * count_shown(world, B, "file"));
+        assert_int_equal(count_shown(world, B, "artifact"), 8 * count_shown(world, B, "file"));
     }
-    assert_in_range(broken_off, 1, 9);
+    assert_true(broken_off > 0 && count_shown(world, B, "file") > 0);
     world_close(world);
 }
 

@@ -410,11 +410,14 @@ static void id_fetch(struct work *work, struct client *client) {
     if (work->task->continues && work->publication_id[0]) memcpy(work->task->continues, work->publication_id, PUBLISH_ID_BYTES);
 }
 
-/* A node that still runs an earlier release does not know the request, and takes the objects one by one. A broken connection shows
-   when they are sent. */
+/* A node that still runs an earlier release does not know the request. A broken connection shows when the objects are sent. */
 static bool whole_ask(struct client *client) {
     struct link_end end = {0};
-    return link_ask(&client->link, QUESTION(PUBLICATION, ask_verb, asked_text("whole")), &end) == OK;
+    if (link_ask(&client->link, QUESTION(PUBLICATION, ask_verb, asked_text("whole")), &end) == OK) return true;
+    command_fail(client->invocation, OUTCOME_SUCCESS,
+                 "note: this node takes a file part by part, so that a failure may leave some parts published. Restart it, if it "
+                 "still runs an earlier release");
+    return false;
 }
 
 static enum outcome publish(struct work *work, struct client *client, const struct audience_request *request, int fd) {

@@ -65,6 +65,15 @@ bool outbox_fits(struct engine *engine, const struct publication *publication) {
     return outbox_of(engine)->bytes + publication->box.size <= OUTBOX_BYTES_MAX;
 }
 
+/* Takes the items of one record. Records stay small, because each is copied several times on its way. */
+static struct bytes items_take(struct cursor *rest) {
+    const struct bytes all = bytes_of(rest->at, rest->left);
+    struct items_row row;
+    while (rest->left > 0 && all.size - rest->left < OUTBOX_BULK_BYTES)
+        if (!items_body_next(&row, rest)) *rest = (struct cursor){0};
+    return bytes_of(all.data, all.size - rest->left);
+}
+
 enum err outbox_put(struct engine *engine, struct publication *publication) {
     struct outbox *outbox = outbox_of(engine);
     struct buf value = {0};
@@ -79,28 +88,39 @@ enum err outbox_put(struct engine *engine, struct publication *publication) {
                                    .withheld = bytes_of_buf(&publication->withheld),
                                    .uid = publication->user.uid,
                                    .list = publication->list,
-                                   .valid_for_ms = publication->valid_for_ms,
-                                   .items = bytes_of_buf(&publication->box)};
+                                   .valid_for_ms = publication->valid_for_ms};
     if (publication->box_items == 0) return OK;
     if (!outbox_fits(engine, publication)) return ERR_FULL;
     memcpy(record.group_id, publication->group_id, HASH_BYTES);
     memcpy(record.by, publication->user.by, sizeof record.by);
-    enum err err = outbox_record_write(&value, &record);
-    struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
-    if (batch) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    uint64_t count = 0, bytes = 0;
+    enum err err = batch ? OK : ERR_MEMORY;
+    for (struct cursor rest = cursor_of(bytes_of_buf(&publication->box)); err == OK && rest.left > 0; count++) {
+        record.items = items_take(&rest);
+        buf_clear(&value);
+        err = outbox_record_write(&value, &record);
+        outbox_record_name(name, outbox->next + count);
+        store_batch_meta(batch, name, bytes_of_buf(&value));
+        bytes += value.size;
+    }
+    if (err == OK && outbox_flows(engine)) {
         uint8_t key[HASH_BYTES];
         publisher_key(key, publication);
-        if (outbox_flows(engine)) outbox_recent_add(&outbox->recent, outbox->next, record.items, key);
-        outbox_record_name(name, outbox->next++);
-        store_batch_meta(batch, name, bytes_of_buf(&value));
-        outbox_commit(engine, publication, batch);
-        outbox->items += publication->box_items;
-        outbox->bytes += value.size;
+        outbox_recent_add(&outbox->recent, outbox->next + count - 1, bytes_of_buf(&publication->box), key);
     }
-    buf_clear(&publication->box);
-    publication->box_items = 0;
+    buf_free(&publication->box);
     buf_free(&value);
-    return batch ? OK : ERR_MEMORY;
+    if (err == OK) {
+        outbox->next += count;
+        outbox->items += publication->box_items;
+        outbox->bytes += bytes;
+        outbox_commit(engine, publication, batch);
+    } else if (batch) {
+        store_batch_free(batch);
+    }
+    publication->box_items = 0;
+    return err;
 }
 
 void outbox_add(struct engine *engine, struct store_batch *batch, struct bytes value) {

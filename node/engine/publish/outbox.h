@@ -60,7 +60,7 @@ enum err outbox_flush(struct engine *engine, struct publication *publication) MU
 enum err outbox_item(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                      struct item_verdict *verdict) MUST_USE;
 bool outbox_fits(struct engine *engine, const struct publication *publication);       /* is there room for its accepted items? */
-enum err outbox_put(struct engine *engine, struct publication *publication) MUST_USE; /* stores the accepted items as a record */
+enum err outbox_put(struct engine *engine, struct publication *publication) MUST_USE; /* stores the accepted items, in one commit */
 /* Adds a whole record (outbox_record.h) of the node's own, which does not wait for the pace. Commit the batch in this round. */
 void outbox_add(struct engine *engine, struct store_batch *batch, struct bytes value);
 /* Commits the publication's data other than its blocks; outbox_durable reports when that data is durable. */

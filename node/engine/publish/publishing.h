@@ -9,7 +9,7 @@
 /* For one connection: whether its items go through the outbox, and which outbox records it must wait for (route.h). */
 struct route {
     bool queued;     /* the log could not be written when the publication began, so all its items go through the outbox */
-    bool whole;      /* its items wait in memory until the commit, and then become one record of the outbox */
+    bool whole;      /* its items wait in memory until the commit, and then enter the outbox together */
     bool decided;    /* publication.boxed is set for the current frame */
     uint64_t bytes;  /* bytes of the client's frames of items since its last commit */
     uint64_t before; /* the outbox records below this number were written before the client's current frame of items */

@@ -100,9 +100,9 @@ enum err route_commit(struct engine *engine, struct client *client) {
         buf_free(&publication->box);
         parts_forget(client);
     }
-    /* A question would not wait long enough for so much. */
-    if (publication->box.size >= OUTBOX_BULK_BYTES) route->whole_end = outbox_of(engine)->next + 1;
+    const bool large = publication->box.size >= OUTBOX_BULK_BYTES; /* a question would not wait long enough for it */
     const enum err err = outbox_put(engine, publication);
+    if (large) route->whole_end = outbox_of(engine)->urgent_end = outbox_of(engine)->next;
     route->whole = err != OK;
     return err;
 }
