@@ -3,6 +3,7 @@
 #include "gossip/statements/inquiry.h"
 #include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/text/person.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/text_index.h"
@@ -37,8 +38,8 @@ struct bytes ledger_words(const struct item *item, struct buf *scratch) {
     struct share_facts facts;
     struct item original;
     if (bytes_equal_text(item->type, SHARE_TYPE))
-        return share_read(&facts, &original, item->text) == OK ? original.text : bytes_of(NULL, 0);
-    if (!statement_is(item->type)) return item->text;
+        return share_read(&facts, &original, item->text) == OK ? file_object_words(&original, scratch) : bytes_of(NULL, 0);
+    if (!statement_is(item->type)) return file_object_words(item, scratch);
     buf_clear(scratch);
     inquiry_words(scratch, item);
     return bytes_of_buf(scratch);

@@ -7,6 +7,7 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/file_object.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
 
@@ -60,7 +61,7 @@ static void item_add(struct text_index_draft *draft, const struct object_view *v
     const unsigned slice = (unsigned)(view->cursor % STORE_STRETCH_CURSORS / TEXT_INDEX_SLICE);
     text_draft_slice(draft->keys, slice);
     text_draft_seed(draft->keys, text_index_type_key(item->type, room));
-    struct bytes words = view->via ? item->text : ledger_words(item, &draft->words);
+    struct bytes words = view->via ? file_object_words(item, &draft->words) : ledger_words(item, &draft->words);
     uint8_t *texts = draft->head.texts + 2 * (size_t)slice;
     put_be16(texts, (uint16_t)(get_be16(texts) + (words.size > 0)));
     const bool record = person_record_type(item->type);

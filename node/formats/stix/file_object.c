@@ -1,9 +1,11 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/stix/file_object.h"
 
 #include "gossip/codec/pack.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/values/stixid.h"
 
+#include <ctype.h>
 #include <sodium.h>
 #include <string.h>
 
@@ -69,4 +71,21 @@ bool file_content_whole(const struct file_content *file) {
 void file_content_free(struct file_content *file) {
     buf_free(&file->ids);
     buf_free(&file->content);
+}
+
+struct bytes file_object_words(const struct item *item, struct buf *scratch) {
+    static const char key[] = "\"payload_bin\"";
+    const uint8_t *const text = item->text.data, *const end = text + item->text.size;
+    const uint8_t *from = bytes_equal_text(item->type, "artifact") ? memmem(text, item->text.size, key, sizeof key - 1) : NULL;
+    if (!from) return item->text;
+    from += sizeof key - 1;
+    while (from < end && (*from == ':' || isspace(*from))) from++;
+    if (from == end || *from++ != '"') return item->text;
+    const uint8_t *until = from;
+    while (until < end && (isalnum(*until) || *until == '+' || *until == '/' || *until == '=' || *until == '\\')) until++;
+    if (until == end || *until != '"' || until[-1] == '\\') return item->text;
+    buf_clear(scratch);
+    buf_put(scratch, bytes_of(text, (size_t)(from - text)));
+    buf_put(scratch, bytes_of(until, (size_t)(end - until)));
+    return scratch->failed ? item->text : bytes_of_buf(scratch);
 }

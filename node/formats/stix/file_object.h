@@ -14,6 +14,10 @@
    artifacts count. */
 uint32_t file_object_parts(struct buf *ids, const struct item *item);
 
+/* The item's text without an artifact's encoded content, in which any short name occurs by chance. Points into the item or into
+   `scratch`. */
+struct bytes file_object_words(const struct item *item, struct buf *scratch);
+
 /* A file that is put together again. Begins as zeros. */
 struct file_content {
     struct buf ids; /* of its parts, as file_object_parts gives them */
