@@ -231,6 +231,46 @@ static void test_erasure_takes_requests_about_the_record(void **state) {
     }
 }
 
+static void test_erasure_takes_copies_and_follows_own_records(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 23);
+    for (size_t node = A; node <= C; node++)
+        police_policy(world, node, "own: {police: yes}\nagencies:\n  a: {police: yes}\n  b: {police: yes}\n  c: {police: yes}\n");
+    world_must(world, A, "publish %s --tlp amber --to b,c " GROUNDS,
+               police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
+    world_must(world, A, "case open K " GROUNDS);
+    world_must(world, A, "case add K %s", police_person(world, PERSON_ID(2), "Carl Muster", "1970-03-04", ""));
+    world_must(world, A, ASK_ABOUT "'Where does she live?' --copy c --about " PERSON_ID(1));
+    world_must(world, A, ASK_ABOUT "'Where does he live?' --about " PERSON_ID(2));
+    world_run(world, MINUTE);
+    assert_true(world_holds(world, C, "does she live") && world_holds(world, B, "does he live"));
+    world_must(world, C, "ledger erase 'Anna Beispiel' --reason wrong");
+    world_must(world, A, "ledger erase 'Carl Muster' --reason wrong");
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, C, "does she live") || world_holds(world, B, "does he live"));
+    assert_true(world_holds(world, B, "does she live"));
+    world_close(world);
+}
+
+/* Of so much base64, some letters read as any short name. */
+static void test_no_name_is_found_in_the_content_of_a_file(void **state) {
+    (void)state;
+    struct world *world = world_of_police(24);
+    char copy[512];
+    snprintf(copy, sizeof copy, "%s/copy", world_dir(world, B));
+    const char *photograph = police_photograph(world, 3000000);
+    world_must(world, A, "publish %s --file --tlp amber --to b", photograph);
+    world_run(world, MINUTE);
+    assert_int_equal(world_ask(world, A, "ledger subject Ali"), 1);
+    world_must(world, A, "ledger erase Ali --similar --reason wrong");
+    world_run(world, MINUTE);
+    char id[48];
+    snprintf(id, sizeof id, "%.42s", strstr(world_must(world, B, "feed --type file"), "file--"));
+    world_must(world, B, "get %s --out %s", id, copy);
+    assert_true(police_same_files(police_photograph(world, 3000000), copy));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_table_of_suspects),
@@ -240,6 +280,8 @@ int main(void) {
         world_test(test_ledger_after_recall),
         world_test(test_misp),
         world_test(test_erasure_takes_requests_about_the_record),
+        world_test(test_erasure_takes_copies_and_follows_own_records),
+        world_test(test_no_name_is_found_in_the_content_of_a_file),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

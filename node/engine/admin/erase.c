@@ -24,6 +24,8 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/text/person.h"
 #include "node/formats/text/uuid.h"
 
 #include <stdlib.h>
@@ -32,8 +34,6 @@
 #define CANDIDATES_MAX 16
 #define ROWS_MAX       20000
 #define RETRY_MS       50
-
-#define REQUEST_ID_BYTES (sizeof INQUIRY_TYPE + 2 + UUID_CHARS)
 
 struct erasing {
     struct engine *engine;
@@ -126,48 +126,41 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     erasing->err = walk_end(&walk);
 }
 
-/* Looks up the id that stands at *at in the list: as an id if `kind` is 0, otherwise as a reference. */
-static void part_find(struct erasing *erasing, const struct buf *ids, size_t *at, enum observable_kind kind) {
+static void part_find(struct erasing *erasing, struct observable key) {
     struct walk walk = {.engine = erasing->engine, .depth = WALK_UNVERIFIED};
     struct object_view view;
-    struct pack_reader rest = pack_reader_of(bytes_of(ids->data + *at, ids->size - *at));
-    uint8_t copy[ITEM_ID_BYTES_MAX]; /* the list may move */
-    const struct bytes id = pack_read_str(&rest);
-    *at = ids->size - rest.cursor.left;
-    walk_find(&walk, (struct observable){kind, bytes_of(memcpy(copy, id.data, id.size), id.size)});
+    if (erasing->err != OK) return;
+    walk_find(&walk, key);
     while (walk_next(&walk, &view))
         if (parts_erase_takes(&erasing->parts, erasing->engine, view.author, &view.item))
             item_add(erasing, &view.head, view.cursor, view.author, &view.item);
     erasing->err = walk_end(&walk);
 }
 
-static struct bytes request_id(char room[static REQUEST_ID_BYTES], const struct inquiry *request) {
-    memcpy(room, INQUIRY_TYPE "--", sizeof INQUIRY_TYPE + 1);
-    uuid_text(room + sizeof INQUIRY_TYPE + 1, request->id);
-    return bytes_of_text(room);
-}
-
-/* No index has what a request is about. */
-static void requests_list(struct erasing *erasing) {
-    char id[REQUEST_ID_BYTES];
-    struct inquiry_row row;
-    for (size_t i = 0; (i = topic_next(erasing->engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++)
-        if (parts_erase_request(&erasing->parts, erasing->engine, &row.inquiry))
-            pack_write_str(&erasing->parts.ids, request_id(id, &row.inquiry));
+/* Copies the id that stands at *at, because the list may move. */
+static struct bytes id_next(uint8_t room[static ITEM_ID_BYTES_MAX], const struct buf *ids, size_t *at) {
+    struct pack_reader rest = pack_reader_of(bytes_of(ids->data + *at, ids->size - *at));
+    const struct bytes id = pack_read_str(&rest);
+    *at = ids->size - rest.cursor.left;
+    return bytes_of(memcpy(room, id.data, id.size), id.size);
 }
 
 static void parts_find(struct erasing *erasing) {
     const struct buf *ids = &erasing->parts.ids, *wholes = &erasing->parts.wholes;
-    requests_list(erasing);
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    char term[ABOUT_TERM_BYTES];
     for (size_t id_at = 0, whole_at = 0; erasing->err == OK;) {
-        if (ids->failed || wholes->failed)
+        if (ids->failed || wholes->failed) {
             erasing->err = ERR_MEMORY;
-        else if (id_at < ids->size)
-            part_find(erasing, ids, &id_at, 0);
-        else if (whole_at < wholes->size)
-            part_find(erasing, wholes, &whole_at, OBSERVABLE_TEXT);
-        else
+        } else if (id_at < ids->size) {
+            part_find(erasing, (struct observable){0, id_next(room, ids, &id_at)});
+        } else if (whole_at < wholes->size) {
+            const struct bytes id = id_next(room, wholes, &whole_at);
+            part_find(erasing, (struct observable){OBSERVABLE_TEXT, id});
+            part_find(erasing, (struct observable){OBSERVABLE_TEXT, about_id_term(term, id)});
+        } else {
             break;
+        }
     }
 }
 
@@ -334,14 +327,15 @@ static bool statement_erase(void *context, const struct item *item) {
 /* A request to an agency that was unpinned meanwhile stands only in its row, from which it would be sent later. */
 static void unsent_each(struct erasing *erasing, statement_takes_back *takes) {
     struct engine *engine = erasing->engine;
-    char id[REQUEST_ID_BYTES];
+    char id[sizeof INQUIRY_TYPE + 2 + UUID_CHARS] = INQUIRY_TYPE "--";
     struct inquiry_row row;
     struct buf text = {0};
     uint64_t cursor;
     for (size_t i = 0; erasing->err == OK && (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         if (row.head.of_us || row.received_ms != 0) continue;
         if (erasing->asked.bound.before_ms > 0 && row.inquiry.asked_ms > erasing->asked.bound.before_ms) continue;
-        const struct object_name name = {engine->agency_id, request_id(id, &row.inquiry)};
+        uuid_text(id + strlen(INQUIRY_TYPE "--"), row.inquiry.id);
+        const struct object_name name = {engine->agency_id, bytes_of_text(id)};
         if (store_find_id(engine->store, name.id, &cursor, 1) > 0 || ends_of(engine, name).count > 0) continue;
         buf_clear(&text);
         erasing->err = inquiry_write(&text, &row.inquiry);
@@ -364,6 +358,14 @@ static void statuses_erase(struct erasing *erasing) {
 }
 
 /* --- own records --- */
+
+static enum err record_parts_add(void *context, struct case_row row) {
+    struct erasing *erasing = context;
+    struct item item;
+    if (row.kind == CASE_ROW_RECORD && item_decode(&item, row.body) == OK && person_record_type(item.type))
+        parts_erased(&erasing->parts, erasing->engine, erasing->engine->agency_id, &item);
+    return OK;
+}
 
 /* They leave the table in memory at once, so their batch is committed whatever follows. */
 static void records_erase(struct erasing *erasing) {
@@ -444,6 +446,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
                                                                                               : ERR_FORMAT;
     for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
     if (erasing.err == OK) named_find(&erasing);
+    if (erasing.err == OK) erasing.err = case_subject_each(engine, &erasing.asked, record_parts_add, &erasing);
     /* A request may be about a record that waits, and have attachments that wait. */
     for (int round = 0; round < 2; round++) {
         if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);

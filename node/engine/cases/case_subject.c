@@ -68,13 +68,8 @@ static bool row_mentions(const struct case_row *row, const struct schema_list *v
     return false;
 }
 
-static enum err row_erase(struct engine *engine, struct store_batch *batch, struct case_row row, uint64_t *count) {
-    if (row.kind != CASE_ROW_RECORD) return case_row_remove(engine, batch, row.case_id, row.kind, row.key);
-    ++*count;
-    return own_record_remove(engine, batch, &row);
-}
-
-enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked, uint64_t *count) {
+enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
+                           enum err (*visit)(void *context, struct case_row row), void *context) {
     struct pack_reader cursors = pack_reader_of(asked->cursors.values);
     const struct case_entry *entry;
     struct case_row row;
@@ -82,14 +77,34 @@ enum err case_subject_erase(struct engine *engine, struct store_batch *batch, co
     for (uint32_t i = 0; i < asked->cursors.count && err == OK; i++) {
         const uint64_t cursor = pack_read_uint(&cursors);
         if ((cursor & CASE_CURSOR) && case_row_at(engine, cursor & ~CASE_CURSOR, &row) && row.kind == CASE_ROW_RECORD)
-            err = row_erase(engine, batch, row, count);
+            err = visit(context, row);
     }
     for (uint64_t after = 0; err == OK && (entry = case_entry_after(engine, after));) {
         row = entry->row;
         after = entry->number;
         if (row.body.size == 0 || (row.kind != CASE_ROW_RECORD && row.kind < CASE_ROW_NOTE)) continue;
         if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
-        if (row_mentions(&row, &asked->values)) err = row_erase(engine, batch, row, count);
+        if (row_mentions(&row, &asked->values)) err = visit(context, row);
     }
+    return err;
+}
+
+struct removing {
+    struct engine *engine;
+    struct store_batch *batch;
+    uint64_t records;
+};
+
+static enum err row_erase(void *context, struct case_row row) {
+    struct removing *removing = context;
+    if (row.kind != CASE_ROW_RECORD) return case_row_remove(removing->engine, removing->batch, row.case_id, row.kind, row.key);
+    removing->records++;
+    return own_record_remove(removing->engine, removing->batch, &row);
+}
+
+enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked, uint64_t *count) {
+    struct removing removing = {engine, batch, 0};
+    const enum err err = case_subject_each(engine, asked, row_erase, &removing);
+    *count += removing.records;
     return err;
 }

@@ -18,8 +18,11 @@ bool case_sought_of(struct case_sought *out, struct bytes value) MUST_USE;
 void case_sought_free(struct case_sought *sought);
 enum subject_match case_sought_in(const struct case_sought *sought, const struct item *item);
 
-/* Removes the own records that contain one of the erasure's values or that it names by number, and the notes that contain such a
-   value. Adds the number of records to *count. */
+/* Visits the own records that contain one of the erasure's values or that it names by number, and the notes that contain such a
+   value; a record perhaps twice. `visit` may remove the row. */
+enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
+                           enum err (*visit)(void *context, struct case_row row), void *context) MUST_USE;
+/* Removes them. Adds the number of records to *count. */
 enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked,
                             uint64_t *count) MUST_USE;
 

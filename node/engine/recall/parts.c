@@ -5,6 +5,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/about.h"
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/request_object.h"
 #include "node/formats/text/person.h"
@@ -85,22 +86,14 @@ static bool person_is_erased(const struct parts *parts, struct engine *engine, s
     return held.err == OK;
 }
 
-bool parts_erase_request(const struct parts *parts, struct engine *engine, const struct inquiry *request) {
-    uint8_t id[ITEM_ID_BYTES_MAX];
-    const size_t size = request->about_text.size;
-    if (parts->wholes.size == 0 || request->about != INQUIRY_ABOUT_OBJECT || size > sizeof id) return false;
-    return person_is_erased(parts, engine, bytes_of(memcpy(id, request->about_text.data, size), size));
-}
-
 bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                        const struct item *item) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     if (parts_have(parts, (struct object_name){author, item->id})) return true;
     if (parts->wholes.size == 0) return false;
-    if (bytes_equal_text(item->type, INQUIRY_TYPE)) {
-        struct inquiry request;
-        return inquiry_read(&request, item->text) && parts_erase_request(parts, engine, &request);
-    }
+    const struct bytes about = about_request(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
+    if (about.size > 0 && about.size <= sizeof room)
+        return person_is_erased(parts, engine, bytes_of(memcpy(room, about.data, about.size), about.size));
     if (!bytes_equal_text(item->type, "relationship")) {
         const struct bytes request = jsonpick_string(item->text, REQUEST_ANSWERED_KEY, room, sizeof room);
         return bytes_equal_text(stixid_type(request), REQUEST_OBJECT_TYPE) && id_is_erased(parts, request);

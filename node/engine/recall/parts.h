@@ -30,8 +30,6 @@ void parts_erased(struct parts *parts, struct engine *engine, const uint8_t auth
 /* Is the item listed as a part, or does it name a whole that is erased? Views of the store end; those of a walk stay. */
 bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
                        const struct item *item);
-/* Is it about the record of a person who is erased? Views of the store end. */
-bool parts_erase_request(const struct parts *parts, struct engine *engine, const struct inquiry *request);
 void parts_free(struct parts *parts);
 
 /* Call when an own request is accepted: its attachments must still be known when its text is gone. */

@@ -4,6 +4,7 @@
 #include "gossip/statements/inquiry.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/stix/request_object.h"
 #include "node/formats/stix/task.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/stixid.h"
@@ -18,6 +19,11 @@ struct bytes about_text(const struct item *item, uint8_t room[static ITEM_VALUE_
     if (bytes_equal_text(item->type, "file")) return jsonpick_string(item->text, "x_comity_about", room, ITEM_VALUE_BYTES_MAX);
     const bool request = bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text);
     return request ? inquiry.about_text : bytes_of(NULL, 0);
+}
+
+struct bytes about_request(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    if (bytes_equal_text(item->type, REQUEST_OBJECT_TYPE)) return jsonpick_string(item->text, "about", room, ITEM_VALUE_BYTES_MAX);
+    return bytes_equal_text(item->type, INQUIRY_TYPE) ? about_text(item, room) : bytes_of(NULL, 0);
 }
 
 struct choosing {
@@ -103,12 +109,11 @@ void about_terms(const struct item *item, term_visit *visit, void *context) {
     uint8_t text[ITEM_VALUE_BYTES_MAX];
     char room[ABOUT_TERM_BYTES];
     struct task task;
-    if (!notice && !bytes_equal_text(item->type, INQUIRY_TYPE)) return;
-    if (task_read(&task, item) && (task.due_ms != 0 || task.of[0])) {
+    if (notice && task_read(&task, item) && (task.due_ms != 0 || task.of[0])) {
         visit(context, bytes_of_text(ABOUT_TERM_DUE));
         if (task.of[0]) visit(context, about_id_term(room, bytes_of_text(task.of)));
     }
-    const struct bytes about = about_text(item, text);
+    const struct bytes about = (notice ? about_text : about_request)(item, text);
     if (about.size == 0) return;
     if (notice) visit(context, bytes_of_text(ABOUT_TERM_ANY));
     if (!references_is_id(about)) {

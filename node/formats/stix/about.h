@@ -16,6 +16,8 @@
 bool about_is_notice(struct bytes type); /* an alert or a task */
 /* The subject as it was given; empty if the item has none. */
 struct bytes about_text(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
+/* The same of a request, or of its copy for a third agency; empty for any other item. */
+struct bytes about_request(const struct item *item, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 /* Visits the identifier, or the person with a date of birth, that an alert or task names as its subject. */
 void about_particulars(const struct item *item, particular_visit *visit, void *context);
 /* Is it an alert of a kind that concerns a person? Any of its words may then be the name. */
