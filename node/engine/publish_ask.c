@@ -360,10 +360,20 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     return OK;
 }
 
+static void all_refuse(struct engine *engine, struct client *client) {
+    struct publication *publication = &publishing_of(client)->publication;
+    engine->counters.published -= publication->accepted;
+    publication->refused += publication->accepted;
+    publication->accepted = publication->box_items = 0;
+    buf_free(&publication->box);
+    parts_forget(client);
+}
+
 enum err publish_commit(struct engine *engine, struct client *client, const struct frame *frame) {
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     struct publication *publication = &publishing_of(client)->publication;
+    if (publishing_of(client)->route.whole && publication->refused > 0) all_refuse(engine, client);
     err = route_commit(engine, client);
     if (err != OK) return not_kept(engine, client, err);
     renewals_send(engine);

@@ -45,7 +45,8 @@ void ledger_scan_looked(struct engine *engine, struct client *client, const char
 enum err ledger_scan(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) MUST_USE;
 
 /* The human-readable text of an item: an object's text, the inner text of a re-shared object, or the wording of a request or its
-   answer; never a file's content. Returns views into the item or into `scratch`. Empty: a message between nodes that no person wrote. */
+   answer; never a file's content. Returns views into the item or into `scratch`.
+   Empty: a message between nodes that no person wrote. */
 struct bytes ledger_words(const struct item *item, struct buf *scratch);
 /* Searches the item's human-readable text (ledger_words), and the persons that the item describes, for the wanted name or value. */
 struct particular_match ledger_match(const struct person_wanted *wanted, const struct item *item, struct buf *scratch);

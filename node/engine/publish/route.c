@@ -1,6 +1,5 @@
 #include "node/engine/publish/route.h"
 
-#include "node/engine/publications/parts.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/request_answers.h"
@@ -93,13 +92,6 @@ enum err route_commit(struct engine *engine, struct client *client) {
     struct route *route = &publishing_of(client)->route;
     route->bytes = route->whole_end = 0;
     if (!route->whole) return OK;
-    if (publication->refused > 0) {
-        engine->counters.published -= publication->accepted;
-        publication->refused += publication->accepted;
-        publication->accepted = publication->box_items = 0;
-        buf_free(&publication->box);
-        parts_forget(client);
-    }
     const bool large = publication->box.size >= OUTBOX_BULK_BYTES; /* a question would not wait long enough for it */
     const enum err err = outbox_put(engine, publication);
     if (large) route->whole_end = outbox_of(engine)->urgent_end = outbox_of(engine)->next;

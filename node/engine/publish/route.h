@@ -15,7 +15,7 @@ bool route_ready(struct engine *engine, struct client *client);
 enum err route_item(struct engine *engine, struct client *client, struct bytes encoded) MUST_USE;
 /* Stores what the frame's items have left in the publication, unless they wait for the commit. */
 enum err route_frame_end(struct engine *engine, struct client *client) MUST_USE;
-/* Stores the items that have waited for this commit. If one was refused, all are. */
+/* Stores the items that have waited for this commit. */
 enum err route_commit(struct engine *engine, struct client *client) MUST_USE;
 /* Must this request be put off until the outbox has drained further? A recall waits for the items in the outbox, and so does a
    command's first query. */
