@@ -164,6 +164,8 @@ const struct known allowed_histories[] = {
     {"the copy of a restored only node cannot recall a publication that was made after the backup",
      "revoke a2; backup a1; publish a1 o2 amber+strict d plain; lose a1; restore a1; add a3 copy; wait 1500; settle; "
      "withdraw a3 o2", CURED},
+    {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",
+     "wait 1500; add a3 copy; suspend a3 c; settle; resume a2 c; settle; publish a3 o4 green bcd value", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

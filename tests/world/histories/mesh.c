@@ -155,10 +155,19 @@ static bool facts_arriving(const struct run *run) {
     return false;
 }
 
-/* A restored node publishes only when it has caught up. */
+static bool standing_untold(const struct model *model, unsigned slot) {
+    const unsigned agency = agency_of(slot), nodes = model->living & slots_of(agency);
+    for (const struct fact *fact = model->facts; fact < model->facts + model->fact_count && nodes != BIT(slot); fact++)
+        if (fact->topic - TOPIC_SUSPENDED(agency, 0) < AGENCIES && (fact->seen & nodes) == BIT(slot)) return true;
+    return false;
+}
+
+/* A restored node publishes, and tells its siblings of a suspension, only when it has caught up. */
 static bool outbox_replaying(struct run *run) {
     for (unsigned slot = 0; slot < SLOTS; slot++)
-        if (mesh_links(run, slot) && mesh_node(run, slot)->engine->replaying && mesh_outbox(run, slot)) return true;
+        if (mesh_links(run, slot) && mesh_node(run, slot)->engine->replaying &&
+            (mesh_outbox(run, slot) || standing_untold(&run->model, slot)))
+            return true;
     return false;
 }
 
