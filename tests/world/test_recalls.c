@@ -222,6 +222,27 @@ static void test_readers_that_are_gone(void **state) {
     world_close(world);
 }
 
+/* After a start without a link the log is not written, so the recall has no block yet. */
+static void test_recall_that_cannot_leave(void **state) {
+    struct world *world = *state = world_open(2, 44);
+    world_publish(world, A, "wrong.example", "amber", "b");
+    world_run(world, MINUTE);
+    world_stop(world, B);
+    world_stop(world, A);
+    world_start(world, A);
+    const char *id = world_id(world, A, "wrong.example");
+    world->give_up_ms = world->now_ms + 5 * SECOND;
+    (void)world_ask(world, A, "recall %s --reason 'a mistake'", id);
+    world->give_up_ms = 0;
+    assert_true(status_has(world, "", "\"complete\":false"));
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"recalls_nodes_awaited\":1"));
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, B, "wrong.example"));
+    assert_true(status_has(world, "", "\"complete\":true"));
+    world_close(world);
+}
+
 /* The author cannot know the readers of a share. It is told if the agency in between does not wait for one of them. */
 static void test_further_reader_that_is_gone(void **state) {
     struct world *world = *state = world_open(3, 44);
@@ -367,6 +388,7 @@ int main(void) {
         world_test(test_relay_learns_no_reader),
         world_test(test_ahead_in_a_row),
         world_test(test_readers_that_are_gone),
+        world_test(test_recall_that_cannot_leave),
         world_test(test_further_reader_that_is_gone),
         world_test(test_stranger_keeps_a_share),
         world_test(test_revoked_reader_of_a_replaced_block),

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
@@ -139,6 +140,7 @@ void awaited_work(struct engine *engine) {
 
 bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct awaited *awaited = awaited_of(engine);
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return ending_recalls(engine);
     for (size_t i = 0; i < awaited->count; i++) {
         const struct awaited_item *item = &awaited->rows[i].item;
         if (item->since_ms != UNTIL_LINKED && memcmp(item->node_id, node_id, NODE_ID_BYTES) == 0 && is_open(engine, item))

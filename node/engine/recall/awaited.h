@@ -41,7 +41,7 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
 /* For an item that has left its list. Its node tells the readers without a recall (left.h), and is awaited while unlinked. */
 void awaited_leaving(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object);
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
-/* Has this node yet to recall an item that has ended here? */
+/* Has that node, which may be this one, yet to recall an item that has ended here? */
 bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Does a recall wait for a node that has no link to this one? */
 bool awaited_unlinked(const struct engine *engine);

@@ -96,6 +96,9 @@ void ending_free(struct engine *engine);
 void ending_work(struct engine *engine);
 void ending_job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t number);
 
+/* Is this node at work on recalls of its own items? They wait while its log cannot be written. */
+bool ending_recalls(const struct engine *engine);
+
 /* The jobs that one request made. */
 struct ending_wait {
     uint64_t first, end;

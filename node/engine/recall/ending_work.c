@@ -386,6 +386,11 @@ void ending_work(struct engine *engine) {
     if (recall_task_done(engine, &ending->task) && !withdraw_waits(engine)) own_end(engine);
 }
 
+bool ending_recalls(const struct engine *engine) {
+    const struct ending *ending = ending_of(engine);
+    return ending->task.active && !recall_task_done(engine, &ending->task);
+}
+
 enum err ending_done(const struct engine *engine, struct ending_wait wait) {
     const struct ending *ending = ending_of(engine);
     if (wait.first == wait.end) return OK;
