@@ -544,6 +544,30 @@ static void test_another_agency_asks(void **state) {
     world_close(world);
 }
 
+/* c was off when the restored node asked who had read the lost one's block, and is not pinned at the recall. */
+static void test_names_a_reader_that_it_did_not_know(void **state) {
+    struct world *world = *state = world_open(3, 96);
+    char id[64], lost[2 * NODE_ID_BYTES + 1];
+    hex_encode(lost, bytes_of(world->nodes[B].engine->node_id, NODE_ID_BYTES));
+    const char *path = backed_up(world);
+    world_publish(world, B, "wrong.example", "amber", "a,c");
+    world_run(world, MINUTE);
+    world_stop(world, C);
+    const size_t node = lost_since(world, path, A);
+    world_run(world, 10 * MINUTE);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, node, "wrong.example"));
+    world_must(world, node, "node revoke %s", lost);
+    world_must(world, node, "trust remove c");
+    world_must(world, node, "recall %s --reason 'a mistake'", id);
+    world_start(world, C);
+    world_run(world, MINUTE);
+    world_must(world, node, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_run(world, 10 * MINUTE);
+    assert_false(world_finds(world, C, "wrong.example"));
+    assert_non_null(strstr(world_must(world, node, "recall status %s --json", id), "\"agency\":\"c\""));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_reads_on),
                                        world_test(test_no_heir),
@@ -557,6 +581,7 @@ int main(void) {
                                        world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),
                                        world_test(test_recalls_for_the_lost),
+                                       world_test(test_names_a_reader_that_it_did_not_know),
                                        world_test(test_lost_twice),
                                        world_test(test_no_backup),
                                        world_test(test_gone_for_good),
