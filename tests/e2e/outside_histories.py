@@ -1,0 +1,47 @@
+"""outside_histories FIRST COUNT [PROGRAM NODE]: runs the random histories of ../shared/cases/histories, with its variables.
+
+Its model is unchanged. Its driver is mended in one point: a restored node queues publications before it has caught up, so a step
+also waits for `showing`.
+With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that earlier release, also after a restore. The model then
+also reports the faults that deploy/manual/upgrades/ cures only at a node that has upgraded."""
+import importlib
+import os
+import sys
+
+MODEL = "../shared/cases/histories"
+
+if len(sys.argv) not in (3, 5):
+    sys.exit(__doc__)
+if not os.path.isdir(MODEL):
+    sys.exit("%s is missing: run this in the project's root, with ../shared beside it" % MODEL)
+sys.path.insert(0, MODEL)
+histories = importlib.import_module("histories")
+TODAY = histories.lab.COMITY
+
+
+def use_program_of(folder):
+    earlier = os.path.basename(folder).startswith(sys.argv[4] + "-")
+    histories.lab.COMITY = os.path.abspath(sys.argv[3]) if earlier else TODAY
+
+
+class Mixed(histories.Processes):
+    def command(self, words, stdin):
+        use_program_of(words[words.index("--dir") + 1])
+        return super().command(words, stdin)
+
+    def start(self, folder):
+        use_program_of(folder)
+        super().start(folder)
+
+
+class Run(histories.Run):
+    def ready(self, slot):
+        node = super().ready(slot)
+        return node if node and self.until(lambda: node.json("status").get("showing"), 10) else None
+
+
+histories.Run = Run
+if len(sys.argv) == 5:
+    os.environ.pop("WORLD", None)
+    histories.Processes = Mixed
+sys.exit(0 if histories.main(int(sys.argv[1]), int(sys.argv[2])) else 1)
