@@ -225,7 +225,7 @@ $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 
 # Agencies' nodes in one process: what leads out of them is the test's (tests/world/wraps.c).
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
-WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c)))
+WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c tests/world/helpers/*.c)))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
 $(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_WRAPS += \

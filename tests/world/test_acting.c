@@ -5,7 +5,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

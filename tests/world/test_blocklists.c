@@ -6,7 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sources/sources.h"
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
 #include "node/store/handover.h"

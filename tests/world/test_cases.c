@@ -5,9 +5,9 @@
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

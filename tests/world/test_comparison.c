@@ -6,7 +6,7 @@
 #include "node/control/requests.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/requests.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
 #include "node/base/moment.h"

@@ -2,7 +2,7 @@
    agency. */
 #include "node/control/requests_console.h"
 #include "node/engine/policy/accounts.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -5,7 +5,7 @@
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/schema_fixture.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "node/control/requests_objects.h"
 

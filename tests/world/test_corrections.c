@@ -2,9 +2,9 @@
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

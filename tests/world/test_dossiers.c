@@ -1,6 +1,6 @@
 /* Dossiers merge what several agencies say, are found by name, value and id, and end with their objects. */
 #include "node/control/requests_dossiers.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,5 +1,5 @@
 /* An officer's duties go all the way: answers of every form, consent, the citizen's letter, held photographs and tasks. */
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

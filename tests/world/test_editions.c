@@ -1,5 +1,5 @@
 /* Lists: objects that an agency keeps for itself, and editions, from which values leave. */
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 #include "node/base/dir.h"
 #include "node/engine/memory/list_facts.h"
 #include "tests/world/parts.h"

@@ -9,7 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/store_private.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <inttypes.h>

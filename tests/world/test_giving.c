@@ -1,8 +1,8 @@
 /* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
 #include "node/engine/policy/accounts.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

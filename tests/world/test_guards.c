@@ -1,8 +1,8 @@
 /* Guards that hang on effects: two persons, the ends of agreements, a partner's standing, and what a user's writes and the ledger
    may touch. All persons are invented. */
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include "node/engine/cases/cases.h"
 #include "node/engine/recall/ending.h"

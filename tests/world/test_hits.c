@@ -1,7 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 /* Hit/no-hit between agencies: what hits, what each side gets to see, budgets, erasure, deconfliction and the audit. All people are
    invented. */
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include "gossip/records/features.h"

@@ -1,7 +1,7 @@
 /* Where a verdict depends on more than the reports of its own value: wider values, URLs' hosts, copied lists, and time. Agency a
    reads; b, c and d are its partners. */
 #include "node/base/dir.h"
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

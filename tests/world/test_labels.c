@@ -3,7 +3,7 @@
 #include "node/base/dir.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"

@@ -1,6 +1,6 @@
 /* What a partner has missed is made up: rosters, narrowings, history, and the objects of retired nodes. */
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ownlog/publisher.h"

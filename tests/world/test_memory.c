@@ -9,7 +9,7 @@
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/sharing/topic.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <inttypes.h>
 #include <setjmp.h>

@@ -1,5 +1,5 @@
 /* The command that an open matter offers does the job as it stands: it settles the matter, or shows what the matter is about. */
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "node/engine/recall/tombstones.h"
 #include "node/engine/blocking/verdicts.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

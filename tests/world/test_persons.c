@@ -1,6 +1,6 @@
 /* Persons and their telephones, accounts and cars, from a table or a MISP event to a partner's search, match and ledger. All people
    are invented. */
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

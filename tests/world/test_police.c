@@ -1,7 +1,7 @@
 /* Two agencies with one suspect, written in two scripts, find each other, exchange a request and records, correct a mistake, and
    answer the citizen. Then what may go wrong at single steps of that story. */
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -4,9 +4,9 @@
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/publications/register.h"
 #include "node/engine/runtime/runtime.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -3,7 +3,7 @@
 #include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/control/items_body.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

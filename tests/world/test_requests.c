@@ -3,7 +3,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/sharing/request_preserve.h"
 #include "node/formats/json/document_map.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

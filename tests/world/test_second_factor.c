@@ -5,7 +5,7 @@
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/sso/rules/sso_file.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -1,7 +1,7 @@
 /* A person's status: what every check shows, what a correction leaves behind, and the persons whom the policy protects. All persons
    are invented. */
 #include "node/base/dir.h"
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

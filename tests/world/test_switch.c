@@ -1,5 +1,5 @@
 /* Tools switch between the nodes of an agency. They miss nothing, and get nothing twice unless they are reset. */
-#include "tests/world/consumers.h"
+#include "tests/world/helpers/consumers.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

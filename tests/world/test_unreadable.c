@@ -8,7 +8,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/store_private.h"
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -4,7 +4,7 @@
 #include "node/engine/requests.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/server.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -6,7 +6,7 @@
 #include "node/control/requests_console.h"
 #include "node/control/verdict_told.h"
 #include "node/engine/blocking/verdicts.h"
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 #include "node/base/dir.h"
 
 #include <setjmp.h>

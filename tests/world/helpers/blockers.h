@@ -4,7 +4,7 @@
 
 #include "node/client/link.h"
 #include "node/control/requests_objects.h"
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 
 #define BLOCKER_VALUES_MAX 4096
 

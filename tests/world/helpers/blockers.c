@@ -1,4 +1,4 @@
-#include "tests/world/blockers.h"
+#include "tests/world/helpers/blockers.h"
 
 #include "node/base/moment.h"
 #include "node/formats/values/observable.h"

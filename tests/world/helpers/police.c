@@ -1,4 +1,4 @@
-#include "tests/world/police.h"
+#include "tests/world/helpers/police.h"
 
 #include "node/base/dir.h"
 

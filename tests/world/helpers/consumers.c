@@ -1,4 +1,4 @@
-#include "tests/world/consumers.h"
+#include "tests/world/helpers/consumers.h"
 
 #include "node/control/requests_objects.h"
 #include "node/client/link.h"

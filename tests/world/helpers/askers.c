@@ -1,4 +1,4 @@
-#include "tests/world/askers.h"
+#include "tests/world/helpers/askers.h"
 
 #include "gossip/records/proof.h"
 #include "node/base/dir.h"
