@@ -234,6 +234,11 @@ static bool on_containers(void *context) { return derived_containers(&((const st
 static bool on_misp_judge(void *context, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]) {
     struct work *work = context;
     if (work->folder && !misp_folder_judge(work->folder, event, reason)) return false;
+    if (misp_losses_outdated(&work->losses, event)) {
+        on_leave_out(work, NULL, "attributes of an event that was published in a later state; --recall-missing takes the older one",
+                     event->attribute_count);
+        return false;
+    }
     if (!work->losses.memory || told_before(work)) return true;
     enum err err = misp_losses_event(&work->losses, event);
     if (err != OK) snprintf(reason, INTAKE_REASON_BYTES, "%s", err_text(err));

@@ -92,6 +92,14 @@ static bool merge(struct misp_remembered *now, const struct misp_remembered *bef
     return true;
 }
 
+bool misp_losses_outdated(const struct misp_losses *losses, const struct misp_event *event) {
+    uint8_t uuid[UUID_BYTES];
+    const uint64_t timestamp = seconds_of(event->timestamp);
+    if (!losses->memory || losses->certain || timestamp == 0 || !uuid_parse(uuid, event->uuid)) return false;
+    const struct misp_remembered *before = misp_memory_find(losses->memory, uuid);
+    return before && timestamp < before->timestamp;
+}
+
 enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *event) {
     struct misp_remembered now = {.source = losses->source};
     if (!uuid_parse(now.uuid, event->uuid)) return OK;
@@ -103,9 +111,8 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     losses->repeated = before && !changed;
     if (before && now.source == 0) now.source = before->source;
     if (missing > 0 && !changed) {
-        losses->parts += now.timestamp == before->timestamp ? missing : 0;
-        if (now.timestamp == before->timestamp) missing_tell(losses, losses->on_part, before, &now);
-        now.timestamp = before->timestamp;
+        losses->parts += missing;
+        missing_tell(losses, losses->on_part, before, &now);
         missing = 0;
         err = merge(&now, before) ? OK : ERR_MEMORY;
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {

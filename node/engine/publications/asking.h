@@ -6,7 +6,8 @@
 
 struct frame;
 
-#define NO_PUBLICATION "no publication has this id or this object; `comity publication list` shows them"
+#define NO_PUBLICATION                                                                                                             \
+    "no publication has this id or this stored object; `comity publication list` shows them, also those that wait"
 
 struct publication_asking {
     struct sorting *sorting; /* null: no request reads */

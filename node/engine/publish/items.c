@@ -15,6 +15,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/publish/outdated.h"
 #include "node/store/read_failures.h"
 #include "node/engine/policy/groups.h"
 
@@ -77,7 +78,7 @@ static void successor_judge(struct engine *engine, struct publication *publicati
         const uint8_t *agency_id = lacks->data + at;
         if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || publisher_agency_reads(engine, agency_id)) continue;
         if (successors_of(engine, item, engine_agency(engine, agency_id)).read == 0 && !owed_has(engine, agency_id, newest.newest))
-            refuse(verdict, ERR_EXISTS, CONTROL_RULE_REPLACED, "it has a later version, and so goes to no further recipient");
+            *verdict = ITEMS_REPLACED;
     }
 }
 
@@ -113,13 +114,21 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
     }
     return true;
 }
+
+/* Does the item end its object instead of being sent? *upto_ms: the `modified` of the last version that ends. */
+static bool ends_object(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
+                        bool allowed, uint64_t *upto_ms) {
+    *upto_ms = item->modified_ms;
+    return outdated_revokes(engine, &publication->user, item, upto_ms) ||
+           (!allowed && takes_back(engine, publication, item, flags));
+}
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
-static void take_back(struct engine *engine, struct publication *publication, const struct item *item) {
+static void take_back(struct engine *engine, struct publication *publication, const struct item *item, uint64_t upto_ms) {
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
     const struct object_name name = {author, item->id};
-    const struct end end = ending_upto(engine, name, END_RECALLED, item->modified_ms);
+    const struct end end = ending_upto(engine, name, END_RECALLED, upto_ms);
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) {
         engine_fail(engine, "out of memory for a publication");
@@ -185,8 +194,9 @@ static void judge(struct engine *engine, struct publication *publication, struct
                                          : "this token may not publish under this id: give the object an id of its own");
         return;
     }
-    if (!decision->allow && takes_back(engine, publication, item, flags)) {
-        take_back(engine, publication, item);
+    uint64_t upto_ms;
+    if (ends_object(engine, publication, item, flags, decision->allow, &upto_ms)) {
+        take_back(engine, publication, item, upto_ms);
         *verdict = ENDS;
         return;
     }
@@ -242,8 +252,9 @@ void items_lint(struct engine *engine, struct publication *publication, struct b
     }
     const struct verdict *decision = items_decide(engine, publication, &item);
     refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
-    if (!decision->allow && takes_back(engine, publication, &item, flags)) *verdict = ENDS;
-    if (!decision->allow) return;
+    uint64_t upto_ms;
+    if (ends_object(engine, publication, &item, flags, decision->allow, &upto_ms)) *verdict = ENDS;
+    if (verdict->err != OK || verdict->ends) return;
     publisher_find(engine, &item);
     items_look(engine, publication, &item, flags, verdict);
     if (verdict->err == OK) size_judge(engine, &item, encoded, verdict);

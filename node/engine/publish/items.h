@@ -19,6 +19,10 @@ struct item_verdict {
     ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
                            .rule = CONTROL_RULE_RECALLED,                                                                          \
                            .reason = "it was recalled, and stays so until it is changed or published with --again"})
+#define ITEMS_REPLACED                                                                                                             \
+    ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
+                           .rule = CONTROL_RULE_REPLACED,                                                                          \
+                           .reason = "it has a later version, and so goes to no further recipient"})
 /* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */

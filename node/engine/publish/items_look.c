@@ -1,11 +1,9 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/held.h"
-#include "node/engine/policy/kept.h"
 #include "node/engine/publish/origin.h"
+#include "node/engine/publish/outdated.h"
 #include "node/engine/publish/stricter.h"
 #include "node/engine/publish/publishing.h"
-#include "node/formats/stix/correction.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -16,29 +14,6 @@ static void deny(struct item_verdict *verdict, const char *rule, const char *rea
     *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = rule, .reason = reason};
 }
 
-static void identity_changed(void *changed, struct bytes field, struct bytes before, struct bytes after) {
-    (void)before;
-    (void)after;
-    *(bool *)changed |= bytes_equal_text(field, "name") || bytes_equal_text(field, "date_of_birth");
-}
-
-/* The id of a table's person follows from the name and the date of birth. Once these are corrected, the record is another person's.
-   A namesake's row would take its place, and with it the alerts that name the id. */
-static bool undoes_correction(struct engine *engine, const struct item *item, unsigned flags) {
-    uint8_t author[AGENCY_ID_BYTES], room[CORRECTION_REASON_BYTES_MAX];
-    struct page_head head;
-    struct item stored;
-    struct bytes encoded;
-    bool changed = false;
-    if (!(flags & CONTROL_ITEM_GENERATED) || !bytes_equal_text(item->type, "identity") || publisher_of(engine)->hit_count == 0)
-        return false;
-    kept_author(author, engine, item);
-    const struct held_version *current = held_current(held_versions(engine, item->id), author);
-    if (!current || store_item(engine->store, current->cursor, &head, &stored, &encoded) != OK) return false;
-    return correction_reason(stored.text, room).size > 0 &&
-           correction_fields(stored.text, item->text, identity_changed, &changed) && changed;
-}
-
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                 struct item_verdict *verdict) {
     static char reason[ORIGIN_REASON_BYTES > STRICTER_REASON_BYTES ? ORIGIN_REASON_BYTES : STRICTER_REASON_BYTES];
@@ -46,12 +21,8 @@ void items_look(struct engine *engine, struct publication *publication, const st
     const char *relied = publication->user.relied;
     bool busy;
     if (!publication->user.set) return;
-    if (undoes_correction(engine, item, flags)) {
-        deny(verdict, "person.corrected",
-             "the record with this name and date of birth was corrected to others, and this row would replace it. Correct the row; "
-             "publish a namesake as STIX, with an id of its own");
-        return;
-    }
+    outdated_judge(engine, publication, item, flags, verdict);
+    if (verdict->err != OK) return;
     if (!list_kept(publication->list) &&
         origin_refuses(engine, publication, item, flags, publisher->hits, publisher->hit_count, reason)) {
         deny(verdict, ORIGIN_RULE, reason);

@@ -3,6 +3,7 @@
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_correct.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/ownlog/announced.h"
@@ -24,6 +25,7 @@
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/topic.h"
 #include "node/formats/intake.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/formats/stix/restated.h"
@@ -66,6 +68,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     if (making->out->size > 0 || !bytes_equal(item->id, making->before->id)) return OK;
     marked.tlp = making->before->tlp;
     marked.marks = making->before->marks;
+    /* The end that --valid-for gave it is not in its text. */
+    if (item->valid_until_ms == 0 && !jsonpick_exists(making->before->text, "valid_until"))
+        marked.valid_until_ms = making->before->valid_until_ms;
     return item_encode(making->out, &marked);
 }
 
@@ -150,19 +155,30 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
     return err == OK ? buf_result(&publication->withheld) : err;
 }
 
+/* The list that the correction joins, and later leaves: that of the corrected version, unless another publication has it too. */
+static struct list_id list_of_version(const struct engine *engine, struct held_versions held, const struct held_version *version) {
+    const struct list_id list = list_of_block(engine, version->node_id, version->seq);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->shown && holders_own(engine, each) && !list_same(list_of_block(engine, each->node_id, each->seq), list))
+            return (struct list_id){0};
+    return list;
+}
+
 /* Adds a form with the label and marks of `before`. ERR_NOT_FOUND: this node does not know its readers. */
 static enum err form_add(struct engine *engine, struct correcting *correcting, const struct sender *user,
                          const struct item *before) {
     struct correction_form *form = &correcting->forms[correcting->form_count++];
     struct holders holders = {0};
     struct item item;
-    holders_of(engine, held_versions(engine, before->id), before->modified_ms, before, &holders);
+    const struct held_versions held = held_versions(engine, before->id);
+    holders_of(engine, held, before->modified_ms, before, &holders);
     const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
                                          (holders.addressed && !holders.unknown));
     enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
     item.tlp = before->tlp;
     item.marks = before->marks;
     form->publication.user = *user;
+    if (known) form->publication.list = list_of_version(engine, held, holders.shown);
     if (err == OK) err = item_encode(&form->item, &item);
     if (err == OK) err = readers_add(engine, &form->publication, &holders, &item);
     holders_free(&holders);

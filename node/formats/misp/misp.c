@@ -506,7 +506,7 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
                             "the event's timestamp is unchanged, so its distribution may be that of a copy: the published "
                             "objects stay. --recall-missing recalls them");
     if (!bar) bar = narrow;
-    if (bar) refuse(misp, event->uuid, bar);
+    if (bar && bar[0]) refuse(misp, event->uuid, bar);
     if (!bar && least != TLP_NONE && misp->options->note) {
         snprintf(reason, sizeof reason, "event %.*s has distribution %.*s: its content is %s, or more restrictive", UUID_CHARS,
                  (const char *)event->uuid.data, (int)event->distribution.size, (const char *)event->distribution.data,

@@ -121,7 +121,8 @@ struct intake_options {
     /* Called after the refusal of a table's row for each of its values, with the id that the value has if it was published. May be
        null. */
     void (*unsent)(void *context, const char *id);
-    /* Called for every MISP event before its attributes are read; false refuses it, with the reason. Null: all are accepted. */
+    /* Called for every MISP event before its attributes are read; false refuses it with the reason, or passes over it if that is
+       empty. Null: all are accepted. */
     bool (*misp_judge)(void *context, const struct misp_event *event, char reason[static INTAKE_REASON_BYTES]);
     /* Asks the caller whether the current MISP event still has the timestamp with which this node last published it. Normally the
        distribution "your organisation only" withdraws an event's published objects. With an unchanged timestamp it does not,

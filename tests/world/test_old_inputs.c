@@ -1,0 +1,207 @@
+/* A source knows nothing of what the agency has done to its objects since: its old file undoes none of it. */
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define STIX_ID  "indicator--7d1f0b52-3c64-4a87-9e15-5b2c8d0a6f31"
+#define TO_B     "--tlp green --to b"
+#define REPLACED "a later version has replaced 1"
+
+static const char *publish(struct world *world, size_t node, const char *how, const char *text) {
+    const char *said = world_must(world, node, "publish %s %s", world_file(world, "input", text), how);
+    world_run(world, 10 * SECOND);
+    return said;
+}
+
+static void doubt(struct world *world, size_t node, const char *value) {
+    world_must(world, node, "correct %s --set confidence=5 --reason doubtful", value);
+    world_run(world, 10 * SECOND);
+}
+
+static bool blocks(struct world *world, size_t node, const char *value) {
+    (void)world_ask(world, node, "export list");
+    return strstr(world_said(world), value) != NULL;
+}
+
+static bool has(struct world *world, size_t node, const char *id, const char *text) {
+    return strstr(world_must(world, node, "get %s --json", id), text) != NULL;
+}
+
+static size_t sibling(struct world *world) {
+    const size_t node = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    return node;
+}
+
+static const char *indicator(const char *modified, const char *more) {
+    static char text[512];
+    (void)snprintf(
+        text, sizeof text,
+        "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"" STIX_ID "\",\"created\":\"2024-03-01T00:00:00.000Z\","
+        "\"modified\":\"%sT00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'stix.example']\",\"pattern_type\":\"stix\","
+        "\"valid_from\":\"2024-03-01T00:00:00.000Z\"%s}",
+        modified, more);
+    return text;
+}
+
+/* --- corrections --- */
+
+static void test_a_list_undoes_no_correction(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    const size_t second = sibling(world);
+    char id[64], again[128];
+    publish(world, A, TO_B, "unsure.example\n");
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "unsure.example"));
+    doubt(world, A, id);
+    assert_non_null(strstr(publish(world, A, TO_B, "unsure.example\n"), REPLACED));
+    assert_non_null(strstr(publish(world, second, "--tlp green --to b,c", "unsure.example\n"), REPLACED));
+    assert_true(has(world, B, id, "\"confidence\":5"));
+    assert_false(world_finds(world, C, "unsure.example"));
+    world_refused(world, A, "it was corrected", "publish %s --tlp amber --to b", world_file(world, "input", "unsure.example\n"));
+    (void)snprintf(again, sizeof again, TO_B " --again %s", id);
+    assert_non_null(strstr(publish(world, A, again, "unsure.example\n"), "1 accepted"));
+    assert_false(has(world, B, id, "\"confidence\":5"));
+    world_close(world);
+}
+
+static void test_a_corrected_table_is_a_new_version(void **state) {
+    struct world *world = *state = world_open(2, 2);
+    const char *how = TO_B " --format csv";
+    char id[64];
+    publish(world, A, how, "domain,confidence,description\nunsure.example,90,first\n");
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "unsure.example"));
+    doubt(world, A, id);
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,90,second\n"), REPLACED));
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,5,third\n"), "1 accepted"));
+    assert_true(has(world, B, id, "third"));
+    world_close(world);
+}
+
+static void test_a_correction_leaves_with_its_list(void **state) {
+    struct world *world = *state = world_open(2, 3);
+    const size_t second = sibling(world);
+    const char *values = TO_B " --edition values", *objects = TO_B " --edition objects";
+    publish(world, A, values, "unsure.example\nstays.example\n");
+    publish(world, A, objects, indicator("2024-03-01", ""));
+    doubt(world, second, "unsure.example");
+    doubt(world, A, STIX_ID);
+    publish(world, A, values, "unsure.example\nstays.example\n");
+    publish(world, A, objects, indicator("2024-03-01", ""));
+    assert_true(has(world, B, world_id(world, B, "unsure.example"), "\"confidence\":5"));
+    assert_true(has(world, B, STIX_ID, "\"confidence\":5"));
+    assert_null(strstr(publish(world, A, values, "stays.example\n"), "other publications"));
+    publish(world, A, objects, "other.example\n");
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= second; node++) {
+        assert_false(world_finds(world, node, "unsure.example"));
+        assert_false(world_finds(world, node, "stix.example"));
+        assert_true(blocks(world, node, "stays.example"));
+    }
+    world_close(world);
+}
+
+static void test_a_correction_stays_with_another_publication(void **state) {
+    struct world *world = *state = world_open(2, 4);
+    publish(world, A, TO_B, indicator("2024-03-01", ""));
+    publish(world, A, TO_B " --edition objects", indicator("2024-03-01", ""));
+    doubt(world, A, STIX_ID);
+    publish(world, A, TO_B " --edition objects", "other.example\n");
+    world_run(world, MINUTE);
+    assert_true(has(world, B, STIX_ID, "\"confidence\":5"));
+    world_close(world);
+}
+
+static void test_a_correction_keeps_its_end(void **state) {
+    struct world *world = *state = world_open(2, 5);
+    publish(world, A, TO_B " --valid-for 2h", indicator("2024-03-01", ""));
+    doubt(world, A, STIX_ID);
+    world_sleep(world, HOUR);
+    assert_true(has(world, B, STIX_ID, "\"confidence\":5"));
+    world_sleep(world, 2 * HOUR);
+    assert_false(world_finds(world, A, "stix.example") || world_finds(world, B, "stix.example"));
+    world_close(world);
+}
+
+static void test_a_revocation_ends_later_corrections(void **state) {
+    const char *revocations[] = {",\"revoked\":true", ",\"revoked\":true,\"valid_until\":\"2024-04-01T00:00:00.000Z\""};
+    for (size_t i = 0; i < 2; i++) {
+        struct world *world = *state = world_open(2, 6);
+        publish(world, A, TO_B, indicator("2024-03-01", ""));
+        doubt(world, A, STIX_ID);
+        assert_non_null(strstr(publish(world, A, TO_B, indicator("2024-04-01", revocations[i])), "1 accepted"));
+        assert_false(world_finds(world, A, "stix.example") || world_finds(world, B, "stix.example"));
+        world_close(world);
+    }
+}
+
+static void test_an_old_revocation_ends_nothing(void **state) {
+    struct world *world = *state = world_open(2, 7);
+    publish(world, A, TO_B, indicator("2024-05-01", ""));
+    doubt(world, A, STIX_ID);
+    publish(world, A, TO_B, indicator("2024-04-01", ",\"revoked\":true"));
+    assert_true(has(world, B, STIX_ID, "\"confidence\":5"));
+    world_close(world);
+}
+
+/* --- labels --- */
+
+static void test_a_raised_label_stays_at_each_node(void **state) {
+    struct world *world = *state = world_open(2, 8);
+    const size_t second = sibling(world);
+    publish(world, A, TO_B, indicator("2024-03-01", ""));
+    publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
+    assert_non_null(strstr(publish(world, A, TO_B, indicator("2024-03-01", "")), "0 accepted"));
+    assert_non_null(strstr(publish(world, second, TO_B, indicator("2024-03-01", "")), REPLACED));
+    assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
+    publish(world, second, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
+    assert_true(has(world, B, STIX_ID, "TLP:GREEN"));
+    world_close(world);
+}
+
+/* --- MISP events --- */
+
+#define ATTRIBUTE(number, value, more)                                                                                             \
+    "{\"uuid\":\"4e1a9c70-1111-4222-8333-00000000000" #number "\",\"type\":\"domain\",\"to_ids\":true,\"value\":\"" value          \
+    "\"" more "}"
+#define EVENT(timestamp, attributes)                                                                                               \
+    "{\"Event\":{\"uuid\":\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a61\",\"info\":\"an "                                                 \
+    "event\",\"date\":\"2024-03-01\",\"timestamp\":\"" #timestamp "\",\"Attribute\":[" attributes "]}}"
+
+static void test_an_old_event_brings_nothing_back(void **state) {
+    struct world *world = *state = world_open(2, 9);
+    const char *old =
+        EVENT(1710000000,
+              ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "private.example", "") "," ATTRIBUTE(3, "missing.example", ""));
+    publish(world, A, TO_B, old);
+    assert_true(blocks(world, B, "private.example") && blocks(world, B, "missing.example"));
+    (void)world_ask(world, A, "publish %s " TO_B,
+                    world_file(world, "input",
+                               EVENT(1710000100, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "private.example",
+                                                                                                 ",\"distribution\":\"0\""))));
+    for (int round = 0; round < 2; round++) {
+        assert_non_null(strstr(publish(world, A, TO_B, old), "published in a later state"));
+        assert_false(world_finds(world, B, "private.example") || world_finds(world, B, "missing.example"));
+    }
+    assert_true(blocks(world, B, "stays.example"));
+    publish(world, A, TO_B " --recall-missing", old);
+    assert_true(blocks(world, B, "missing.example"));
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_a_list_undoes_no_correction),       world_test(test_a_corrected_table_is_a_new_version),
+        world_test(test_a_correction_leaves_with_its_list), world_test(test_a_correction_stays_with_another_publication),
+        world_test(test_a_correction_keeps_its_end),        world_test(test_a_revocation_ends_later_corrections),
+        world_test(test_an_old_revocation_ends_nothing),    world_test(test_a_raised_label_stays_at_each_node),
+        world_test(test_an_old_event_brings_nothing_back),
+    };
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
