@@ -80,6 +80,24 @@ static void test_a_corrected_table_is_a_new_version(void **state) {
     assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,90,second\n"), REPLACED));
     assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,5,third\n"), "1 accepted"));
     assert_true(has(world, B, id, "third"));
+    /* Two corrections hold together, and a value that is neither the wrong nor the corrected one is news. */
+    world_must(world, A, "correct %s --set confidence=7 --reason doubtful", id);
+    world_must(world, A, "correct %s --set description=fourth --reason typo", id);
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,5,fourth\n"), REPLACED));
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,60,fifth\n"), "1 accepted"));
+    world_close(world);
+}
+
+/* A reader that is no longer pinned gets a recall, which also takes the wrong version out of the author's store. */
+static void test_a_correction_holds_without_the_wrong_version(void **state) {
+    struct world *world = *state = world_open(3, 10);
+    publish(world, A, "--tlp green --to b,c", "unsure.example\n");
+    world_must(world, A, "trust remove c");
+    world_run(world, MINUTE);
+    doubt(world, A, "unsure.example");
+    world_run(world, MINUTE);
+    assert_non_null(strstr(publish(world, A, TO_B, "unsure.example\n"), "0 accepted"));
+    assert_true(has(world, B, world_id(world, B, "unsure.example"), "\"confidence\":5"));
     world_close(world);
 }
 
@@ -196,10 +214,15 @@ static void test_an_old_event_brings_nothing_back(void **state) {
 
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
-        world_test(test_a_list_undoes_no_correction),       world_test(test_a_corrected_table_is_a_new_version),
-        world_test(test_a_correction_leaves_with_its_list), world_test(test_a_correction_stays_with_another_publication),
-        world_test(test_a_correction_keeps_its_end),        world_test(test_a_revocation_ends_later_corrections),
-        world_test(test_an_old_revocation_ends_nothing),    world_test(test_a_raised_label_stays_at_each_node),
+        world_test(test_a_list_undoes_no_correction),
+        world_test(test_a_corrected_table_is_a_new_version),
+        world_test(test_a_correction_holds_without_the_wrong_version),
+        world_test(test_a_correction_leaves_with_its_list),
+        world_test(test_a_correction_stays_with_another_publication),
+        world_test(test_a_correction_keeps_its_end),
+        world_test(test_a_revocation_ends_later_corrections),
+        world_test(test_an_old_revocation_ends_nothing),
+        world_test(test_a_raised_label_stays_at_each_node),
         world_test(test_an_old_event_brings_nothing_back),
     };
     if (count > 1) cmocka_set_test_filter(words[1]);

@@ -22,41 +22,75 @@ static bool is_correction(const struct item *item) {
 
 /* --- a row that still has the wrong data --- */
 
-struct undoing {
-    struct bytes correction; /* its text */
-    struct bytes field;
-    bool corrected; /* the row differs in a field that the correction has changed */
-    bool identity;  /* it differs in a person's name or date of birth */
+/* The fields in which a row differs from a stored version. */
+struct differing {
+    struct buf names; /* packed texts */
+    bool some, all;   /* of the fields that were then visited with field_look */
 };
 
-static void field_corrected(void *context, struct bytes field, struct bytes before, struct bytes after) {
-    struct undoing *undoing = context;
+static void field_note(void *context, struct bytes field, struct bytes before, struct bytes after) {
     (void)before;
     (void)after;
-    undoing->corrected |= bytes_equal(field, undoing->field);
+    pack_write_str(&((struct differing *)context)->names, field);
 }
 
-static void field_differs(void *context, struct bytes field, struct bytes before, struct bytes after) {
-    struct undoing *undoing = context;
+static bool differs_in(const struct differing *differing, struct bytes field) {
+    struct pack_reader names = pack_reader_of(bytes_of_buf(&differing->names));
+    while (!differing->names.failed && names.cursor.left > 0)
+        if (bytes_equal(pack_read_str(&names), field)) return true;
+    return false;
+}
+
+static void field_look(void *context, struct bytes field, struct bytes before, struct bytes after) {
+    struct differing *differing = context;
+    const bool differs = differs_in(differing, field);
     (void)before;
     (void)after;
-    undoing->field = field;
-    undoing->identity |= bytes_equal_text(field, "name") || bytes_equal_text(field, "date_of_birth");
-    (void)correction_fields_said(undoing->correction, field_corrected, undoing);
+    differing->some |= differs;
+    differing->all &= differs;
 }
 
-static void row_judge(const struct item *row, const struct item *correction, bool on_purpose, struct item_verdict *verdict) {
-    struct undoing undoing = {.correction = correction->text};
-    if (!correction_fields(correction->text, row->text, field_differs, &undoing)) return;
-    /* The id of a table's person follows from the name and the date of birth. Once these are corrected, the record is another
-       person's. A namesake's row would take its place, and with it the alerts that name the id. */
-    if (undoing.identity && bytes_equal_text(row->type, "identity"))
+/* The id of a table's person follows from the name and the date of birth. Once these are corrected, the record is another person's.
+   A namesake's row would take its place, and with it the alerts that name the id. */
+static bool is_namesake(const struct item *row, const struct item *correction) {
+    struct differing differing = {0};
+    if (!bytes_equal_text(row->type, "identity")) return false;
+    (void)correction_fields(correction->text, row->text, field_note, &differing);
+    const bool other = differs_in(&differing, bytes_of_text("name")) || differs_in(&differing, bytes_of_text("date_of_birth"));
+    buf_free(&differing.names);
+    return other;
+}
+
+/* Has the row a value that was corrected? `wrong` is the text from before the corrections. If that is empty, any value that the last
+   correction does not have may be the wrong one. */
+static bool has_wrong_data(const struct item *row, const struct item *correction, struct bytes wrong) {
+    struct differing differing = {.all = true};
+    (void)correction_fields(wrong.size > 0 ? wrong : correction->text, row->text, field_note, &differing);
+    if (wrong.size > 0)
+        (void)correction_fields(wrong, correction->text, field_look, &differing);
+    else
+        (void)correction_fields_said(correction->text, field_look, &differing);
+    buf_free(&differing.names);
+    return wrong.size > 0 ? !differing.all : differing.some;
+}
+
+/* Appends the text of the last version before `current` that is no correction, if one is stored. */
+static void uncorrected_put(struct engine *engine, struct held_versions held, const struct held_version *current, struct buf *out) {
+    struct item stored;
+    for (size_t i = (size_t)(current - held.list); i-- > 0 && out->size == 0;)
+        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, &stored) && !is_correction(&stored))
+            buf_put(out, stored.text);
+}
+
+static void row_judge(const struct item *row, const struct item *correction, struct bytes wrong, bool on_purpose,
+                      struct item_verdict *verdict) {
+    if (is_namesake(row, correction))
         *verdict = (struct item_verdict){
             .err = ERR_DENIED,
             .rule = "person.corrected",
             .reason = "the record with this name and date of birth was corrected to others, and this row would replace it. Correct "
                       "the row; publish a namesake as STIX, with an id of its own"};
-    else if (!undoing.corrected || on_purpose)
+    else if (on_purpose || !has_wrong_data(row, correction, wrong))
         return;
     else if (row->tlp > correction->tlp || !bytes_equal(row->marks, correction->marks))
         *verdict = (struct item_verdict){
@@ -90,7 +124,11 @@ void outdated_judge(struct engine *engine, const struct publication *publication
     const struct held_version *current = held_current(held, author);
     if (!current) return;
     if (flags & CONTROL_ITEM_GENERATED) {
-        if (item_at(engine, current->cursor, &stored) && is_correction(&stored)) row_judge(item, &stored, on_purpose, verdict);
+        struct buf wrong = {0};
+        if (!item_at(engine, current->cursor, &stored) || !is_correction(&stored)) return;
+        uncorrected_put(engine, held, current, &wrong);
+        if (item_at(engine, current->cursor, &stored)) row_judge(item, &stored, bytes_of_buf(&wrong), on_purpose, verdict);
+        buf_free(&wrong);
         return;
     }
     /* What this node has published in this form is known, and successor_judge decides about further recipients. */
