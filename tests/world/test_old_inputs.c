@@ -1,4 +1,5 @@
 /* A source knows nothing of what the agency has done to its objects since: its old file undoes none of it. */
+#include "node/base/dir.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -63,28 +64,26 @@ static void test_a_list_undoes_no_correction(void **state) {
     assert_non_null(strstr(publish(world, second, "--tlp green --to b,c", "unsure.example\n"), REPLACED));
     assert_true(has(world, B, id, "\"confidence\":5"));
     assert_false(world_finds(world, C, "unsure.example"));
-    world_refused(world, A, "it was corrected", "publish %s --tlp amber --to b", world_file(world, "input", "unsure.example\n"));
     (void)snprintf(again, sizeof again, TO_B " --again %s", id);
     assert_non_null(strstr(publish(world, A, again, "unsure.example\n"), "1 accepted"));
     assert_false(has(world, B, id, "\"confidence\":5"));
+    doubt(world, A, id);
+    publish(world, A, "--tlp amber --to b", "unsure.example\n");
+    assert_true(has(world, B, id, "TLP:AMBER"));
     world_close(world);
 }
 
-static void test_a_corrected_table_is_a_new_version(void **state) {
+static void test_a_changed_row_is_a_new_version(void **state) {
     struct world *world = *state = world_open(2, 2);
     const char *how = TO_B " --format csv";
     char id[64];
     publish(world, A, how, "domain,confidence,description\nunsure.example,90,first\n");
     (void)snprintf(id, sizeof id, "%s", world_id(world, A, "unsure.example"));
     doubt(world, A, id);
-    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,90,second\n"), REPLACED));
-    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,5,third\n"), "1 accepted"));
-    assert_true(has(world, B, id, "third"));
-    /* Two corrections hold together, and a value that is neither the wrong nor the corrected one is news. */
-    world_must(world, A, "correct %s --set confidence=7 --reason doubtful", id);
-    world_must(world, A, "correct %s --set description=fourth --reason typo", id);
-    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,5,fourth\n"), REPLACED));
-    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,60,fifth\n"), "1 accepted"));
+    world_must(world, A, "correct %s --set description=second --reason typo", id);
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,90,first\n"), REPLACED));
+    assert_non_null(strstr(publish(world, A, how, "domain,confidence,description\nunsure.example,60,first\n"), "1 accepted"));
+    assert_true(has(world, B, id, "\"confidence\":60"));
     world_close(world);
 }
 
@@ -212,10 +211,36 @@ static void test_an_old_event_brings_nothing_back(void **state) {
     world_close(world);
 }
 
+static void test_an_event_from_the_future_bars_nothing(void **state) {
+    struct world *world = *state = world_open(2, 11);
+    publish(world, A, TO_B, EVENT(4000000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "missing.example", "")));
+    publish(world, A, TO_B, EVENT(1710000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(3, "new.example", "")));
+    assert_true(blocks(world, B, "new.example"));
+    assert_non_null(strstr(publish(world, A, TO_B, EVENT(1700000000, ATTRIBUTE(1, "stays.example", ""))), "in a later state"));
+    world_close(world);
+}
+
+static void test_an_old_event_of_a_feed_can_be_asked_for(void **state) {
+    struct world *world = *state = world_open(2, 12);
+    const char *manifest = "{\"0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a61\":{\"timestamp\":1710000000}}";
+    char folder[2 * WORLD_DIR_BYTES];
+    publish(world, A, TO_B, EVENT(1710000100, ATTRIBUTE(1, "stays.example", "")));
+    (void)snprintf(folder, sizeof folder, "%s-feed", world_dir(world, A));
+    assert_int_equal(dir_make(folder), OK);
+    assert_int_equal(dir_write(folder, "manifest.json", bytes_of_text(manifest), 0600), OK);
+    const char *old = EVENT(1710000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "old.example", ""));
+    assert_int_equal(dir_write(folder, "0b6f7c1e-52d4-4c3a-8f69-1d2e3c4b5a61.json", bytes_of_text(old), 0600), OK);
+    assert_non_null(strstr(world_must(world, A, "publish %s --misp-feed " TO_B, folder), "in a later state"));
+    assert_false(world_finds(world, A, "old.example"));
+    world_must(world, A, "publish %s --misp-feed --recall-missing " TO_B, folder);
+    assert_true(world_finds(world, A, "old.example"));
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_list_undoes_no_correction),
-        world_test(test_a_corrected_table_is_a_new_version),
+        world_test(test_a_changed_row_is_a_new_version),
         world_test(test_a_correction_holds_without_the_wrong_version),
         world_test(test_a_correction_leaves_with_its_list),
         world_test(test_a_correction_stays_with_another_publication),
@@ -224,6 +249,8 @@ int main(int count, char **words) {
         world_test(test_an_old_revocation_ends_nothing),
         world_test(test_a_raised_label_stays_at_each_node),
         world_test(test_an_old_event_brings_nothing_back),
+        world_test(test_an_event_from_the_future_bars_nothing),
+        world_test(test_an_old_event_of_a_feed_can_be_asked_for),
     };
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -235,6 +235,7 @@ static bool on_misp_judge(void *context, const struct misp_event *event, char re
     struct work *work = context;
     if (work->folder && !misp_folder_judge(work->folder, event, reason)) return false;
     if (misp_losses_outdated(&work->losses, event)) {
+        work->losses.outdated++;
         on_leave_out(work, NULL, "attributes of an event that was published in a later state; --recall-missing takes the older one",
                      event->attribute_count);
         return false;
@@ -339,7 +340,7 @@ static enum outcome folder_read(struct work *work) {
     while (outcome == OUTCOME_SUCCESS && (path = misp_folder_next(work->folder))) {
         struct intake_place start = {.line = 1, .column = 1};
         int fd = open(path, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
-        uint64_t before = work->refused_here;
+        uint64_t before = work->refused_here + work->losses.outdated;
         if (fd < 0) {
             on_refuse(work, &start, NULL, errno == ENOENT ? "manifest.json lists it, but it is missing" : strerror(errno));
         } else {
@@ -347,7 +348,7 @@ static enum outcome folder_read(struct work *work) {
             complete = complete && work->complete;
             close(fd);
         }
-        misp_folder_done(work->folder, work->refused_here == before);
+        misp_folder_done(work->folder, work->refused_here + work->losses.outdated == before);
     }
     work->complete = complete && outcome == OUTCOME_SUCCESS;
     return outcome;
@@ -545,6 +546,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
         work->losses =
             (struct misp_losses){.source = work->folder ? misp_losses_source(task->path) : 0,
                                  .certain = task->recall_missing,
+                                 .now_ms = work->options.now_ms,
                                  .gone = on_misp_gone,
                                  .on_kept = on_misp_kept,
                                  .on_part = on_misp_part,

@@ -97,7 +97,8 @@ bool misp_losses_outdated(const struct misp_losses *losses, const struct misp_ev
     const uint64_t timestamp = seconds_of(event->timestamp);
     if (!losses->memory || losses->certain || timestamp == 0 || !uuid_parse(uuid, event->uuid)) return false;
     const struct misp_remembered *before = misp_memory_find(losses->memory, uuid);
-    return before && timestamp < before->timestamp;
+    /* An export from a wrong clock must not bar all later ones. */
+    return before && timestamp < before->timestamp && before->timestamp <= losses->now_ms / 1000;
 }
 
 enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *event) {
@@ -106,7 +107,7 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     const struct misp_remembered *before = misp_memory_find(losses->memory, now.uuid);
     if (!now_read(&now, event)) return ERR_MEMORY;
     size_t missing = before ? missing_count(before, &now) : 0;
-    bool changed = !before || losses->certain || now.timestamp > before->timestamp || now.timestamp == 0;
+    bool changed = !before || losses->certain || now.timestamp != before->timestamp || now.timestamp == 0;
     enum err err = OK;
     losses->repeated = before && !changed;
     if (before && now.source == 0) now.source = before->source;

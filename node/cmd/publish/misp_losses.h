@@ -23,6 +23,8 @@ struct misp_losses {
     /* the operator has confirmed that events and attributes missing from the MISP input are to be recalled, even if very many are
        missing */
     bool certain;
+    uint64_t now_ms;
+    uint64_t outdated; /* events that the caller has left out, because of misp_losses_outdated */
     misp_losses_gone *gone;
     misp_losses_gone *on_kept, *on_part; /* likewise for the attributes in `kept` and `parts`, which are not to be recalled */
     void *context;

@@ -161,9 +161,10 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         buf_put_format(
             &out,
             "note: a later version has replaced %" PRIu64
-            " of the known objects, so no further recipient gets %s. Publish the later version, unless this input has it too.\n",
+            " of the known objects, so no further recipient gets %s. Publish the later version, unless this input has it too.\n"
+            "      If that version is a correction, correct this input.\n",
             work->replaced, work->replaced == 1 ? "it" : "them");
-    if (work->complete && !work->folder && !part &&
+    if (work->complete && !work->folder && !part && work->losses.outdated == 0 &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);
     if (!part && work->publication_id[0] && work->counts.accepted + work->counts.known > 1)

@@ -6,6 +6,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/stix/restated.h"
 
 #include <string.h>
 
@@ -20,85 +21,47 @@ static bool is_correction(const struct item *item) {
     return correction_reason(item->text, room).size > 0;
 }
 
-/* --- a row that still has the wrong data --- */
+/* --- the row that was corrected --- */
 
-/* The fields in which a row differs from a stored version. */
-struct differing {
-    struct buf names; /* packed texts */
-    bool some, all;   /* of the fields that were then visited with field_look */
-};
-
-static void field_note(void *context, struct bytes field, struct bytes before, struct bytes after) {
+static void identity_changed(void *changed, struct bytes field, struct bytes before, struct bytes after) {
     (void)before;
     (void)after;
-    pack_write_str(&((struct differing *)context)->names, field);
-}
-
-static bool differs_in(const struct differing *differing, struct bytes field) {
-    struct pack_reader names = pack_reader_of(bytes_of_buf(&differing->names));
-    while (!differing->names.failed && names.cursor.left > 0)
-        if (bytes_equal(pack_read_str(&names), field)) return true;
-    return false;
-}
-
-static void field_look(void *context, struct bytes field, struct bytes before, struct bytes after) {
-    struct differing *differing = context;
-    const bool differs = differs_in(differing, field);
-    (void)before;
-    (void)after;
-    differing->some |= differs;
-    differing->all &= differs;
+    *(bool *)changed |= bytes_equal_text(field, "name") || bytes_equal_text(field, "date_of_birth");
 }
 
 /* The id of a table's person follows from the name and the date of birth. Once these are corrected, the record is another person's.
    A namesake's row would take its place, and with it the alerts that name the id. */
 static bool is_namesake(const struct item *row, const struct item *correction) {
-    struct differing differing = {0};
-    if (!bytes_equal_text(row->type, "identity")) return false;
-    (void)correction_fields(correction->text, row->text, field_note, &differing);
-    const bool other = differs_in(&differing, bytes_of_text("name")) || differs_in(&differing, bytes_of_text("date_of_birth"));
-    buf_free(&differing.names);
-    return other;
+    bool changed = false;
+    return bytes_equal_text(row->type, "identity") && correction_fields(correction->text, row->text, identity_changed, &changed) &&
+           changed;
 }
 
-/* Has the row a value that was corrected? `wrong` is the text from before the corrections. If that is empty, any value that the last
-   correction does not have may be the wrong one. */
-static bool has_wrong_data(const struct item *row, const struct item *correction, struct bytes wrong) {
-    struct differing differing = {.all = true};
-    (void)correction_fields(wrong.size > 0 ? wrong : correction->text, row->text, field_note, &differing);
-    if (wrong.size > 0)
-        (void)correction_fields(wrong, correction->text, field_look, &differing);
-    else
-        (void)correction_fields_said(correction->text, field_look, &differing);
-    buf_free(&differing.names);
-    return wrong.size > 0 ? !differing.all : differing.some;
+/* Finds the last version before `current` that is no correction. */
+static bool uncorrected_find(struct engine *engine, struct held_versions held, const struct held_version *current,
+                             struct item *out) {
+    for (size_t i = (size_t)(current - held.list); i-- > 0;)
+        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, out) && !is_correction(out)) return true;
+    return false;
 }
 
-/* Appends the text of the last version before `current` that is no correction, if one is stored. */
-static void uncorrected_put(struct engine *engine, struct held_versions held, const struct held_version *current, struct buf *out) {
-    struct item stored;
-    for (size_t i = (size_t)(current - held.list); i-- > 0 && out->size == 0;)
-        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, &stored) && !is_correction(&stored))
-            buf_put(out, stored.text);
-}
-
-static void row_judge(const struct item *row, const struct item *correction, struct bytes wrong, bool on_purpose,
+/* A row that has changed, or has stricter terms, is a new version. If the wrong version was recalled, its end bars the row. */
+static void row_judge(struct engine *engine, const struct publication *publication, const struct item *row,
+                      struct held_versions held, const struct held_version *current, bool on_purpose,
                       struct item_verdict *verdict) {
-    if (is_namesake(row, correction))
+    struct item stored;
+    if (!item_at(engine, current->cursor, &stored) || !is_correction(&stored)) return;
+    if (is_namesake(row, &stored)) {
         *verdict = (struct item_verdict){
             .err = ERR_DENIED,
             .rule = "person.corrected",
             .reason = "the record with this name and date of birth was corrected to others, and this row would replace it. Correct "
                       "the row; publish a namesake as STIX, with an id of its own"};
-    else if (on_purpose || !has_wrong_data(row, correction, wrong))
         return;
-    else if (row->tlp > correction->tlp || !bytes_equal(row->marks, correction->marks))
-        *verdict = (struct item_verdict){
-            .err = ERR_DENIED,
-            .rule = "corrected",
-            .reason = "it was corrected, and this input has the earlier data under other terms. Correct the input, recall the "
-                      "object, or give its id to --again"};
-    else
+    }
+    if (on_purpose || row->tlp > stored.tlp || !bytes_equal(row->marks, stored.marks)) return;
+    if (!uncorrected_find(engine, held, current, &stored)) return;
+    if (publication->valid_for_ms ? restated_same_but_end(stored.text, row->text) : restated_same(stored.text, row->text, true))
         *verdict = ITEMS_REPLACED;
 }
 
@@ -116,7 +79,6 @@ static bool label_was_raised(const struct engine *engine, const struct item *ite
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict) {
     uint8_t author[AGENCY_ID_BYTES];
-    struct item stored;
     const bool on_purpose = (flags & CONTROL_ITEM_AGAIN) || publication->lint; /* a lint ignores what was published */
     if (publisher_of(engine)->hit_count == 0) return;
     kept_author(author, engine, item);
@@ -124,11 +86,7 @@ void outdated_judge(struct engine *engine, const struct publication *publication
     const struct held_version *current = held_current(held, author);
     if (!current) return;
     if (flags & CONTROL_ITEM_GENERATED) {
-        struct buf wrong = {0};
-        if (!item_at(engine, current->cursor, &stored) || !is_correction(&stored)) return;
-        uncorrected_put(engine, held, current, &wrong);
-        if (item_at(engine, current->cursor, &stored)) row_judge(item, &stored, bytes_of_buf(&wrong), on_purpose, verdict);
-        buf_free(&wrong);
+        row_judge(engine, publication, item, held, current, on_purpose, verdict);
         return;
     }
     /* What this node has published in this form is known, and successor_judge decides about further recipients. */

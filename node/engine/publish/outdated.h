@@ -5,7 +5,7 @@
 
 #include "node/engine/publish/items.h"
 
-/* Passes over an item that would undo a correction or a stricter label, or refuses it. Otherwise leaves the verdict as it is.
+/* Passes over an item that would undo a correction or a stricter label, and refuses a corrected person's namesake. Otherwise leaves the verdict as it is.
    `flags`: CONTROL_ITEM_ bits. Views end. */
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict);
