@@ -1,5 +1,6 @@
 /* A lost node is restored from its backup. The new node reads everything that partners sealed to the lost one since the backup, and
    nothing else. */
+#include "tests/world/helpers/restoring.h"
 #include "tests/world/parts.h"
 
 #include "node/base/dir.h"
@@ -18,23 +19,6 @@
 
 static void days(struct world *world, unsigned count) {
     for (unsigned i = 0; i < 4 * count; i++) world_sleep(world, DAY / 4);
-}
-
-/* Restores a node from b's backup, and gives its card to `teller`. The node is started later. */
-static size_t restored(struct world *world, const char *path, size_t teller) {
-    char dir[WORLD_DIR_BYTES];
-    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
-    size_t node = world_add(world, dir);
-    world_must(world, node, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", path);
-    world_must(world, teller, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
-    return node;
-}
-
-static const char *backed_up(struct world *world) {
-    static char path[512];
-    (void)snprintf(path, sizeof path, "%s/../b.backup", world_dir(world, B));
-    world_must(world, B, "backup %s", path);
-    return path;
 }
 
 /* Ten days after the backup, none of the backup's prekeys is in use any more. */
@@ -105,15 +89,6 @@ static void test_no_heir(void **state) {
     world_close(world);
 }
 
-/* Simulates the loss of b's node, and starts a node restored from its backup. */
-static size_t lost_since(struct world *world, const char *path, size_t teller) {
-    world_run(world, MINUTE);
-    world_crash(world, B);
-    size_t node = restored(world, path, teller);
-    world_start(world, node);
-    return node;
-}
-
 /* The agency recovers what the lost node published after the backup, because the readers still have the secrets. */
 static void test_own_come_back(void **state) {
     struct world *world = *state = world_open(4, 93);
@@ -151,22 +126,6 @@ static void test_own_come_back(void **state) {
     world_start(world, node);
     world_run(world, MINUTE);
     assert_string_equal(world_id(world, node, "relayed.example"), id);
-    world_close(world);
-}
-
-/* While it waits for a reader's secrets, the node neither says that it has everything nor that something is lost. */
-static void test_still_catching_up(void **state) {
-    struct world *world = *state = world_open(3, 94);
-    const char *path = backed_up(world);
-    world_publish(world, B, "away.example", "amber", "c");
-    world_run(world, MINUTE);
-    world_stop(world, C);
-    size_t node = lost_since(world, path, A);
-    world_run(world, 10 * SECOND);
-    assert_null(strstr(world_must(world, node, "matter list"), "lost node published"));
-    assert_int_equal(world_ask(world, node, "verify --with a"), 1);
-    assert_non_null(strstr(world_said(world), "still catching up"));
-    assert_non_null(strstr(world_must(world, node, "recall status --json"), "\"complete\":false"));
     world_close(world);
 }
 
@@ -414,36 +373,6 @@ static void test_lost_twice(void **state) {
     world_close(world);
 }
 
-/* A payload may no longer exist anywhere, for example after a recall on behalf of a lost node. A node restored from an older backup
-   does not wait for it before showing its objects. */
-static void test_gone_for_good(void **state) {
-    struct world *world = *state = world_open(2, 99);
-    char lost[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
-    hex_encode(lost, bytes_of(world->nodes[B].engine->node_id, NODE_ID_BYTES));
-    world_publish(world, B, "early.example", "amber", "a");
-    const char *path = backed_up(world);
-    world_publish(world, B, "wrong.example\nstays.example", "amber", "a");
-    size_t node = lost_since(world, path, A);
-    world_run(world, 5 * MINUTE);
-    world_must(world, node, "node revoke %s", lost);
-    world_must(world, node, "recall %s --reason 'a mistake'", world_id(world, node, "wrong.example"));
-    world_run(world, 5 * MINUTE);
-    char *card = strdup(world_must(world, A, "trust card b"));
-    world_crash(world, node);
-
-    (void)snprintf(dir, sizeof dir, "%s/../third", world_dir(world, A));
-    size_t third = world_add(world, dir);
-    world_must(world, third, "restore %s --card %s --listen tcp://192.0.2.10:7000 --advertise tcp://192.0.2.10:7000", path,
-               world_file(world, "newest.card", card));
-    free(card);
-    world_must(world, A, "trust update %s", world_file(world, "third.card", world_must(world, third, "card")));
-    world_start(world, third);
-    for (int i = 0; i < 5 * 60 && world_ask(world, third, "search early.example") != 0; i++) world_run(world, SECOND);
-    assert_true(world_finds(world, third, "early.example"));
-    assert_false(world_finds(world, third, "wrong.example"));
-    world_close(world);
-}
-
 /* c's clock is a month ahead when it recalls something that b cannot read. b's restored node does not wait a month for that
    recall. */
 static void test_recall_from_ahead(void **state) {
@@ -572,7 +501,6 @@ int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_reads_on),
                                        world_test(test_no_heir),
                                        world_test(test_own_come_back),
-                                       world_test(test_still_catching_up),
                                        world_test(test_sister_has_it),
                                        world_test(test_unconfirmed_roster_stays_here),
                                        world_test(test_outbox_outlasts_a_siblings_recall),
@@ -584,7 +512,6 @@ int main(void) {
                                        world_test(test_names_a_reader_that_it_did_not_know),
                                        world_test(test_lost_twice),
                                        world_test(test_no_backup),
-                                       world_test(test_gone_for_good),
                                        world_test(test_recall_from_ahead)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -17,7 +17,8 @@
 /* The node must be up to date for this long, because a peer reports many logs in several messages. */
 #define REPLAY_SETTLE_MS 2000
 /* If no payload arrives for this long, no reachable peer has the missing payloads, or they no longer exist. */
-#define REPLAY_GONE_MS 60000
+#define REPLAY_GONE_MS    60000
+#define REPLAY_PASSING_MS 10000 /* a new block's payload is here within this time */
 
 /* A linked sibling usually briefs the node within this time, and commands that disclose then work as soon as objects are shown. */
 #define BRIEFING_MS 20000
@@ -61,24 +62,29 @@ static bool links_open(const struct engine *engine) {
     return false;
 }
 
+/* New blocks come all the time, and raise the number of requested payloads for a moment. Only a number that falls, or stays higher,
+   makes the wait begin again. */
 static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t monotonic_ms) {
-    if (payloads != recovery_of(engine)->payloads || recovery_of(engine)->moved_ms == 0) {
-        recovery_of(engine)->payloads = payloads;
-        recovery_of(engine)->moved_ms = monotonic_ms;
+    struct recovery *recovery = recovery_of(engine);
+    const bool risen = payloads > recovery->payloads && monotonic_ms - recovery->seen_ms >= REPLAY_PASSING_MS;
+    if (recovery->moved_ms == 0 || payloads < recovery->payloads || risen) {
+        recovery->payloads = payloads;
+        recovery->moved_ms = monotonic_ms;
     }
-    return payloads == 0 || monotonic_ms - recovery_of(engine)->moved_ms >= REPLAY_GONE_MS;
+    if (payloads != recovery->payloads) return false;
+    recovery->seen_ms = monotonic_ms;
+    return payloads == 0 || monotonic_ms - recovery->moved_ms >= REPLAY_GONE_MS;
 }
 
 /* True if a peer has reported the log heads, all that data and the reachable siblings' facts have arrived, and the recalled
    objects are removed from the pages. */
 static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
-    if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY ||
-        !gossip_entries_here(engine->gossip, &payloads)) {
+    if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) {
         recovery_of(engine)->moved_ms = 0;
         return false;
     }
-    if (store_pending(engine->store) > 0 || memory_awaited(engine)) return false;
+    if (!gossip_entries_here(engine->gossip, &payloads) || store_pending(engine->store) > 0 || memory_awaited(engine)) return false;
     if (!payloads_here(engine, payloads, monotonic_ms)) return false;
     for (size_t i = 0; i < recalls_of(engine)->count; i++) {
         const struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];

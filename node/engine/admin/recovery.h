@@ -12,7 +12,8 @@
 /* Times are monotonic. */
 struct recovery {
     uint64_t payloads;   /* still requested */
-    uint64_t moved_ms;   /* when that number last changed */
+    uint64_t moved_ms;   /* when that number last changed for more than a moment */
+    uint64_t seen_ms;    /* when it was last true */
     uint64_t settled_ms; /* since when this node has all that its peers have reported; 0: some is missing */
     uint64_t asked_ms;   /* since when only the briefing is missing */
 };

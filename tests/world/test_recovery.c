@@ -1,0 +1,86 @@
+/* A restored node shows objects once it has caught up, and does not wait for what cannot come. */
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/helpers/restoring.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+/* While it waits for a reader's secrets, the node neither says that it has everything nor that something is lost. */
+static void test_still_catching_up(void **state) {
+    struct world *world = *state = world_open(3, 94);
+    const char *path = backed_up(world);
+    world_publish(world, B, "away.example", "amber", "c");
+    world_run(world, MINUTE);
+    world_stop(world, C);
+    size_t node = lost_since(world, path, A);
+    world_run(world, 10 * SECOND);
+    assert_null(strstr(world_must(world, node, "matter list"), "lost node published"));
+    assert_int_equal(world_ask(world, node, "verify --with a"), 1);
+    assert_non_null(strstr(world_said(world), "still catching up"));
+    assert_non_null(strstr(world_must(world, node, "recall status --json"), "\"complete\":false"));
+    world_close(world);
+}
+
+/* A payload may no longer exist anywhere, for example after a recall on behalf of a lost node. A node restored from an older backup
+   does not wait for it before showing its objects. */
+static void test_gone_for_good(void **state) {
+    struct world *world = *state = world_open(2, 99);
+    char lost[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
+    hex_encode(lost, bytes_of(world->nodes[B].engine->node_id, NODE_ID_BYTES));
+    world_publish(world, B, "early.example", "amber", "a");
+    const char *path = backed_up(world);
+    world_publish(world, B, "wrong.example\nstays.example", "amber", "a");
+    size_t node = lost_since(world, path, A);
+    world_run(world, 5 * MINUTE);
+    world_must(world, node, "node revoke %s", lost);
+    world_must(world, node, "recall %s --reason 'a mistake'", world_id(world, node, "wrong.example"));
+    world_run(world, 5 * MINUTE);
+    char *card = strdup(world_must(world, A, "trust card b"));
+    world_crash(world, node);
+
+    (void)snprintf(dir, sizeof dir, "%s/../third", world_dir(world, A));
+    size_t third = world_add(world, dir);
+    world_must(world, third, "restore %s --card %s --listen tcp://192.0.2.10:7000 --advertise tcp://192.0.2.10:7000", path,
+               world_file(world, "newest.card", card));
+    free(card);
+    world_must(world, A, "trust update %s", world_file(world, "third.card", world_must(world, third, "card")));
+    world_start(world, third);
+    for (int i = 0; i < 5 * 60 && world_ask(world, third, "search early.example") != 0; i++) world_run(world, SECOND);
+    assert_true(world_finds(world, third, "early.example"));
+    assert_false(world_finds(world, third, "wrong.example"));
+    world_close(world);
+}
+
+/* A payload is at its author alone, who is off. What comes meanwhile does not make the minute of waiting begin again. */
+static void test_waits_one_minute(void **state) {
+    struct world *world = *state = world_open(3, 98);
+    world_publish(world, A, "early.example", "red", "b"); /* the backup has the secret of this epoch */
+    world_run(world, MINUTE);
+    const char *path = backed_up(world);
+    world_publish(world, A, "secret.example", "red", "b");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    const size_t node = lost_since(world, path, C);
+    for (int i = 0; i < 3; i++) { /* over a slow line, an entry is here seconds before its payload */
+        char value[32];
+        (void)snprintf(value, sizeof value, "news-%d.example", i);
+        world_run(world, 25 * SECOND);
+        world->nodes[C].slow_ms = SECOND;
+        world_publish(world, C, value, "red", "b");
+    }
+    world_run(world, 20 * SECOND);
+    assert_true(world_finds(world, node, "news-0.example"));
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {world_test(test_still_catching_up), world_test(test_gone_for_good),
+                                       world_test(test_waits_one_minute)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
