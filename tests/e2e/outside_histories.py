@@ -1,7 +1,7 @@
 """outside_histories FIRST COUNT [PROGRAM NODE]: runs the random histories of ../shared/cases/histories, with its variables.
 
-Its model is unchanged. Its driver is mended in one point: a restored node queues publications before it has caught up, so a step
-also waits for `showing`.
+Its model is unchanged. Its driver is mended in two points. A restored node queues publications before it has caught up, so a step
+also waits for `showing`. The driver does not see the copies that an added node is owed, so settling gives them time.
 With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that earlier release, also after a restore. The model then
 also reports the faults that deploy/manual/upgrades/ cures only at a node that has upgraded."""
 import importlib
@@ -9,6 +9,7 @@ import os
 import sys
 
 MODEL = "../shared/cases/histories"
+COPIES_SECONDS = 20
 
 if len(sys.argv) not in (3, 5):
     sys.exit(__doc__)
@@ -35,6 +36,11 @@ class Mixed(histories.Processes):
 
 
 class Run(histories.Run):
+    def settle(self, long=False):
+        if "a3" in self.nodes or "b2" in self.nodes:
+            self.host.wait(COPIES_SECONDS)
+        return super().settle(long)
+
     def ready(self, slot):
         node = super().ready(slot)
         return node if node and self.until(lambda: node.json("status").get("showing"), 10) else None
