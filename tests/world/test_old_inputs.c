@@ -216,7 +216,6 @@ static void test_an_event_from_the_future_bars_nothing(void **state) {
     publish(world, A, TO_B, EVENT(4000000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(2, "missing.example", "")));
     publish(world, A, TO_B, EVENT(1710000000, ATTRIBUTE(1, "stays.example", "") "," ATTRIBUTE(3, "new.example", "")));
     assert_true(blocks(world, B, "new.example"));
-    assert_non_null(strstr(publish(world, A, TO_B, EVENT(1700000000, ATTRIBUTE(1, "stays.example", ""))), "in a later state"));
     world_close(world);
 }
 

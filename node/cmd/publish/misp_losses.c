@@ -107,13 +107,14 @@ enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *
     const struct misp_remembered *before = misp_memory_find(losses->memory, now.uuid);
     if (!now_read(&now, event)) return ERR_MEMORY;
     size_t missing = before ? missing_count(before, &now) : 0;
-    bool changed = !before || losses->certain || now.timestamp != before->timestamp || now.timestamp == 0;
+    bool changed = !before || losses->certain || now.timestamp > before->timestamp || now.timestamp == 0;
     enum err err = OK;
     losses->repeated = before && !changed;
     if (before && now.source == 0) now.source = before->source;
     if (missing > 0 && !changed) {
-        losses->parts += missing;
-        missing_tell(losses, losses->on_part, before, &now);
+        losses->parts += now.timestamp == before->timestamp ? missing : 0;
+        if (now.timestamp == before->timestamp) missing_tell(losses, losses->on_part, before, &now);
+        now.timestamp = before->timestamp;
         missing = 0;
         err = merge(&now, before) ? OK : ERR_MEMORY;
     } else if (missing > 0 && doubtful(losses, before->count, now.count)) {

@@ -45,7 +45,7 @@ uint64_t misp_losses_source(const char *folder);
 
 /* Was a later state of the event published, which the operator has not asked to undo? */
 bool misp_losses_outdated(const struct misp_losses *losses, const struct misp_event *event);
-/* Compares an event that is not outdated with its state at its last publication. Fails only with ERR_MEMORY. */
+/* Compares an event that is being published with its state at its last publication. Fails only with ERR_MEMORY. */
 enum err misp_losses_event(struct misp_losses *losses, const struct misp_event *event) MUST_USE;
 /* Call after reading all events of the feed: events that are no longer in its manifest count as gone. Fails only with
    ERR_MEMORY. */
