@@ -32,9 +32,8 @@ MUTANTS = [
      r"o(\d) \S+ \w+ (expiring|retained);(?!.* o\1 )"),
     ("a recalled file can be published again", "return ends.count > 0 && (standing_removal(", "return false && (standing_removal(",
      r"recall \w+ o(\d) \w+;.* resend \w+ o\1 \w+ newest;(?!.* o\1 )"),
-    ("a partner that is pinned again misses what remained of a recalled block",
-     "err == OK && before->unpinned_ms != 0 ?", "false ?",
-     r"unpin (\w)\d (\w);((?! pin).)* (recall|correct|erase|publish) \1\d o\d "),
+    ("a version that ends its object is refused",
+     "const bool ends = item->revoked || lifetime_over(item, engine_wall_ms(engine));", "const bool ends = false;", r" ended;"),
     # others
     ("a reader that is left out keeps the older version", "if (!holders_agency(later, older->agencies.data + at)) return true;",
      "(void)0;", r"publish \w+ o\d*(\d)\d* \S+ [a-d]*([a-d])[a-d]* plain;.* o\1 \S+ ((?!\2)[a-d])+ (plain|value);(?!.* o\1 )"),
