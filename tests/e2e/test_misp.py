@@ -195,7 +195,8 @@ def versions(place):
     result = publish(a, dict(second, distribution="0", timestamp="1767229300"))
     check_equal((result.code, result.value["accepted"], result.value["withdrawn"]), (REFUSED, 0, 3), "an event that became private is withdrawn", result)
     must(lambda: not b.finds("keep.example"), 30, "and gone at B", b.log_tail)
-    check_equal(publish(a, first).value["accepted"], 4, "what its event has again comes back")
+    check_equal(publish(a, first).value["accepted"], 0, "an old export brings nothing back")
+    check_equal(publish(a, dict(first, timestamp="1767229400")).value["accepted"], 4, "what its event has again comes back")
     must(lambda: b.finds("9.8.9.9") and b.finds("keep.example"), 30, "at B, too", b.log_tail)
 
 

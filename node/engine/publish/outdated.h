@@ -5,8 +5,8 @@
 
 #include "node/engine/publish/items.h"
 
-/* Passes over an item that would undo a correction or a stricter label, and refuses a corrected person's namesake. Otherwise leaves the verdict as it is.
-   `flags`: CONTROL_ITEM_ bits. Views end. */
+/* Passes over an item that would undo a correction or a stricter label, and refuses a corrected person's namesake. Otherwise
+   leaves the verdict as it is. `flags`: CONTROL_ITEM_ bits. Views end. */
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict);
 

@@ -30,6 +30,10 @@ FILES: dict[str, list[str]] = {
 ACCEPTED: dict[tuple[str, str, str], str] = {
     ("test_match", "containers", "a second sheet is not dropped"):
         "A workbook with several sheets was refused. Now each sheet is published as a table, so none is dropped either.",
+    ("test_misp", "versions", "what its event has again comes back"):
+        "The story's event has the timestamp from before it became private. Such an old export is left out now.",
+    ("test_misp", "versions", "at B, too (within 30 s)"):
+        "So the reader gets nothing either.",
     ("misp/test_api", "searches", 'the attributes for {"to_ids": 0}'):
         "0.3.0 took to_ids from rules and from composites such as domain|ip. They have their author's flag again, as in 0.2.0.",
     ("misp/test_api", "stream", "a renewal, of the scopes asked for"):
