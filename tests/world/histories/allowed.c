@@ -164,6 +164,10 @@ const struct known allowed_histories[] = {
     {"the copy of a restored only node cannot recall a publication that was made after the backup",
      "revoke a2; backup a1; publish a1 o2 amber+strict d plain; lose a1; restore a1; add a3 copy; wait 1500; settle; "
      "withdraw a3 o2", CURED},
+    {"`only-node`: an erasure in a lost node's name is forgotten after 75 days",
+     "publish c1 o1 red bd plain; backup c1; lose c1; restore c1; erase c1 o1 newest; lose c1; days 76", CURED},
+    {"`only-node`: so is that of a file",
+     "file c1 o1 red bd parts; backup c1; lose c1; restore c1; erase-file c1 o1; lose c1; days 76", CURED},
     {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",
      "wait 1500; add a3 copy; suspend a3 c; settle; resume a2 c; settle; publish a3 o4 green bcd value", CURED},
 };

@@ -133,6 +133,9 @@ void files_restoring(struct run *run, unsigned slot) {
         if (forgotten && agency != file->author && own->by_reader) *own = (struct file_claim){.unsure = EXEMPT_ONLY_NODE};
         if (agency != file->author) continue;
         file->lost |= !fact_backed_up(run, file->sent, slot) && irrecoverable(run, file);
+        if (forgotten && own->ended == END_ERASED && model_was(&run->model, TOPIC_CHAIN(agency)) &&
+            run->world->now_ms + HOUR > file->sent_ms + PAYLOAD_MS)
+            *own = (struct file_claim){.unsure = EXEMPT_ONLY_NODE}; /* the recall in a lost node's name has expired */
         if (!forgotten || !file->ended_waiting) continue;
         file->recalled = false;
         for (unsigned each = 0; each < AGENCIES; each++) file->claims[each] = (struct file_claim){.unsure = EXEMPT_ONLY_NODE};

@@ -317,6 +317,8 @@ const struct known lost_histories[] = {
     {"a restored only node knows the second recall of what --again had brought back",
      "publish c1 o0 green all plain; recall c1 o0 filter; settle; settle; resend c1 o0 ad again; backup c1; recall c1 "
      "o0 id; lose c1; restore-alone c1; resend c1 o0 a newest", CURED},
+    {"a recall in a lost node's name has expired before the only node is restored, which shows the object again",
+     "publish a2 o1 green bd plain; settle; backup a1; revoke a2; recall a1 o1 id; lose a1; days 76", OPEN},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

@@ -507,7 +507,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
                 model_sealed_anew(model, version);
             version->after_backup |= own && only && !seen(model, version->fact, slot);
             version->unaddressed |= own && only && !informed_by_backup(model, slot, object);
-            if (only && claim->ended == END_ERASED && !own && claim->erased && !seen(model, claim->erased, slot))
+            const bool untold = !own || (model_was(model, TOPIC_CHAIN(agency)) && version->modified_ms + PAYLOAD_MS < now_ms);
+            if (only && claim->ended == END_ERASED && untold && claim->erased && !seen(model, claim->erased, slot))
                 reopen(claim, EXEMPT_ONLY_NODE);
             bool barred = !own && model_was_barred(model, object->author, agency, version->label);
             if ((claim->ways & WAY_GROUP) && relayed(model, object->author))
