@@ -168,6 +168,8 @@ const struct known allowed_histories[] = {
      "publish c1 o1 red bd plain; backup c1; lose c1; restore c1; erase c1 o1 newest; lose c1; days 76", CURED},
     {"`only-node`: so is that of a file",
      "file c1 o1 red bd parts; backup c1; lose c1; restore c1; erase-file c1 o1; lose c1; days 76", CURED},
+    {"`passed-on`: `verify` says that a restored reader misses the share of a file",
+     "file a1 o0 green cd plain; settle; share-file d1 o0 c; backup c1; backup d1; lose d1; restore d1; lose c1", CURED},
     {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",
      "wait 1500; add a3 copy; suspend a3 c; settle; resume a2 c; settle; publish a3 o4 green bcd value", CURED},
 };

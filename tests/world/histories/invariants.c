@@ -264,6 +264,8 @@ static bool passed_on(const struct run *run, unsigned slot) {
             if (object->versions[index].claims[agency_of(slot)].ways &
                 (WAY_SHARE | (run->model.group.hidden && HAS(run->model.group.removed, object->author) ? WAY_GROUP : 0)))
                 return true;
+    for (const struct filed *file = run->files; file < run->files + FILES; file++)
+        if (HAS(file->shared, agency_of(slot))) return true;
     return false;
 }
 
