@@ -13,7 +13,7 @@
 struct recovery {
     uint64_t payloads;   /* still requested */
     uint64_t moved_ms;   /* when that number last changed for more than a moment */
-    uint64_t seen_ms;    /* when it was last true */
+    uint64_t seen_ms;    /* when that number was last seen */
     uint64_t settled_ms; /* since when this node has all that its peers have reported; 0: some is missing */
     uint64_t asked_ms;   /* since when only the briefing is missing */
 };

@@ -121,7 +121,7 @@ static void others_tell(const struct listing *listing, bool readers_known) {
         const bool own = agency_node_find(gossip_agency(listing->engine->gossip, 0), receipt->node_id) != NULL;
         const bool listed =
             sent_to_node(&listing->readers, receipt->node_id) || memcmp(receipt->node_id, listing->recalled.by, NODE_ID_BYTES) == 0;
-        /* Of a lost node's readers, only those may be known that have told its heir. */
+        /* A restored node may not know all readers of the lost node's block. */
         const bool unlisted = receipt->count > 0 && (own || listing->recalled.told.count > 0);
         if (receipt->index != RECEIPT_DIRECT || (!listed && (!readers_known || unlisted))) reader_tell(listing, *receipt);
     }
