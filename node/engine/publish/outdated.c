@@ -16,11 +16,6 @@ static bool item_at(struct engine *engine, uint64_t cursor, struct item *out) {
     return store_item(engine->store, cursor, &head, out, &encoded) == OK;
 }
 
-static bool is_correction(const struct item *item) {
-    uint8_t room[CORRECTION_REASON_BYTES_MAX];
-    return correction_reason(item->text, room).size > 0;
-}
-
 /* --- the row that was corrected --- */
 
 static void identity_changed(void *changed, struct bytes field, struct bytes before, struct bytes after) {
@@ -41,7 +36,8 @@ static bool is_namesake(const struct item *row, const struct item *correction) {
 static bool uncorrected_find(struct engine *engine, struct held_versions held, const struct held_version *current,
                              struct item *out) {
     for (size_t i = (size_t)(current - held.list); i-- > 0;)
-        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, out) && !is_correction(out)) return true;
+        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, out) && !correction_is(out->text))
+            return true;
     return false;
 }
 
@@ -50,7 +46,7 @@ static void row_judge(struct engine *engine, const struct publication *publicati
                       struct held_versions held, const struct held_version *current, bool on_purpose,
                       struct item_verdict *verdict) {
     struct item stored;
-    if (!item_at(engine, current->cursor, &stored) || !is_correction(&stored)) return;
+    if (!item_at(engine, current->cursor, &stored) || !correction_is(stored.text)) return;
     if (is_namesake(row, &stored)) {
         *verdict = (struct item_verdict){
             .err = ERR_DENIED,
@@ -107,7 +103,7 @@ bool outdated_revokes(struct engine *engine, const struct sender *sender, const 
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         if (each->version.passed_on || memcmp(each->author, author, AGENCY_ID_BYTES) != 0) continue;
         if (!item_at(engine, each->cursor, &stored) || !sender_replaces(sender, &stored)) return false;
-        if (stored.modified_ms >= item->modified_ms && !is_correction(&stored)) return false;
+        if (stored.modified_ms >= item->modified_ms && !correction_is(stored.text)) return false;
     }
     const uint64_t last_ms = current->version.modified_ms;
     if (ends_bar(engine, item, false)) return false; /* the revocation itself may have been replaced */

@@ -55,15 +55,10 @@ static size_t row_find(const struct engine *engine, const struct correction_row 
     return SIZE_MAX;
 }
 
-bool corrections_is_one(const struct item *item) {
-    uint8_t room[CORRECTION_REASON_BYTES_MAX];
-    return correction_reason(item->text, room).size > 0;
-}
-
 static bool corrects_personal_data(const struct item *item) {
     struct marks marks;
     return item->marks.size > 0 && marks_decode(&marks, item->marks) == OK && (marks.personal || marks.police) &&
-           corrections_is_one(item);
+           correction_is(item->text);
 }
 
 /* --- arrivals --- */
@@ -124,7 +119,7 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
     memcpy(row.author, view.author, AGENCY_ID_BYTES);
     memcpy(sender, view.head.agency_id, AGENCY_ID_BYTES);
     row.secrecy = object_secrecy(engine, &view);
-    row.corrected = corrections_is_one(&view.item);
+    row.corrected = correction_is(view.item.text);
     const uint64_t modified_ms = view.item.modified_ms;
     const bool unread = corrects_personal_data(&view.item), passes = passed_on_anyway(engine, &view);
     if (versions_superseded(engine, &view) && !row.corrected) return;
@@ -180,7 +175,7 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     const uint64_t now_ms = engine_wall_ms(engine), until_ms = row->since_ms + CORRECTION_WAIT_MS;
     if (object_view_newest(engine, &view, row->id, row->author) != OK) return true;
     const uint64_t modified_ms = view.item.modified_ms;
-    const bool follows = row->corrected && corrections_is_one(&view.item); /* a later version may be meant for fewer readers */
+    const bool follows = row->corrected && correction_is(view.item.text); /* a later version may be meant for fewer readers */
     const bool early = now_ms < row->since_ms;
     const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
     if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
@@ -379,7 +374,7 @@ static bool version_find(struct engine *engine, const struct client *client, con
         if (ask->note.size > 0 && !bytes_equal_text(ask->note, engine_agency_name(engine, view.author))) continue;
         const bool fits =
             later ? memcmp(view.author, later->author, AGENCY_ID_BYTES) == 0 && view.item.modified_ms < later->modified_ms
-                  : corrections_is_one(&view.item);
+                  : correction_is(view.item.text);
         if (!fits || view.item.modified_ms < out->modified_ms || !shown_to(engine, client, &view)) continue;
         buf_clear(&out->text);
         buf_put(&out->text, view.item.text);

@@ -42,8 +42,6 @@ struct corrections {
 };
 MODULE_STATE(corrections);
 
-bool corrections_is_one(const struct item *item);
-
 #define CORRECTION_FORMS_MAX 4
 
 /* A version may have gone to different readers with different marks, such as to a group and to one more agency. Each of these forms

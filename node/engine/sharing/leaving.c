@@ -4,10 +4,10 @@
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/corrections.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/sharing/unsent.h"
+#include "node/formats/stix/correction.h"
 
 #include <string.h>
 
@@ -53,7 +53,7 @@ static bool may_pass(const struct verdict *refusal) {
 /* A reader that does not get a correction, or a group's new version, loses the earlier ones. */
 static enum err older_take_back(struct engine *engine, const struct leaving_question *leaving, const uint8_t *reader) {
     const struct item *item = leaving->item;
-    if (!leaving->author || !(leaving->for_group || corrections_is_one(item))) return OK;
+    if (!leaving->author || !(leaving->for_group || correction_is(item->text))) return OK;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
     reshare_take_back(engine, batch, leaving->author, item->id, item->modified_ms, reader);

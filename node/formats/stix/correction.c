@@ -340,6 +340,11 @@ struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION
     return jsonpick_string(text, REASON_KEY, room, CORRECTION_REASON_BYTES_MAX);
 }
 
+bool correction_is(struct bytes text) {
+    uint8_t room[CORRECTION_REASON_BYTES_MAX];
+    return correction_reason(text, room).size > 0;
+}
+
 bool correction_changes(struct bytes before, struct bytes after, correction_visit *visit, void *context) {
     struct jsontree tree;
     struct buf values[2] = {0};

@@ -22,6 +22,7 @@ const char *correction_write(struct buf *out, const struct correction *correctio
 
 /* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);
+bool correction_is(struct bytes text);
 
 /* Visits each property that differs between two versions, with its values as JSON; an absent one is empty. False: a text is not a
    JSON object, or memory ran out. */
