@@ -430,6 +430,27 @@ static void followers_equal_new_ones(void **unused) {
     world_close(world);
 }
 
+/* A sibling has ordered the recall, and the node that published the object cannot read its page. */
+static void recall_is_not_complete(void **unused) {
+    (void)unused;
+    struct world *world = world_sound(2, 5);
+    const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, sibling);
+    world_run(world, MINUTE);
+    said_publish(world, A, (struct said){1, "wrong.example", .how = "--tlp green --to b"});
+    world_run(world, MINUTE);
+    harm(PAGE_IO, "wrong.example");
+    world_must(world, sibling, "recall %s --reason wrong", said_id(1));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "wrong.example"));
+    assert_non_null(strstr(world_must(world, A, "recall status --json"), "\"complete\":false"));
+    mend(world);
+    world_run(world, 20 * MINUTE);
+    assert_false(world_finds(world, B, "wrong.example"));
+    assert_non_null(strstr(world_must(world, A, "recall status --json"), "\"complete\":true"));
+    world_close(world);
+}
+
 /* An indicator that could not be read when it came is compared with the logs later, also after a restart. */
 static void seen_here_catches_up(void **unused) {
     (void)unused;
@@ -553,10 +574,15 @@ static void crowds_cost_linear_work(void **unused) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(walks_equal_single_reads),          world_test(commands_say_what_they_missed),
-                                       world_test(positions_wait_in_front_of_damage), world_test(lists_are_whole_or_an_error),
-                                       world_test(followers_equal_new_ones),          world_test(seen_here_catches_up),
-                                       world_test(a_share_ends_with_its_source),      world_test(crowds_cost_linear_work)};
+    const struct CMUnitTest tests[] = {world_test(walks_equal_single_reads),
+                                       world_test(commands_say_what_they_missed),
+                                       world_test(positions_wait_in_front_of_damage),
+                                       world_test(lists_are_whole_or_an_error),
+                                       world_test(followers_equal_new_ones),
+                                       world_test(seen_here_catches_up),
+                                       world_test(a_share_ends_with_its_source),
+                                       world_test(crowds_cost_linear_work),
+                                       world_test(recall_is_not_complete)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -96,7 +96,7 @@ void ending_free(struct engine *engine);
 void ending_work(struct engine *engine);
 void ending_job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t number);
 
-/* Is this node at work on recalls of its own items? They wait while its log cannot be written. */
+/* May this node have yet to recall own items? That waits while its log cannot be written, or a job's objects cannot be read. */
 bool ending_recalls(const struct engine *engine);
 
 /* The jobs that one request made. */

@@ -388,7 +388,7 @@ void ending_work(struct engine *engine) {
 
 bool ending_recalls(const struct engine *engine) {
     const struct ending *ending = ending_of(engine);
-    return ending->task.active && !recall_task_done(engine, &ending->task);
+    return ending->failed != 0 || (ending->task.active && !recall_task_done(engine, &ending->task));
 }
 
 enum err ending_done(const struct engine *engine, struct ending_wait wait) {
