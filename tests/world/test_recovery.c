@@ -79,8 +79,24 @@ static void test_waits_one_minute(void **state) {
     world_close(world);
 }
 
+/* What the lost node did in payloads that have expired cannot be recovered. */
+static void test_old_backup_warns(void **state) {
+    struct world *world = *state = world_open(2, 95);
+    char dir[WORLD_DIR_BYTES];
+    const char *path = backed_up(world);
+    world_crash(world, B);
+    for (unsigned days = 74, slept = 0; days <= 76; slept = days, days += 2) {
+        world_sleep(world, (days - slept) * DAY);
+        (void)snprintf(dir, sizeof dir, "%s/../after-%u", world_dir(world, A), days);
+        world_must(world, world_add(world, dir), "restore %s --json", path);
+        assert_int_equal(strstr(world_blamed(world), "this backup is about 76 days old") != NULL, days == 76);
+        assert_int_equal(strstr(world_blamed(world), "warning") != NULL, days == 76);
+    }
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_still_catching_up), world_test(test_gone_for_good),
-                                       world_test(test_waits_one_minute)};
+                                       world_test(test_waits_one_minute), world_test(test_old_backup_warns)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

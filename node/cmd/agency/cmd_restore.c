@@ -5,7 +5,9 @@
 #include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
 #include "node/engine/ingest/successors.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/cmd/agency/cmd_node.h"
 #include "node/base/folder.h"
@@ -16,6 +18,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 #include <unistd.h>
 
 static enum outcome files_sound(const struct invocation *invocation, const char *path) {
@@ -190,6 +193,20 @@ static void obsolete_tell(const struct invocation *invocation, const struct invo
     card_file_free(&old);
 }
 
+/* Warns if payloads from after the backup may have expired. The backup is about as old as its newest prekey, whose date survives
+   any copying. */
+static void age_tell(const struct invocation *invocation, const struct keyfile *old) {
+    uint64_t newest_ms = 0;
+    for (size_t i = 0; i < old->prekey_count; i++) newest_ms = MAX(newest_ms, old->prekeys[i].public_half.created_ms);
+    const uint64_t now_ms = clock_wall_ms();
+    if (old->prekey_count == 0 || now_ms <= newest_ms + PUBLISHER_EXPIRE_MS) return;
+    command_fail(invocation, OUTCOME_SUCCESS,
+                 "warning: this backup is about %llu days old, and partners can give back only the last %llu. Unless another node "
+                 "of this agency has the time between, its publications are lost, and so are its recalls of a lost or revoked "
+                 "node's objects: repeat those recalls before you share or publish anything",
+                 (unsigned long long)((now_ms - newest_ms) / PREKEY_DAY_MS), PUBLISHER_EXPIRE_MS / PREKEY_DAY_MS);
+}
+
 static enum outcome run(const struct invocation *invocation) {
     const char *path = invocation->arguments[0];
     struct invocation there = *invocation; /* whose keys sign, and whose store key is kept */
@@ -213,6 +230,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS)
         node_told(invocation, "restored", adding.node.id, &adding.request.agency, sealed ? "stopped" : "request");
     if (outcome == OUTCOME_SUCCESS) obsolete_tell(invocation, &there, &adding.card.card.agency);
+    if (outcome == OUTCOME_SUCCESS) age_tell(invocation, old);
     if (outcome == OUTCOME_SUCCESS && sealed && !invocation->json) next_tell(invocation);
     secret_free(old);
     buf_free(&sealed_file);

@@ -168,6 +168,13 @@ const struct known allowed_histories[] = {
      "publish c1 o1 red bd plain; backup c1; lose c1; restore c1; erase c1 o1 newest; lose c1; days 76", CURED},
     {"`only-node`: so is that of a file",
      "file c1 o1 red bd parts; backup c1; lose c1; restore c1; erase-file c1 o1; lose c1; days 76", CURED},
+    {"`only-node`: so is a recall in a revoked sibling's name",
+     "publish a2 o1 green bd plain; settle; backup a1; revoke a2; recall a1 o1 id; lose a1; days 76", CURED},
+    {"`only-node`: and one in the name of the node before",
+     "publish c1 o1 red bd plain; backup c1; lose c1; restore c1; recall c1 o1 id; lose c1; days 76", CURED},
+    {"`only-node`: a group gets the recall of what went to it since the backup, and not the correction",
+     "group a1 plain; admit a1 c; admit a1 b; backup b1; settle; publish b1 o2 amber group value; lose b1; restore b1; "
+     "resend b1 o2 a first; correct b1 o2", CURED},
     {"`passed-on`: `verify` says that a restored reader misses the share of a file",
      "file a1 o0 green cd plain; settle; share-file d1 o0 c; backup c1; backup d1; lose d1; restore d1; lose c1", CURED},
     {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",

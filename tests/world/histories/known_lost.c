@@ -317,11 +317,6 @@ const struct known lost_histories[] = {
     {"a restored only node knows the second recall of what --again had brought back",
      "publish c1 o0 green all plain; recall c1 o0 filter; settle; settle; resend c1 o0 ad again; backup c1; recall c1 "
      "o0 id; lose c1; restore-alone c1; resend c1 o0 a newest", CURED},
-    {"a recall in a lost node's name has expired before the only node is restored, which shows the object again",
-     "publish a2 o1 green bd plain; settle; backup a1; revoke a2; recall a1 o1 id; lose a1; days 76", OPEN},
-    {"a restored only node sends a group's object to one member again and corrects it, and another member lacks the correction",
-     "group a1 plain; admit a1 c; admit a1 b; backup b1; settle; publish b1 o2 amber group value; lose b1; restore b1; "
-     "resend b1 o2 a first; correct b1 o2", OPEN},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

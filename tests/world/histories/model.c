@@ -222,6 +222,7 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
         }
         if ((old->ways & WAY_SHARE) || (shared && !old->ways)) exemption = EXEMPT_PASSED_ON;
         if (grouped && (!member->owed || !old->ways)) exemption = EXEMPT_REMOVAL;
+        if (wrong->unaddressed && old->ways == WAY_GROUP && agency != object->author) exemption = EXEMPT_ONLY_NODE;
         if (grouped && object->shared) exemption = EXEMPT_SHARED_PART;
         if (model_may_bar(model, version, agency, old->ways)) exemption = EXEMPT_BARRED;
         const unsigned ways = (old->ended == END_RECALLED ? 0 : old->ways ? old->ways : shared) | member->ways;
@@ -470,8 +471,18 @@ static bool payload_gone(struct model *model, const struct version *version, uin
            ((version->unaddressed || version->label >= STRICT) && block_touched(model, version));
 }
 
-/* An end that met the version in the outbox has left no trace in the log. */
-static void outbox_return(struct version *version) {
+/* May the version have been recalled in a revoked node's name since the backup, in a payload that has expired? */
+static bool recall_expired(const struct model *model, unsigned slot, const struct object *object, const struct version *version,
+                           uint64_t now_ms) {
+    bool revoked = false;
+    for (size_t fact = version->fact; fact < model->fact_count; fact++)
+        revoked |= model->facts[fact].topic == TOPIC_CHAIN(object->author);
+    return revoked && version->claims[object->author].ended == END_RECALLED && version->modified_ms + PAYLOAD_MS < now_ms &&
+           HAS(model->facts[version->fact].backed_up, slot) && !informed_by_backup(model, slot, object);
+}
+
+/* The version's end has left no trace in the log. */
+static void end_forget(struct version *version) {
     version->recalled = false;
     EACH_AGENCY (agency) reopen(&version->claims[agency], EXEMPT_ONLY_NODE);
 }
@@ -501,7 +512,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
             EACH_AGENCY (reader)
                 if (own && only && version->again && !seen(model, version->fact, slot))
                     version->claims[reader].may_end = EXEMPT_ONLY_NODE;
-            if (own && only && version->ended_waiting && HAS(model->facts[version->fact].waited, slot)) outbox_return(version);
+            const bool ended_in_outbox = version->ended_waiting && HAS(model->facts[version->fact].waited, slot);
+            if (own && only && (ended_in_outbox || recall_expired(model, slot, object, version, now_ms))) end_forget(version);
             if (missing && agency == model->group.admin &&
                 (model_was(model, TOPIC_CHAIN(object->author)) || version->modified_ms + PAYLOAD_MS < now_ms))
                 model_sealed_anew(model, version);
