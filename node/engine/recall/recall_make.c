@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
+#include "node/base/ids.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/facts.h"
@@ -90,6 +91,7 @@ struct making {
     struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
     struct buf alike; /* the policy's inputs for the last of those items */
     bool stay[BLOCK_ITEMS_MAX];
+    bool outdated;             /* a remaining share has an old version, which an added node would show as current */
     struct ledger_basis cause; /* labels of the remaining items */
 };
 
@@ -176,6 +178,13 @@ static size_t keyless_remove(struct making *making, struct audience *audience) {
     return count - audience->count;
 }
 
+static void added_remove(struct audience *audience, struct bytes readers) {
+    const size_t count = audience->count;
+    audience->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (ids_have_node(readers, audience->readers[i].node_id)) audience->readers[audience->count++] = audience->readers[i];
+}
+
 /* Builds the audience: the block's readers that are still pinned, can be sealed to, and may read the remaining items. */
 static void audience_again(struct making *making, struct audience *audience) {
     struct engine *engine = making->engine;
@@ -193,6 +202,7 @@ static void audience_again(struct making *making, struct audience *audience) {
                       audience_add(audience, engine->gossip, index, engine_wall_ms(engine)) != OK))
             left_out++;
     }
+    if (making->outdated && readers.size > 0) added_remove(audience, bytes_of_buf(&readers));
     buf_clear(&readers);
     recipients_trim(engine, audience, list_of_block(engine, engine->node_id, making->place.holder));
     slots_apart(engine, audience, &readers);
@@ -224,6 +234,7 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
     if (left_ended(making->engine, head, making->place.cursor + held, &item)) return;
     if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->place.holder)) return;
     making->stay[index] = true;
+    making->outdated = making->outdated || successors_outdate_share(making->engine, &item);
     ledger_basis_add(&making->cause, &item, NULL);
     asked_note(making, &item);
     recall_stay_write(&making->stays, &(struct recall_stay){index, encoded});

@@ -1,5 +1,6 @@
 #include "node/engine/recall/successors.h"
 
+#include "gossip/statements/share.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
@@ -158,4 +159,13 @@ bool successors_overrule(struct engine *engine, const struct item *item, uint64_
         if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;
     }
     return true;
+}
+
+bool successors_outdate_share(struct engine *engine, const struct item *item) {
+    struct share_facts facts;
+    struct item inside;
+    if (!bytes_equal_text(item->type, SHARE_TYPE) || share_read(&facts, &inside, item->text) != OK) return false;
+    const struct held_versions held = held_rivals(engine, inside.id);
+    const struct held_version *current = held_current(held, facts.object.entry.agency_id);
+    return held.err != OK || (current && (current->version.modified_ms > inside.modified_ms || current->version.tlp != inside.tlp));
 }

@@ -30,4 +30,8 @@ bool successors_overrule(struct engine *engine, const struct item *item, uint64_
 /* For a later form with the item's date: can those who have it do without the item? */
 bool successors_stand_in(struct engine *engine, const struct item *item, struct successors later);
 
+/* Is the item a share of a version that its author has replaced, or may have? The later one cannot be sent after it, because that
+   takes the author's permission. */
+bool successors_outdate_share(struct engine *engine, const struct item *item);
+
 #endif

@@ -448,6 +448,12 @@ const struct known known_histories[] = {
     {"an older version is on its way over a working link when the newer one is recalled",
      "group a1 history; admit a1 b; admit a1 c; settle; publish a1 o1 amber+strict bc plain; publish a2 o1 green group"
      " plain; wait 15; recall a2 o1 id; wait 15", CURED},
+    {"a replacement brings the share of a corrected version to the admin's added node",
+     "group b1 hidden-history; admit b1 a; admit b1 c; settle; publish a2 o02 red group plain; settle; correct a2 o0; settle; "
+     "add b2 empty; publish a2 o2 red b plain", CURED},
+    {"and to a second-hand reader's",
+     "publish a1 o012 green c plain; settle; stop c1; start c1; share c1 o0 b; share c1 o1 b; share c1 o2 b; settle; "
+     "correct a1 o0; settle; add b2 empty; settle; recall a1 o2 id", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
