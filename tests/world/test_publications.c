@@ -195,6 +195,27 @@ static void test_parts_that_wait_in_the_outbox(void **state) {
     world_close(world);
 }
 
+/* Without a link the end reaches A as an order, in the log. It must mean the same there. */
+static void test_an_order_leaves_the_other_publications(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 8);
+    const size_t sibling = sibling_add(world);
+    const struct id first = publish(world, A, "all.example\n", "--tlp green --to b");
+    const struct id second = publish(world, A, "all.example\n", "--tlp green --to c");
+    const struct id third = publish(world, A, "all.example\n", "--tlp green --to d");
+    world_cut(world, A, sibling);
+    world_run(world, MINUTE);
+    recall(world, sibling, first, "1 more stays");
+    world_heal(world, A, sibling);
+    world_run(world, 5 * MINUTE);
+    recall(world, A, second, "1 more stays");
+    assert_false(world_finds(world, B, "all.example") || world_finds(world, C, "all.example"));
+    assert_true(world_finds(world, D, "all.example"));
+    recall(world, sibling, third, "1 part withdrawn");
+    assert_false(world_finds(world, D, "all.example"));
+    world_close(world);
+}
+
 static void test_a_later_node_lacks_parts(void **state) {
     (void)state;
     struct world *world = world_open(2, 11);
@@ -490,6 +511,7 @@ int main(void) {
         world_test(test_nothing_returns_to_a_reader),
         world_test(test_crash_in_the_midst),
         world_test(test_parts_that_wait_in_the_outbox),
+        world_test(test_an_order_leaves_the_other_publications),
         world_test(test_a_later_node_lacks_parts),
         world_test(test_only_a_revoked_node_had_the_parts),
         world_test(test_rows),

@@ -79,8 +79,7 @@ void ending_put(struct engine *engine, struct store_batch *batch, struct object_
     /* A node that needs an order has written nothing for a list. */
     const bool listed = list_is_author(name.author) || end->kind == END_LEFT;
     if (own && !listed && (whole || end->modified_ms > 0))
-        orders_give(engine, batch, name.id, end->modified_ms - !whole, cause_of(end->kind), reason.text,
-                    end->kind == END_RECALLED || end->kind == END_ERASED);
+        orders_give(engine, batch, name.id, end->modified_ms - !whole, end->kind, reason.text);
 }
 
 void ending_add(struct engine *engine, struct store_batch *batch, struct bytes id, uint64_t modified_ms, enum recall_cause cause,

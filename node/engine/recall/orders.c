@@ -15,10 +15,23 @@
 
 #define IN_ONE_GO 1024
 
+/* The kinds of end, by their numbers in an order. Releases up to 0.3.0 take all but an erasure for a recall. */
+static const enum end_kind KINDS[] = {END_RECALLED, END_RECALLED, END_EXPIRED, END_ERASED, END_DROPPED};
+#define KIND_COUNT (sizeof KINDS / sizeof *KINDS)
+
+static enum end_kind kind_of(uint32_t cause) { return KINDS[cause < KIND_COUNT ? cause : 0]; }
+static bool bars(enum end_kind kind) { return kind == END_RECALLED || kind == END_ERASED; }
+
+static uint32_t cause_of(enum end_kind kind) {
+    for (uint32_t cause = 1; cause < KIND_COUNT; cause++)
+        if (KINDS[cause] == kind) return cause;
+    return RECALL_BY_AUTHOR;
+}
+
 struct order {
     struct bytes object_id;
     uint64_t modified_ms;
-    enum recall_cause cause;
+    uint32_t cause; /* an index into KINDS */
     uint64_t given_ms;
     /* `done`: the sorted ids of this agency's nodes that have carried out the order to recall the object */
     struct bytes reason, done;
@@ -105,18 +118,19 @@ static struct around around_of(struct engine *engine, struct bytes object_id, ui
     return around;
 }
 
-void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
-                 enum recall_cause cause, struct bytes reason, bool bars) {
+void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
+                 struct bytes reason) {
     uint8_t id[ITEM_ID_BYTES_MAX] = {0}; /* the caller's may be in a page */
-    struct order held, order = {bytes_of(id, object_id.size), modified_ms, cause, engine_wall_ms(engine), reason, {0}};
+    struct order held, order = {bytes_of(id, object_id.size), modified_ms, cause_of(kind), engine_wall_ms(engine), reason, {0}};
     if (memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET | MEMORY_UNLINKED, NULL) == 0) return;
     memcpy(id, object_id.data, object_id.size);
     const struct around around = around_of(engine, order.object_id, modified_ms);
-    if (!bars && around.sibling_ms == 0) return;
+    if (!bars(kind) && around.sibling_ms == 0) return;
     const size_t at = find(engine, order.object_id, &held);
     if (at != SIZE_MAX && held.modified_ms >= modified_ms) {
-        /* A sibling has published the object again since. It takes only a later `modified` for a new order. */
-        if (around.sibling_ms <= held.given_ms || held.modified_ms + 1 >= around.next_ms) return;
+        /* A sibling has published the object again since, or may do so. It takes only a later `modified` for a new order. */
+        const bool stricter = bars(kind) && kind_of(held.cause) == END_DROPPED;
+        if ((around.sibling_ms <= held.given_ms && !stricter) || held.modified_ms + 1 >= around.next_ms) return;
         order.modified_ms = held.modified_ms + 1;
     }
     if (keep(engine, batch, at, &order) != OK)
@@ -139,11 +153,8 @@ static bool has_end(struct engine *engine, const struct order *order) {
 /* The end is dated like the order, so that it leaves alone what was published again on purpose since. */
 static void end_put(struct engine *engine, struct store_batch *batch, const struct order *order) {
     const struct object_name name = {engine->agency_id, order->object_id};
-    const struct end end = {order->cause == RECALL_BY_ERASURE  ? END_ERASED
-                            : order->cause == RECALL_BY_EXPIRY ? END_EXPIRED
-                                                               : END_RECALLED,
-                            order->modified_ms, END_ALL, order->given_ms + 1,
-                            order->cause == RECALL_BY_EXPIRY ? 0 : END_SAID_NOTHING};
+    const enum end_kind kind = kind_of(order->cause);
+    const struct end end = {kind, order->modified_ms, END_ALL, order->given_ms + 1, bars(kind) ? END_SAID_NOTHING : 0};
     const struct bytes reason = order->reason.size <= RECALL_REASON_BYTES_MAX ? order->reason : bytes_of(NULL, 0);
     ends_add(engine, batch, name, &end);
     /* The reason may mention objects whose labels this node does not know. */

@@ -4,7 +4,7 @@
 #ifndef NODE_ORDERS_H
 #define NODE_ORDERS_H
 
-#include "node/engine/objects/recall_text.h"
+#include "node/engine/objects/standing.h"
 #include "node/store/store.h"
 
 /* how long recall orders are kept; a node that was offline for longer must be set up again */
@@ -13,10 +13,10 @@
 struct engine;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or
-   all of them get the end over their link. An order also bars the object where it arrives. Unless the end is meant to do that
-   (`bars`), one is given only for a version that a sibling has published. Views end. */
-void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms,
-                 enum recall_cause cause, struct bytes reason, bool bars);
+   all of them get the end over their link. In an earlier release every order bars the object. So unless the end is meant to do
+   that, one is given only for a version that a sibling has published. Views end. */
+void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
+                 struct bytes reason);
 
 bool orders_wanted(const struct engine *engine); /* does this agency have another node to send recall orders to? */
 enum err orders_load(struct engine *engine) MUST_USE;

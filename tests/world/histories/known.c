@@ -454,6 +454,9 @@ const struct known known_histories[] = {
     {"and to a second-hand reader's",
      "publish a1 o012 green c plain; settle; stop c1; start c1; share c1 o0 b; share c1 o1 b; share c1 o2 b; settle; "
      "correct a1 o0; settle; add b2 empty; settle; recall a1 o2 id", CURED},
+    {"an order turns the end of a part that stays into a recall, and the sibling then takes it from all",
+     "publish b1 o34 green all plain; add b2 copy; settle; resend b1 o3 all newest; settle; resend b2 o4 a newest; crash b1 0; "
+     "withdraw b2 o4; start b1; withdraw b1 o3", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
