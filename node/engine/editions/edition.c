@@ -57,12 +57,14 @@ static bool is_short(char out[static LIST_FAULT_BYTES], const struct ask_edition
     return true;
 }
 
-static bool is_broken(char out[static LIST_FAULT_BYTES], const struct ask_edition *asked) {
+/* `refused`: by the node, besides the entries that could not be read. */
+static bool is_broken(char out[static LIST_FAULT_BYTES], const struct ask_edition *asked, uint64_t count, uint64_t refused) {
+    refused += asked->unreadable;
     if (asked->cut)
         snprintf(out, LIST_FAULT_BYTES, "it cannot be read to its end");
-    else if (asked->unreadable > asked->count + asked->retracted && !asked->certain)
-        snprintf(out, LIST_FAULT_BYTES, "%" PRIu64 " of its entries are refused, and only %" PRIu64 " can be read",
-                 asked->unreadable, asked->count);
+    else if (refused > count + asked->retracted && !asked->certain)
+        snprintf(out, LIST_FAULT_BYTES, "%" PRIu64 " of its entries are refused, and only %" PRIu64 " can be %s", refused, count,
+                 refused == asked->unreadable ? "read" : "published");
     else
         return false;
     return true;
@@ -103,7 +105,7 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
         return server_refuse(client, ERR_DENIED, "another edition of this list is being published; nothing was published");
     *edition =
         (struct edition){.list = publication->list, .lint = publication->lint, .asked = *(const struct ask_edition *)frame->record};
-    if (is_broken(fault, &edition->asked) ||
+    if (is_broken(fault, &edition->asked, edition->asked.count, 0) ||
         is_short(fault, &edition->asked, edition->asked.count, last_count(engine, edition->list)))
         return edition_refuse(engine, client, fault, "Nothing was changed");
     random_bytes(&engine->random, edition->seen.key, sizeof edition->seen.key);
@@ -116,7 +118,9 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
 void edition_note(struct client *client, struct bytes encoded, const struct item_verdict *verdict) {
     struct edition *edition = edition_of(client);
     struct item item;
-    if (!list_set(edition->list) || (verdict->err != OK && verdict->err != ERR_EXISTS) || item_decode(&item, encoded) != OK) return;
+    const bool refused = verdict->err != OK && verdict->err != ERR_EXISTS;
+    edition->refused += refused;
+    if (!list_set(edition->list) || refused || item_decode(&item, encoded) != OK) return;
     const uint64_t mark = inflight_mark_of(&edition->seen, item.id);
     (void)inflight_add(&edition->seen, mark);
     edition->failed |= !inflight_has(&edition->seen, mark);
@@ -281,7 +285,8 @@ enum err edition_end_ask(struct engine *engine, struct client *client, const str
     if (!list_set(edition->list) || !publishing_of(client)->publication.open)
         return server_refuse(client, ERR_CLOSED, "the edition was broken off, and nothing has left the list: publish it again");
     if (edition->failed) return ERR_MEMORY;
-    if (is_short(fault, &edition->asked, edition->seen.count, last_count(engine, edition->list)))
+    if (is_short(fault, &edition->asked, edition->seen.count, last_count(engine, edition->list)) ||
+        is_broken(fault, &edition->asked, edition->seen.count, edition->refused))
         return edition_refuse(engine, client, fault, "Nothing has left the list");
     engine_settle(engine);
     edition->at_ms = engine_wall_ms(engine) + 1;

@@ -18,6 +18,7 @@ struct edition {
     struct ask_edition asked;
     struct inflight seen; /* the ids of its objects */
     bool failed;          /* some are missing, for want of memory */
+    uint64_t refused;     /* its objects that the node did not take */
     /* While the others are being ended: */
     uint64_t at_ms;
     struct list_block passed; /* the last block that was looked at */
