@@ -1,6 +1,7 @@
 /* The recipient's side of corrections.h. */
 #include "node/engine/sharing/corrections.h"
 
+#include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/blocking/egress.h"
@@ -167,6 +168,15 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
+/* A share without a permission does not name its reader, so reshare_to cannot tell that it has been made. */
+static bool reader_is_behind(struct engine *engine, const struct correction_row *row, uint64_t modified_ms) {
+    struct buf readers = {0};
+    reshare_outdated(engine, row->author, row->id, modified_ms, true, &readers);
+    const bool behind = readers.failed || ids_have_agency(bytes_of_buf(&readers), row->reader);
+    buf_free(&readers);
+    return behind;
+}
+
 /* For an agency to which this node passed an object on: if that version was corrected, passes the correction on, or recalls the
    wrong one if that is still impossible after CORRECTION_WAIT_MS. True: nothing is left to do. */
 static bool onward_look(struct engine *engine, struct store_batch *batch, struct correction_row *row) {
@@ -180,7 +190,8 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
     if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
     row->permitted = err != ERR_NOT_FOUND && err != ERR_EXPIRED;
-    if (!row->corrected || row->taken_back) return false;
+    if (!row->corrected) return !reader_is_behind(engine, row, modified_ms);
+    if (row->taken_back) return false;
     if (now_ms < until_ms) {
         corrections->due_ms = MIN(corrections->due_ms, engine_monotonic_ms(engine) + (early ? row->since_ms : until_ms) - now_ms);
         return false;
