@@ -9,9 +9,10 @@
 
 #include <cmocka.h>
 
-#define STIX_ID  "indicator--7d1f0b52-3c64-4a87-9e15-5b2c8d0a6f31"
-#define TO_B     "--tlp green --to b"
-#define REPLACED "a later version has replaced 1"
+#define STIX_ID    "indicator--7d1f0b52-3c64-4a87-9e15-5b2c8d0a6f31"
+#define TO_B       "--tlp green --to b"
+#define OTHER_UUID "7c2f4e81-3b5a-4d69-8e17-2a9c6b0d5f43"
+#define REPLACED   "a later version has replaced 1"
 
 static const char *publish(struct world *world, size_t node, const char *how, const char *text) {
     const char *said = world_must(world, node, "publish %s %s", world_file(world, "input", text), how);
@@ -173,11 +174,72 @@ static void test_a_raised_label_stays_at_each_node(void **state) {
     const size_t second = sibling(world);
     publish(world, A, TO_B, indicator("2024-03-01", ""));
     publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
-    assert_non_null(strstr(publish(world, A, TO_B, indicator("2024-03-01", "")), "0 accepted"));
+    assert_non_null(strstr(publish(world, A, TO_B, indicator("2024-03-01", "")), REPLACED));
     assert_non_null(strstr(publish(world, second, TO_B, indicator("2024-03-01", "")), REPLACED));
     assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
     publish(world, second, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
     assert_true(has(world, B, STIX_ID, "TLP:GREEN"));
+    world_close(world);
+}
+
+static void test_a_raised_label_outlasts_a_neighbours_recall(void **state) {
+    struct world *world = *state = world_open(2, 21);
+    char both[1024];
+    (void)snprintf(both, sizeof both,
+                   "{\"type\":\"bundle\",\"id\":\"bundle--%s\",\"objects\":[%s,{\"type\":\"domain-name\",\"spec_version\":\"2.1\","
+                   "\"id\":\"domain-name--%s\",\"value\":\"other.example\"}]}",
+                   OTHER_UUID, indicator("2024-03-01", ""), OTHER_UUID);
+    publish(world, A, TO_B, both);
+    publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
+    world_must(world, A, "recall domain-name--" OTHER_UUID " --reason wrong");
+    world_run(world, MINUTE);
+    assert_non_null(strstr(publish(world, A, TO_B, both), REPLACED));
+    assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
+    world_close(world);
+}
+
+static void test_again_sets_an_earlier_label(void **state) {
+    struct world *world = *state = world_open(2, 22);
+    publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
+    publish(world, A, TO_B, indicator("2024-03-01", ""));
+    assert_non_null(strstr(publish(world, A, "--tlp amber --to b", indicator("2024-03-01", "")), "`--again ID` sets this one"));
+    assert_true(has(world, B, STIX_ID, "TLP:GREEN"));
+    publish(world, A, "--tlp amber --to b --again " STIX_ID, indicator("2024-03-01", ""));
+    assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
+    publish(world, A, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
+    assert_true(has(world, B, STIX_ID, "TLP:GREEN"));
+    assert_non_null(strstr(publish(world, A, TO_B " --again " STIX_ID, indicator("2024-03-01", "")), "0 accepted"));
+    world_close(world);
+}
+
+/* The node refuses the values, because it has them under a stricter label. The recalled one is all that is good. */
+static void test_an_old_edition_does_not_empty_its_list(void **state) {
+    struct world *world = *state = world_open(2, 23);
+    const size_t second = sibling(world);
+    const char *list = "one.example\ntwo.example\nwrong.example\n";
+    publish(world, A, "--tlp amber --to b --edition daily", list);
+    world_must(world, A, "recall wrong.example --reason wrong");
+    world_run(world, MINUTE);
+    assert_int_equal(world_ask(world, second, "publish %s " TO_B " --edition daily", world_file(world, "input", list)), 3);
+    assert_non_null(strstr(world_blamed(world), "2 of its entries are refused, and only 1 can be published"));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "one.example") && world_finds(world, B, "two.example"));
+    world_close(world);
+}
+
+/* --- shares --- */
+
+static void test_the_matter_of_an_old_share_ends_with_the_new_one(void **state) {
+    struct world *world = *state = world_open(3, 24);
+    publish(world, A, TO_B, indicator("2024-03-01", ""));
+    world_must(world, B, "share " STIX_ID " --to c");
+    world_run(world, MINUTE);
+    publish(world, A, TO_B, indicator("2024-04-01", ""));
+    assert_non_null(strstr(world_must(world, B, "matter list"), "still has the earlier version"));
+    world_must(world, B, "share " STIX_ID " --to c");
+    world_run(world, MINUTE);
+    assert_true(has(world, C, STIX_ID, "2024-04-01"));
+    assert_null(strstr(world_must(world, B, "matter list"), "still has the earlier version"));
     world_close(world);
 }
 
@@ -247,6 +309,10 @@ int main(int count, char **words) {
         world_test(test_a_revocation_ends_later_corrections),
         world_test(test_an_old_revocation_ends_nothing),
         world_test(test_a_raised_label_stays_at_each_node),
+        world_test(test_a_raised_label_outlasts_a_neighbours_recall),
+        world_test(test_again_sets_an_earlier_label),
+        world_test(test_an_old_edition_does_not_empty_its_list),
+        world_test(test_the_matter_of_an_old_share_ends_with_the_new_one),
         world_test(test_an_old_event_brings_nothing_back),
         world_test(test_an_event_from_the_future_bars_nothing),
         world_test(test_an_old_event_of_a_feed_can_be_asked_for),

@@ -196,6 +196,13 @@ struct inclusions register_of_object(struct engine *engine, struct bytes id) {
     return found;
 }
 
+bool register_has_version(struct engine *engine, const struct item *item) {
+    const struct inclusions found = register_of_object(engine, item->id);
+    for (size_t i = 0; i < found.count; i++)
+        if (found.list[i].version == part_version(item)) return true;
+    return false;
+}
+
 enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) {
     uint8_t key[8];
     put_be64(key, id);

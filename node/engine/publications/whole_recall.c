@@ -58,14 +58,6 @@ static bool is_part(struct engine *engine, uint64_t publication, struct bytes id
     return false;
 }
 
-/* False for a version that came in another way, such as by a list's edition. */
-static bool is_registered(struct engine *engine, const struct item *item) {
-    const struct inclusions found = register_of_object(engine, item->id);
-    for (size_t i = 0; i < found.count; i++)
-        if (found.list[i].version == part_version(item)) return true;
-    return false;
-}
-
 /* --- a step of a job --- */
 
 struct step {
@@ -150,7 +142,7 @@ static enum err part_end(struct step *step, struct bytes id) {
     if (step->job->unclaimed && (staying->claimed || staying->fate != FATE_ENDS)) return OK;
     for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
     if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
-    if (err != OK || (step->job->unclaimed && !is_registered(engine, &item))) return err;
+    if (err != OK || (step->job->unclaimed && !register_has_version(engine, &item))) return err;
     if (staying->fate == FATE_NARROWS || staying->claimed)
         end_put(step, id, staying->modified_ms, END_DROPPED, 0);
     else

@@ -205,6 +205,12 @@ static void judge(struct engine *engine, struct publication *publication, struct
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
     if (is_new) publisher_known_none(engine);
+    const bool relabelled = decision->allow && publisher_of(engine)->same.size > 0 && outdated_relabelled(engine, item, flags);
+    if (relabelled && (flags & CONTROL_ITEM_AGAIN)) { /* only a later publication makes its label count again */
+        buf_clear(&publisher_of(engine)->same);
+        buf_clear(&publication->lacks);
+        known = publication->unmarked = false;
+    }
     *carriage = decision->carriage;
     verdict->rule = decision->rule;
     /* A version that has taken its object back stays in its file. */
@@ -214,7 +220,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     else if (!decision->allow)
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);
     else if (known)
-        *verdict = ITEMS_KNOWN;
+        *verdict = relabelled ? ITEMS_REPLACED : ITEMS_KNOWN;
     else if (publisher_of(engine)->unmarked_change && publisher_of(engine)->same.size == 0)
         refuse(verdict, ERR_DENIED, "modified",
                "it differs from what was published under this id and `modified`, so that readers would keep the old one: set "

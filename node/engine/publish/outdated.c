@@ -3,6 +3,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
+#include "node/engine/publications/register.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
@@ -63,13 +64,23 @@ static void row_judge(struct engine *engine, const struct publication *publicati
 
 /* --- the file from before a stricter label --- */
 
-static bool label_was_raised(const struct engine *engine, const struct item *item, struct held_versions held,
+/* The weaker form leaves the store when another object of its block is recalled. The register still has it. */
+static bool label_was_raised(struct engine *engine, const struct item *item, struct held_versions held,
                              const struct held_version *current) {
     if (current->version.modified_ms != item->modified_ms || current->version.tlp <= item->tlp) return false;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
         if (each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp && holders_own(engine, each))
             return true;
-    return false;
+    return register_open(engine) != OK || register_has_version(engine, item);
+}
+
+bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags) {
+    uint8_t author[AGENCY_ID_BYTES];
+    const bool generated = flags & CONTROL_ITEM_GENERATED; /* each list's version is meant for its own recipients */
+    if (publisher_of(engine)->hit_count < 2 || (generated && !(flags & CONTROL_ITEM_AGAIN))) return false;
+    kept_author(author, engine, item);
+    const struct held_version *current = held_current(held_versions(engine, item->id), author);
+    return current && current->version.tlp != item->tlp && (generated || current->version.modified_ms == item->modified_ms);
 }
 
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,

@@ -10,6 +10,9 @@
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict);
 
+/* For an item that is stored in this form: does the same version count under another label by now? Views end. */
+bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags);
+
 /* Does the item revoke a version that has only been corrected since? Then sets *upto_ms to the `modified` of the last correction.
    Views end. */
 bool outdated_revokes(struct engine *engine, const struct sender *sender, const struct item *item, uint64_t *upto_ms);
