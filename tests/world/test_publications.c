@@ -2,7 +2,7 @@
 #include "node/control/requests_publish.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/recall_text.h"
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"

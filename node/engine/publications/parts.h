@@ -3,7 +3,7 @@
 #ifndef NODE_PARTS_H
 #define NODE_PARTS_H
 
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 #include "node/engine/publish/items.h"
 
 struct parts {

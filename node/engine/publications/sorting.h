@@ -8,7 +8,7 @@
 
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/inflight.h"
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 #include "node/engine/query/words.h"
 
 #define SORTING_TYPES_MAX 64

@@ -5,7 +5,7 @@
 #ifndef NODE_STAYING_H
 #define NODE_STAYING_H
 
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 
 enum fate {
     FATE_GONE,      /* no version of it is shown any more */

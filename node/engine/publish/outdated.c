@@ -3,7 +3,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"

@@ -1,4 +1,4 @@
-#include "node/engine/publications/register.h"
+#include "node/engine/objects/register.h"
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/ends.h"
