@@ -35,6 +35,8 @@
 #define OWED_EXCEPTION 64
 /* flag on objects that an agency must still get: they are the history of a group that it has joined */
 #define OWED_HISTORY 8
+/* flag on objects that an agency must still get: they were published for everybody, and a user has asked for them as history */
+#define OWED_EARLIER 32
 /* flag on the rows of a group's history */
 #define OWED_SET 16
 /* a stored row of objects to send is extended with further ranges of store positions only until it has this many */

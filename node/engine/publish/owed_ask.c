@@ -30,7 +30,7 @@ static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, 
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
     size_t count = runs.size / sizeof(struct span);
     for (size_t at = 0; at < count; at += ROW_RUNS_MAX)
-        owed_add(engine, batch, agency_id, OWED_NAMED, none, (const struct span *)(const void *)runs.data + at,
+        owed_add(engine, batch, agency_id, OWED_NAMED | OWED_EARLIER, none, (const struct span *)(const void *)runs.data + at,
                  count - at < ROW_RUNS_MAX ? count - at : ROW_RUNS_MAX);
     buf_free(&runs);
     return total;

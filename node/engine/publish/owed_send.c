@@ -315,21 +315,27 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     return err;
 }
 
-/* Is the stored version at `cursor` for the item's group too? Then the node that published it sends it as history. */
-static bool same_group(struct engine *engine, const struct item *item, uint64_t cursor) {
+/* Is history being sent, and does the version at `cursor` belong to it as the item does? Then the node that published that version
+   sends it, also if that node is off now. */
+static bool in_same_history(struct engine *engine, const struct item *item, uint64_t cursor) {
+    const unsigned flags = owed_of(engine)->sending.flags;
     struct page_head head;
     struct item other;
     struct bytes encoded;
     struct marks ours, theirs;
-    return store_item(engine->store, cursor, &head, &other, &encoded) == OK && marks_decode(&ours, item->marks) == OK &&
-           marks_decode(&theirs, other.marks) == OK && bytes_equal(ours.group, theirs.group);
+    if (!(flags & (OWED_HISTORY | OWED_EARLIER)) || store_item(engine->store, cursor, &head, &other, &encoded) != OK) return false;
+    if (flags & OWED_EARLIER)
+        return owed_has(engine, OWED_EVERYBODY, cursor) ||
+               address_of(engine, head.node_id, recall_first_block(engine, head.node_id, head.seq, NULL))->address.everybody;
+    return marks_decode(&ours, item->marks) == OK && marks_decode(&theirs, other.marks) == OK &&
+           bytes_equal(ours.group, theirs.group);
 }
 
-static void held_back_count(struct engine *engine, const struct item *item, uint64_t newest) {
+static void held_back_count(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     if (!(sending->flags & OWED_HISTORY))
         refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
-    else if (!same_group(engine, item, newest))
+    else
         refusal_count(sending, "new members do not get objects whose later versions, outside the group, are revoked, have other "
                                "values, or have stricter markings");
 }
@@ -359,12 +365,13 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     /* Of two versions with one date, the copy that is sealed last would count. And a member that is removed while its history is
        on the way might get the older one alone. */
     const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || successors_stand_in(engine, &item, later));
-    const bool one_only = replaced || (later.newest != 0 && (sending->flags & OWED_HISTORY));
-    const bool outranked = one_only && (later.read != 0 || is_queued(engine, later.newest));
+    const bool one_only = replaced || (later.newest != 0 && (sending->flags & (OWED_HISTORY | OWED_EARLIER)));
+    const bool outranked =
+        one_only && (later.read != 0 || is_queued(engine, later.newest) || in_same_history(engine, &item, later.newest));
     if (!outranked && (due || !later.restricts))
         err = copy_send(engine, &item, encoded, cursor);
-    else if (later.read == 0 && !is_queued(engine, later.newest))
-        held_back_count(engine, &item, later.newest);
+    else if (!outranked && later.read == 0 && !is_queued(engine, later.newest))
+        held_back_count(engine);
     return err == OK && later.read != 0 ? successor_send(engine, later.read) : err;
 }
 

@@ -457,6 +457,12 @@ const struct known known_histories[] = {
     {"an order turns the end of a part that stays into a recall, and the sibling then takes it from all",
      "publish b1 o34 green all plain; add b2 copy; settle; resend b1 o3 all newest; settle; resend b2 o4 a newest; crash b1 0; "
      "withdraw b2 o4; start b1; withdraw b1 o3", CURED},
+    {"a new member gets an older version, while the node of the newer one is off",
+     "group b1 history; admit b1 a; settle; publish a2 o1 amber group plain; settle; publish a1 o1 amber group plain; settle; "
+     "stop a1; admit b1 c; settle", CURED},
+    {"--again-to sends an older version, because a sibling has published the newer one",
+     "unpin a1 c; settle; publish a2 o2 amber all plain; settle; publish a1 o2 amber all plain; settle; pin a1 c; settle; "
+     "again-to a2 c; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -240,8 +240,8 @@ void model_correct(struct model *model, unsigned slot, unsigned number, const st
 
 /* Offers an object's history. An older version goes only from a node that has not heard of the newer one. */
 static void offer(struct model *model, size_t fact, struct object *object, unsigned whom, unsigned way, enum exemption doubt) {
-    unsigned senders = slots_of(object->author) | (way == WAY_GROUP ? slots_of(model->group.admin) : 0);
-    bool all_know = informed(model, senders, object);
+    bool all_know = way == WAY_GROUP ? informed(model, slots_of(object->author) | slots_of(model->group.admin), object)
+                                     : doubt != EXEMPT_RACE; /* --again-to has one sender */
     EACH_VERSION (version, object) {
         const struct claim *own = &version->claims[object->author];
         bool current = version == newest(object);
