@@ -201,9 +201,9 @@ static void age_tell(const struct invocation *invocation, const struct keyfile *
     const uint64_t now_ms = clock_wall_ms();
     if (old->prekey_count == 0 || now_ms <= newest_ms + PUBLISHER_EXPIRE_MS) return;
     command_fail(invocation, OUTCOME_SUCCESS,
-                 "warning: this backup is about %llu days old, and partners can give back only the last %llu. Unless another node "
-                 "of this agency has the time between, its publications are lost, and so are its recalls of a lost or revoked "
-                 "node's objects: repeat those recalls before you share or publish anything",
+                 "warning: this backup is about %llu days old, and partners can give back only the last %llu. Of the time "
+                 "before those, you lose your publications and your recalls of a lost or revoked node's objects, unless another "
+                 "of your nodes has them. Repeat those recalls before you share or publish anything",
                  (unsigned long long)((now_ms - newest_ms) / PREKEY_DAY_MS), PUBLISHER_EXPIRE_MS / PREKEY_DAY_MS);
 }
 
