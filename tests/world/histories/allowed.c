@@ -179,6 +179,9 @@ const struct known allowed_histories[] = {
      "file a1 o0 green cd plain; settle; share-file d1 o0 c; backup c1; backup d1; lose d1; restore d1; lose c1", CURED},
     {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",
      "wait 1500; add a3 copy; suspend a3 c; settle; resume a2 c; settle; publish a3 o4 green bcd value", CURED},
+    {"a restored node takes the end of a group for a recall, and publishes no other label with that date",
+     "group b1 history; admit b1 c; settle; publish c1 o2 amber+strict group plain; backup c1; close b1; lose c1; "
+     "restore c1; publish c1 o2 green all tied", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -76,6 +76,12 @@ static bool informed(const struct run *run, unsigned slot, unsigned object) {
     return model_informed(&run->model, BIT(slot), TOPIC_OBJECT(object), run->model.objects[object].author);
 }
 
+/* A restored node may take the end of a group for a person's recall, and then publishes that date only with --again. */
+static bool may_stay_recalled(const struct run *run, const struct object *object, const struct version *version) {
+    return (version->claims[object->author].ways & WAY_GROUP) && model_is(&run->model, TOPIC_CLOSED) &&
+           model_was(&run->model, TOPIC_CHAIN(object->author));
+}
+
 /* Makes the object's next version. False if this node cannot publish one. */
 static bool draft(const struct run *run, const struct step *step, unsigned number, struct version *version) {
     const struct object *object = &run->model.objects[number];
@@ -91,6 +97,7 @@ static bool draft(const struct run *run, const struct step *step, unsigned numbe
         version->modified_ms = last->modified_ms;
         bool plain = !last->corrects && !last->until_ms && last->how != HOW_TIED && last->label != step->label;
         if (!plain || object->taken_back || !informed(run, step->slot, number)) return false;
+        if (may_stay_recalled(run, object, last)) return false;
     }
     return object->author == agency_of(step->slot) && object->count < VERSIONS_MAX && step->how != HOW_LIST &&
            last->how != HOW_LIST && last->how != HOW_REVOKED && last->how != HOW_ENDED;
