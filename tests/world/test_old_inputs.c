@@ -74,6 +74,39 @@ static void test_a_list_undoes_no_correction(void **state) {
     world_close(world);
 }
 
+/* The first added node has the correction of one value but not its row, and nothing of the other value. */
+static void test_an_added_node_undoes_no_correction(void **state) {
+    struct world *world = *state = world_open(2, 25);
+    const char *list = "early.example\nlate.example\n";
+    char id[64], again[128];
+    publish(world, A, TO_B, list);
+    (void)snprintf(id, sizeof id, "%s", world_id(world, A, "early.example"));
+    doubt(world, A, id);
+    const size_t second = sibling(world);
+    doubt(world, A, "late.example");
+    assert_non_null(strstr(publish(world, second, TO_B, list), "a later version has replaced 2"));
+    assert_non_null(strstr(publish(world, second, TO_B " --valid-for 30d", "other.example\n"), "1 accepted"));
+    assert_true(has(world, B, id, "\"confidence\":5"));
+    assert_true(has(world, B, world_id(world, B, "late.example"), "\"confidence\":5"));
+    (void)snprintf(again, sizeof again, TO_B " --again %s", id);
+    assert_non_null(strstr(publish(world, second, again, list), "1 accepted"));
+    assert_false(has(world, B, id, "\"confidence\":5"));
+    world_close(world);
+}
+
+static void test_a_corrected_value_may_return_to_its_list(void **state) {
+    struct world *world = *state = world_open(2, 26);
+    const char *how = TO_B " --edition daily", *both = "unsure.example\nstays.example\n";
+    (void)sibling(world);
+    publish(world, A, how, both);
+    doubt(world, A, "unsure.example");
+    publish(world, A, how, "stays.example\n");
+    world_sleep(world, 90 * DAY);
+    publish(world, A, how, both);
+    assert_true(world_finds(world, B, "unsure.example"));
+    world_close(world);
+}
+
 static void test_a_changed_row_is_a_new_version(void **state) {
     struct world *world = *state = world_open(2, 2);
     const char *how = TO_B " --format csv";
@@ -175,6 +208,18 @@ static void test_a_raised_label_stays_at_each_node(void **state) {
     publish(world, A, TO_B, indicator("2024-03-01", ""));
     publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
     assert_non_null(strstr(publish(world, A, TO_B, indicator("2024-03-01", "")), REPLACED));
+    assert_non_null(strstr(publish(world, second, TO_B, indicator("2024-03-01", "")), REPLACED));
+    assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
+    publish(world, second, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
+    assert_true(has(world, B, STIX_ID, "TLP:GREEN"));
+    world_close(world);
+}
+
+static void test_an_added_node_lowers_no_label(void **state) {
+    struct world *world = *state = world_open(2, 27);
+    publish(world, A, TO_B, indicator("2024-03-01", ""));
+    publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
+    const size_t second = sibling(world);
     assert_non_null(strstr(publish(world, second, TO_B, indicator("2024-03-01", "")), REPLACED));
     assert_true(has(world, B, STIX_ID, "TLP:AMBER"));
     publish(world, second, TO_B " --again " STIX_ID, indicator("2024-03-01", ""));
@@ -301,6 +346,8 @@ static void test_an_old_event_of_a_feed_can_be_asked_for(void **state) {
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_list_undoes_no_correction),
+        world_test(test_an_added_node_undoes_no_correction),
+        world_test(test_a_corrected_value_may_return_to_its_list),
         world_test(test_a_changed_row_is_a_new_version),
         world_test(test_a_correction_holds_without_the_wrong_version),
         world_test(test_a_correction_leaves_with_its_list),
@@ -309,6 +356,7 @@ int main(int count, char **words) {
         world_test(test_a_revocation_ends_later_corrections),
         world_test(test_an_old_revocation_ends_nothing),
         world_test(test_a_raised_label_stays_at_each_node),
+        world_test(test_an_added_node_lowers_no_label),
         world_test(test_a_raised_label_outlasts_a_neighbours_recall),
         world_test(test_again_sets_an_earlier_label),
         world_test(test_an_old_edition_does_not_empty_its_list),

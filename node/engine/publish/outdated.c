@@ -4,6 +4,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/publish/overruled.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
@@ -57,9 +58,10 @@ static void row_judge(struct engine *engine, const struct publication *publicati
         return;
     }
     if (on_purpose || row->tlp > stored.tlp || !bytes_equal(row->marks, stored.marks)) return;
-    if (!uncorrected_find(engine, held, current, &stored)) return;
-    if (publication->valid_for_ms ? restated_same_but_end(stored.text, row->text) : restated_same(stored.text, row->text, true))
-        *verdict = ITEMS_REPLACED;
+    const bool unchanged = !uncorrected_find(engine, held, current, &stored) ? overruled(engine, row, true, true)
+                           : publication->valid_for_ms                       ? restated_same_but_end(stored.text, row->text)
+                                                                             : restated_same(stored.text, row->text, true);
+    if (unchanged) *verdict = ITEMS_REPLACED;
 }
 
 /* --- the file from before a stricter label --- */
@@ -83,22 +85,35 @@ bool outdated_relabelled(struct engine *engine, const struct item *item, unsigne
     return current && current->version.tlp != item->tlp && (generated || current->version.modified_ms == item->modified_ms);
 }
 
+/* Null: this node has no version of the item's object that counts. */
+static const struct held_version *current_find(struct engine *engine, const struct item *item, struct held_versions *held) {
+    uint8_t author[AGENCY_ID_BYTES];
+    if (publisher_of(engine)->hit_count == 0) return NULL;
+    kept_author(author, engine, item);
+    *held = held_versions(engine, item->id);
+    return held_current(*held, author);
+}
+
+void outdated_note(struct engine *engine, const struct item *item) {
+    struct held_versions held;
+    struct item before;
+    const struct held_version *current = current_find(engine, item, &held);
+    if (current && item_at(engine, current->cursor, &before)) overruled_note(engine, &before, item);
+}
+
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict) {
-    uint8_t author[AGENCY_ID_BYTES];
     const bool on_purpose = (flags & CONTROL_ITEM_AGAIN) || publication->lint; /* a lint ignores what was published */
-    if (publisher_of(engine)->hit_count == 0) return;
-    kept_author(author, engine, item);
-    const struct held_versions held = held_versions(engine, item->id);
-    const struct held_version *current = held_current(held, author);
-    if (!current) return;
-    if (flags & CONTROL_ITEM_GENERATED) {
+    const bool row = flags & CONTROL_ITEM_GENERATED;
+    struct held_versions held;
+    const struct held_version *current = current_find(engine, item, &held);
+    if (current && row) {
         row_judge(engine, publication, item, held, current, on_purpose, verdict);
         return;
     }
     /* What this node has published in this form is known, and successor_judge decides about further recipients. */
-    if (on_purpose || publisher_of(engine)->same.size > 0 || list_set(publication->list)) return;
-    if (label_was_raised(engine, item, held, current)) *verdict = ITEMS_REPLACED;
+    if (on_purpose || (!row && (publisher_of(engine)->same.size > 0 || list_set(publication->list)))) return;
+    if (current ? label_was_raised(engine, item, held, current) : overruled(engine, item, row, false)) *verdict = ITEMS_REPLACED;
 }
 
 /* --- a revocation that a correction has overtaken --- */

@@ -190,6 +190,14 @@ static void endless_put(struct buf *out, struct bytes text) {
     buf_put_raw(out, text.data + end, text.size - end);
 }
 
+void restated_plain_but_end(struct buf *out, struct bytes text) {
+    struct buf endless = {0};
+    endless_put(&endless, text);
+    restated_plain(out, bytes_of_buf(&endless));
+    out->failed |= endless.failed;
+    buf_free(&endless);
+}
+
 bool restated_same_but_end(struct bytes a, struct bytes b) {
     struct buf plain_a = {0}, plain_b = {0};
     endless_put(&plain_a, a);

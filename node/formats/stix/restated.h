@@ -20,5 +20,7 @@ bool restated_same_but_end(struct bytes a, struct bytes b);
 /* Appends an object's text without label references, timestamps and other parts that tools add by themselves. The result is the
    same each time the same content is published. */
 void restated_plain(struct buf *out, struct bytes text);
+/* The same, also without the time of its `valid_until`. */
+void restated_plain_but_end(struct buf *out, struct bytes text);
 
 #endif
