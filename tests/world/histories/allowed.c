@@ -182,6 +182,9 @@ const struct known allowed_histories[] = {
     {"a restored node takes the end of a group for a recall, and publishes no other label with that date",
      "group b1 history; admit b1 c; settle; publish c1 o2 amber+strict group plain; backup c1; close b1; lose c1; "
      "restore c1; publish c1 o2 green all tied", CURED},
+    {"a sibling's erasure keeps its value while it waits for a payload that was lost",
+     "group a1 hidden; admit a1 c; settle; publish a2 o5 green group list; settle; erase a1 o5 newest; revoke a1; "
+     "edition a2 o5 c self; backup a2; edition a2 o1 bcd self; lose a2", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

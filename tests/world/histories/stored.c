@@ -53,19 +53,21 @@ static bool gone(const struct run *run, unsigned agency, unsigned number, unsign
 
 struct search {
     const char *text;
+    bool erasure_waits;                     /* for a payload, up to a day. Until then it needs its value: CONCEPTS.md */
     char key[STORE_META_KEY_BYTES_MAX + 1]; /* where it was found */
 };
 
 static bool row_search(void *context, const char *key, struct bytes value) {
     struct search *search = context;
     if (strncmp(key, META_LEDGER_DETAILS, strlen(META_LEDGER_DETAILS)) == 0 || !has_text(value, search->text)) return true;
+    if (search->erasure_waits && strncmp(key, META_ERASURE, strlen(META_ERASURE)) == 0) return true;
     (void)snprintf(search->key, sizeof search->key, "%s", key);
     return false;
 }
 
 const char *stored_where(struct run *run, unsigned slot, const char *text) {
     static struct search search;
-    search = (struct search){.text = text};
+    search = (struct search){.text = text, .erasure_waits = stored_nowhere(run, agency_of(slot)) > 0};
     if (store_meta_each(mesh_node(run, slot)->engine->store, "", row_search, &search) != OK) return "rows that cannot be read";
     if (search.key[0]) return search.key;
     return world_holds(run->world, run->places[slot].node, text) ? "a page" : NULL;
