@@ -14,6 +14,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/successors.h"
 #include "node/engine/policy/sealing.h"
+#include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
 #include "node/engine/memory/address.h"
 
@@ -324,11 +325,14 @@ static bool in_same_history(struct engine *engine, const struct item *item, uint
     struct bytes encoded;
     struct marks ours, theirs;
     if (!(flags & (OWED_HISTORY | OWED_EARLIER)) || store_item(engine->store, cursor, &head, &other, &encoded) != OK) return false;
-    if (flags & OWED_EARLIER)
-        return owed_has(engine, OWED_EVERYBODY, cursor) ||
-               address_of(engine, head.node_id, recall_first_block(engine, head.node_id, head.seq, NULL))->address.everybody;
-    return marks_decode(&ours, item->marks) == OK && marks_decode(&theirs, other.marks) == OK &&
-           bytes_equal(ours.group, theirs.group);
+    if (flags & OWED_HISTORY)
+        return marks_decode(&ours, item->marks) == OK && marks_decode(&theirs, other.marks) == OK &&
+               bytes_equal(ours.group, theirs.group);
+    if (owed_has(engine, OWED_EVERYBODY, cursor)) return true;
+    if (sibling_index(engine, head.node_id) == SIZE_MAX) return false;
+    /* Release 0.3.0 did not tell whom a block was for. Only a value of a list may be meant for others than its older version. */
+    const struct addressed *block = address_of(engine, head.node_id, recall_first_block(engine, head.node_id, head.seq, NULL));
+    return block->has_address ? block->address.everybody : !generate_made_any(engine->agency_id, item);
 }
 
 static void held_back_count(struct engine *engine) {
