@@ -227,6 +227,45 @@ static void test_an_added_node_lowers_no_label(void **state) {
     world_close(world);
 }
 
+static void test_an_added_node_knows_what_was_overruled(void **state) {
+    static const struct {
+        const char *name;
+        bool list;
+        const char *first, *then, *last; /* at the first node; `then` null: a correction */
+        bool replaced;
+    } rows[] = {
+        {"a list's label", true, "--tlp green", "--tlp amber", NULL, true},
+        {"a PAP label", false, "--tlp green", "--tlp green --pap red", NULL, true},
+        {"a corrected STIX object", false, "--tlp green", NULL, NULL, true},
+        {"a correction that has expired", true, "--tlp green --valid-for 30s", NULL, NULL, false},
+        {"a row that counts again", true, "--tlp green", NULL, "--tlp green", false},
+        {"a label that counts again", false, "--tlp green", "--tlp amber", "--tlp green", false},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct world *world = *state = world_open(3, 28);
+        const char *text = rows[i].list ? "stix.example\n" : indicator("2024-03-01", "");
+        char how[192], id[64];
+        (void)snprintf(how, sizeof how, "%s --to b", rows[i].first);
+        publish(world, A, how, text);
+        (void)snprintf(id, sizeof id, "%s", world_id(world, A, "stix.example"));
+        if (rows[i].then) {
+            (void)snprintf(how, sizeof how, "%s --to b", rows[i].then);
+            publish(world, A, how, text);
+        } else {
+            doubt(world, A, id);
+        }
+        if (rows[i].last) {
+            (void)snprintf(how, sizeof how, "%s --to b --again %s", rows[i].last, id);
+            publish(world, A, how, text);
+        }
+        const size_t second = sibling(world);
+        (void)snprintf(how, sizeof how, "%s --to b,c", rows[i].first);
+        const bool replaced = strstr(publish(world, second, how, text), REPLACED) != NULL;
+        if (replaced != rows[i].replaced || world_finds(world, C, "stix.example") == replaced) fail_msg("%s", rows[i].name);
+        world_close(world);
+    }
+}
+
 static void test_a_raised_label_outlasts_a_neighbours_recall(void **state) {
     struct world *world = *state = world_open(2, 21);
     char both[1024];
@@ -357,6 +396,7 @@ int main(int count, char **words) {
         world_test(test_an_old_revocation_ends_nothing),
         world_test(test_a_raised_label_stays_at_each_node),
         world_test(test_an_added_node_lowers_no_label),
+        world_test(test_an_added_node_knows_what_was_overruled),
         world_test(test_a_raised_label_outlasts_a_neighbours_recall),
         world_test(test_again_sets_an_earlier_label),
         world_test(test_an_old_edition_does_not_empty_its_list),

@@ -335,7 +335,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
         buf_put_u8(&builder->effects, (uint8_t)narrow_effect(engine, publication, &item, flags));
         if (builder->effects.failed) engine_fail(engine, "out of memory for a publication");
         ledger_basis_answer(&builder->cause, publication->answers);
-        outdated_note(engine, &item);
+        outdated_note(engine, &item, flags);
     }
     buf_free(&version);
     return err;

@@ -94,11 +94,13 @@ static const struct held_version *current_find(struct engine *engine, const stru
     return held_current(*held, author);
 }
 
-void outdated_note(struct engine *engine, const struct item *item) {
+void outdated_note(struct engine *engine, const struct item *item, unsigned flags) {
+    const bool row = flags & CONTROL_ITEM_GENERATED;
     struct held_versions held;
     struct item before;
     const struct held_version *current = current_find(engine, item, &held);
-    if (current && item_at(engine, current->cursor, &before)) overruled_note(engine, &before, item);
+    if (current || (flags & CONTROL_ITEM_AGAIN)) overruled_lift(engine, item, row);
+    if (current && item_at(engine, current->cursor, &before)) overruled_note(engine, &before, item, row);
 }
 
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,

@@ -11,7 +11,7 @@ void outdated_judge(struct engine *engine, const struct publication *publication
                     struct item_verdict *verdict);
 
 /* Call for an accepted item, after its judging: records for later nodes what it overrules (overruled.h). Views end. */
-void outdated_note(struct engine *engine, const struct item *item);
+void outdated_note(struct engine *engine, const struct item *item, unsigned flags);
 
 /* For an item that is stored in this form: does the same version count under another label by now? Views end. */
 bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags);
