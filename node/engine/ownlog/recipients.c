@@ -45,6 +45,18 @@ const char *recipients_unreachable(const struct engine *engine, const uint8_t ag
     return err == OK ? NULL : away_reason(gossip_agency(engine->gossip, index), err);
 }
 
+bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                           const uint8_t node_id[static NODE_ID_BYTES]) {
+    struct audience audience = {0};
+    size_t index;
+    bool found = false;
+    if (pinned(engine, agency_id, &index) && audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) == OK)
+        for (size_t i = 0; i < audience.count && !found; i++)
+            found = memcmp(audience.readers[i].node_id, node_id, NODE_ID_BYTES) == 0;
+    audience_free(&audience);
+    return found;
+}
+
 static void row(struct publication *publication, struct buf *rows, struct bytes name, uint64_t nodes, const char *away) {
     audience_row_write(rows, &(struct audience_row){name, away ? bytes_of_text(away) : bytes_of(NULL, 0), nodes});
     publication->rows++;

@@ -13,6 +13,9 @@ bool recipients_id(const struct engine *engine, struct bytes name, uint8_t agenc
 
 /* Returns the reason why nothing can be sealed to the agency now. Null if sealing is possible, and for this node's agency. */
 const char *recipients_unreachable(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Would this node of a pinned agency be among the readers of what is sealed to the agency now? */
+bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                           const uint8_t node_id[static NODE_ID_BYTES]);
 
 /* Makes a pinned agency (index as in gossip_agency) a recipient: its nodes are added to those that the publication is encrypted
    for. An agency is *away* if nothing can be sealed to it now: it has no usable encryption key, its certificates expired, or it is

@@ -103,7 +103,8 @@ static bool understands(struct engine *engine, const struct sent_reader *reader)
     if (is_here(engine, reader->node_id) || (node && node->revoked)) return true;
     /* A restored node may have the objects from its backup, and have missed the word. */
     if (!agency || reader->heir || partner_suspended(engine, agency->id)) return false;
-    if (memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0) return announced_agency(engine, agency, FEATURE_LISTS);
+    if (memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0)
+        return announced_agency(engine, agency, FEATURE_LISTS) && recipients_reach_node(engine, agency->id, reader->node_id);
     return announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_LISTS);
 }
 

@@ -463,6 +463,8 @@ const struct known known_histories[] = {
     {"--again-to sends an older version, because a sibling has published the newer one",
      "unpin a1 c; settle; publish a2 o2 amber all plain; settle; publish a1 o2 amber all plain; settle; pin a1 c; settle; "
      "again-to a2 c; settle", CURED},
+    {"a value leaves its list while the certificate of a reader's second node has expired",
+     "add b2 empty; days 31; edition a2 o23 bcd first; days 76; edition a1 o02 b first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
