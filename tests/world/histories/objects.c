@@ -77,8 +77,9 @@ static bool informed(const struct run *run, unsigned slot, unsigned object) {
 }
 
 /* A restored node may take the end of a group for a person's recall, and then publishes that date only with --again. */
-static bool may_stay_recalled(const struct run *run, const struct object *object, const struct version *version) {
-    return (version->claims[object->author].ways & WAY_GROUP) && model_is(&run->model, TOPIC_CLOSED) &&
+static bool may_stay_recalled(const struct run *run, const struct object *object) {
+    const struct version *last = &object->versions[object->count - 1];
+    return (last->claims[object->author].ways & WAY_GROUP) && model_is(&run->model, TOPIC_CLOSED) &&
            model_was(&run->model, TOPIC_CHAIN(object->author));
 }
 
@@ -97,7 +98,7 @@ static bool draft(const struct run *run, const struct step *step, unsigned numbe
         version->modified_ms = last->modified_ms;
         bool plain = !last->corrects && !last->until_ms && last->how != HOW_TIED && last->label != step->label;
         if (!plain || object->taken_back || !informed(run, step->slot, number)) return false;
-        if (may_stay_recalled(run, object, last)) return false;
+        if (may_stay_recalled(run, object) && step->objects != BIT(number)) return false; /* the answer has only counts */
     }
     return object->author == agency_of(step->slot) && object->count < VERSIONS_MAX && step->how != HOW_LIST &&
            last->how != HOW_LIST && last->how != HOW_REVOKED && last->how != HOW_ENDED;
@@ -124,6 +125,8 @@ bool step_publish(struct run *run, const struct step *step) {
     if (!objects) return false;
     if (objects & (objects - 1)) run->unnoticed |= objects;
     enum result result = send(run, step, file, &versions[first_of(objects)], "");
+    if (step->how == HOW_TIED && may_stay_recalled(run, &run->model.objects[first_of(objects)]) && mesh_said(run, "\"recalled\":1"))
+        return true;
     const struct allowed before = model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world));
     const bool ends_nothing = step->how == HOW_ENDED && (before.nothing || !informed(run, step->slot, first_of(objects)));
     if (result == REFUSED && !refusable(run, step) && !ends_nothing)
