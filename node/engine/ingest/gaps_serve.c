@@ -65,6 +65,11 @@ static void block_serve(void *context, const struct entry *entry, const struct b
     struct engine *engine = serving->engine;
     const struct addressed *block = address_of(engine, node_id, seq);
     const bool reads = sent_to_node(&block->readers, serving->heir), known = reads || block->has_readers;
+    /* makeup_returned queues what went to the agency without the lost node, but finds no copy that only the agency can read. */
+    if (!reads && sent_to_agency(engine, &block->readers, serving->agency->id)) {
+        const uint64_t first = recall_first_block(engine, node_id, seq, NULL);
+        if (copied_block(engine, node_id, first)) unread_note(serving, first, true);
+    }
     if (known && !reads) return;
     /* The heir asks for this payload if its backup has the epoch's secret. */
     if (reads && body->carriage == CARRIAGE_DIRECT &&

@@ -465,6 +465,9 @@ const struct known known_histories[] = {
      "again-to a2 c; settle", CURED},
     {"a value leaves its list while the certificate of a reader's second node has expired",
      "add b2 empty; days 31; edition a2 o23 bcd first; days 76; edition a1 o02 b first", CURED},
+    {"a reader is restored twice from one backup, and a revoked node had copied an object for it in between",
+     "group b1 history; admit b1 a; settle; publish a2 o1 green group plain; backup c1; lose c1; restore c1; settle; "
+     "admit b1 c; revoke a2; lose c1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
