@@ -187,6 +187,8 @@ const struct known allowed_histories[] = {
      "edition a2 o5 c self; backup a2; edition a2 o1 bcd self; lose a2", CURED},
     {"`barred`: an agreement comes into force while a revocation waits in the outbox",
      "publish a1 o1 green all plain; wait 15; agree a1 b; crash a1 4; publish a1 o1 amber+strict bcd revoked", CURED},
+    {"driver: a revocation that has recalled its object is repeated after a crash",
+     "publish a1 o1 green all plain; agree a1 b; settle; crash a1 4; publish a1 o1 amber+strict bcd revoked", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

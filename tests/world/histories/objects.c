@@ -134,7 +134,9 @@ bool step_publish(struct run *run, const struct step *step) {
                   world_said(run->world));
     /* A revocation that may not go out recalls the object. */
     const bool unnamed = step->how == HOW_REVOKED && result == DONE && refusable(run, step) && !mesh_said(run, "\"publication\":");
-    const bool cut_off = unnamed && mesh_node(run, step->slot)->crashed; /* then a publication has no name either */
+    /* A publication that is cut off has no name either, and one that is repeated has a name even if it has recalled. */
+    const bool cut_off = (unnamed && mesh_node(run, step->slot)->crashed) ||
+                         (!unnamed && step->how == HOW_REVOKED && run->repeated && refusable(run, step));
     if (unnamed && !cut_off)
         for (unsigned object = 0; object < OBJECTS; object++) versions[object].until_ms = world_now_ms(run->world);
     for (unsigned object = 0; object < OBJECTS && result != REFUSED; object++)
