@@ -9,6 +9,8 @@
 
 #include <string.h>
 
+#define COPIES_MAX 65536 /* of one version that are followed: only false facts, which may lead in a circle, have more */
+
 void holders_free(struct holders *holders) {
     buf_free(&holders->agencies);
     buf_free(&holders->nodes);
@@ -89,10 +91,10 @@ enum err holders_copies(const struct engine *engine, struct held_versions held, 
     struct item_place place = first_place(engine, version);
     struct buf all = {0};
     enum err err = copied_to(engine, &place, &all);
-    /* A copy leads to its original, and that to the copies for partners. */
-    for (size_t at = 0, direct = all.size; err == OK && at < direct; at += sizeof place) {
+    /* A copy leads to its original, that to the copies for partners, and these to the copies that were made of them. */
+    for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
-        if (!is_stored(held, &place)) err = copied_to(engine, &place, &all);
+        if (!is_stored(held, &place) && all.size < COPIES_MAX * sizeof place) err = copied_to(engine, &place, &all);
     }
     for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
