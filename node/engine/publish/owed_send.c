@@ -335,6 +335,20 @@ static bool in_same_history(struct engine *engine, const struct item *item, uint
     return block->has_address ? block->address.everybody : !generate_made_any(engine->agency_id, item);
 }
 
+/* A restored node that has only just heard of a group takes all members for new. Did the lost node keep the item from this one? */
+static bool was_kept_from(struct engine *engine, const struct item *item, uint64_t cursor) {
+    const struct owed_sending *sending = &owed_of(engine)->sending;
+    struct page_head head;
+    struct marks marks;
+    if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
+    if (!address_retired(engine, head.node_id) || marks_decode(&marks, item->marks) != OK || marks.group.size != HASH_BYTES)
+        return false;
+    const struct group_known *known = groups_find(engine, marks.group.data);
+    const struct roster_member *member = known && known->group ? roster_member(&known->group->roster, sending->agency_id) : NULL;
+    const uint64_t first = recall_first_block(engine, head.node_id, head.seq, NULL);
+    return member && address_refused(&address_of(engine, head.node_id, first)->address, member);
+}
+
 static void held_back_count(struct engine *engine) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     if (!(sending->flags & OWED_HISTORY))
@@ -361,7 +375,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     struct successors later = {0};
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     enum err err = held_rivals(engine, item.id).err; /* one of them may have replaced it */
-    if (err != OK) return err;
+    if (err != OK || was_kept_from(engine, &item, cursor)) return err;
     sent_find(engine, &item);
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =

@@ -468,6 +468,11 @@ const struct known known_histories[] = {
     {"a reader is restored twice from one backup, and a revoked node had copied an object for it in between",
      "group b1 history; admit b1 a; settle; publish a2 o1 green group plain; backup c1; lose c1; restore c1; settle; "
      "admit b1 c; revoke a2; lose c1", CURED},
+    {"a node that has only a copy recalls, and a revoked sibling had copied a copy for a reader",
+     "stop a1; publish a2 o2 green bd plain; add b2 empty; days 76; revoke a2; recall a1 o2 value", CURED},
+    {"a restored node sends as history what the lost one kept from a suspended member",
+     "backup a2; group a1 history; admit a1 b; admit a1 c; settle; suspend a2 c; publish a2 o1 amber group value; lose a2; "
+     "restore a2; resume a1 c", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
