@@ -189,6 +189,11 @@ const struct known allowed_histories[] = {
      "publish a1 o1 green all plain; wait 15; agree a1 b; crash a1 4; publish a1 o1 amber+strict bcd revoked", CURED},
     {"driver: a revocation that has recalled its object is repeated after a crash",
      "publish a1 o1 green all plain; agree a1 b; settle; crash a1 4; publish a1 o1 amber+strict bcd revoked", CURED},
+    {"`only-node`: the older version that is copied for a restored reader also reaches its sibling",
+     "backup c1; backup a2; publish c1 o13 amber a plain; publish c1 o1 green abd expiring; lose c1; restore c1; "
+     "erase c1 o3 first; lose a2", CURED},
+    {"`only-node`: after 75 days the backup's outbox undoes a label that was changed since",
+     "stop c1; start c1; publish c1 o0 green ab plain; backup c1; publish c1 o0 amber a tied; lose c1; days 76", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

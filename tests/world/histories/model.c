@@ -512,6 +512,10 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
                 version->claims[reader].orphan |=
                     gone && reader != agency && (missing || !seen(model, version->claims[reader].sent, slot));
             lost |= gone || claim->orphan;
+            claim->overtaken |= claim->orphan && version->until_ms; /* the copy for a restored node goes to its siblings too */
+            EACH_AGENCY (reader)
+                version->claims[reader].overtaken |=
+                    gone && only && missing && version->how == HOW_TIED && HAS(model->facts[version[-1].fact].waited, slot);
             EACH_AGENCY (reader)
                 if (own && only && version->again && !seen(model, version->fact, slot))
                     version->claims[reader].may_end = EXEMPT_ONLY_NODE;
@@ -552,7 +556,8 @@ unsigned model_labels(const struct version *version, unsigned agency) {
 }
 
 bool model_outlived(const struct version *version, unsigned agency, uint64_t now_ms) {
-    return version->claims[agency].orphan && version->until_ms && version->modified_ms + LONG_AWAY_MS < now_ms;
+    const struct claim *claim = &version->claims[agency];
+    return claim->overtaken || (claim->orphan && version->until_ms && version->modified_ms + LONG_AWAY_MS < now_ms);
 }
 
 /* The newest version that the node must get hides all older ones for good, whatever becomes of it. */

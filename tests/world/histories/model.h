@@ -66,6 +66,7 @@ struct claim {
     unsigned via;   /* the agency that passed it on */
     bool earlier;   /* it had the version before that was recalled and published `--again` */
     bool orphan;    /* its author has lost it with an only node, and cannot end it */
+    bool overtaken; /* and may have sent the version before it anew */
     bool owed;      /* these must get it; if not, `unsure` says why */
     enum exemption unsure, may_end;
     enum end ended;
