@@ -16,7 +16,7 @@
 struct overruling {
     uint64_t at_ms;                /* first, so that the later one wins; 0: there is none */
     uint64_t modified_ms, over_ms; /* of the version that took the form's place; over_ms 0: it has no end */
-    uint8_t labels;                /* the form is overruled under the labels below this number; 0: it counts again */
+    uint8_t labels;                /* the form is overruled under the labels below this number */
 };
 SCHEMA_FOR(overruling);
 LAYOUT(overruling, U64(at_ms), U64(modified_ms), U64(over_ms), U8(labels));
