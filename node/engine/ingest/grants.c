@@ -217,7 +217,7 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[SECRETS]};
     struct gossip_log_view log;
     if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED)))) return true;
-    /* Copies are owed only once, so they wait while the node's agency is not pinned. It repeats its claim then. */
+    /* Copies are owed only once, so they wait while the node's agency is not pinned. */
     if ((times[RESTORED] != 0 || times[ASKED] != 0) && !gossip_log_find(engine->gossip, node_id, &log)) return true;
     if (!(owing.giving.batch = store_batch_new(engine->store))) return true;
     giving_epochs(&owing.giving, engine->node_id, own_epoch, &owing);
@@ -245,14 +245,28 @@ static enum err node_ask(struct engine *engine, struct store_batch *batch, const
     return statement_publish(engine, batch, &statement);
 }
 
+/* Nothing is missed if this node still has all its prekeys, and has yet to read the agency's first entry. */
+static bool may_have_missed(struct engine *engine, const struct agency *agency) {
+    struct gossip_log_view log;
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (gossip_log_find(engine->gossip, agency->nodes[i].id, &log) && log.head > 0) return true;
+    return prekeys_of(engine)->over > 0;
+}
+
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
-    for (size_t i = 0; agency && prekeys_of(engine)->over > 0 && i < agency->node_count; i++) {
-        enum err err = agency->nodes[i].revoked ? OK : node_ask(engine, NULL, agency_id, agency->nodes[i].id, 0);
-        if (err != OK)
-            engine_notice(engine, "cannot ask %s for the epochs that it sealed to this node earlier: %s",
-                          engine_agency_name(engine, agency_id), err_text(err));
+    if (!agency || !may_have_missed(engine, agency)) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = batch ? OK : ERR_MEMORY;
+    for (const struct agency_node *node = agency->nodes; err == OK && node < agency->nodes + agency->node_count; node++) {
+        if (node->revoked) continue;
+        grants_owe(engine, batch, node->id, 0, 0);
+        err = node_ask(engine, batch, agency_id, node->id, 0);
     }
+    if (batch) store_commit(engine->store, batch, 0);
+    if (err != OK)
+        engine_notice(engine, "cannot ask %s for the epochs that it sealed to this node earlier: %s",
+                      engine_agency_name(engine, agency_id), err_text(err));
 }
 
 void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
@@ -306,13 +320,26 @@ struct asking {
     enum err err; /* result of asking the node `node_id` for the secrets of its epochs that arrived late */
 };
 
+/* The other nodes of its agency answer for a revoked author. An agency that is not pinned is asked when it is (grants_pinned). */
+static enum err author_ask(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t since_ms) {
+    struct gossip_log_view log;
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    const struct agency_node *author = agency ? agency_node_find(agency, node_id) : NULL;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && author && i < agency->node_count; i++) {
+        const struct agency_node *node = &agency->nodes[i];
+        if (node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
+        if (node == author || author->revoked) err = node_ask(engine, batch, agency->id, node->id, since_ms);
+    }
+    return err;
+}
+
 /* Callback for each stored row about an epoch that arrived too late to be opened here: asks the epoch's author to send the secrets.
    The rows come sorted by the author's node and by time, so one request, sent at a node's first row, covers all rows of that
    node. */
 static bool late_one(void *context, const char *key, struct bytes value) {
     struct asking *asking = context;
     struct engine *engine = asking->engine;
-    struct gossip_log_view log;
     uint8_t node_id[NODE_ID_BYTES];
     char row[STORE_META_KEY_BYTES_MAX + 1];
     const char *hex = key + strlen(META_GRANT_ASK);
@@ -321,10 +348,8 @@ static bool late_one(void *context, const char *key, struct bytes value) {
         return true;
     snprintf(row, sizeof row, "%s", key);
     if (memcmp(node_id, asking->node_id, NODE_ID_BYTES) != 0) {
-        const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
-        const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
         memcpy(asking->node_id, node_id, NODE_ID_BYTES);
-        asking->err = node && !node->revoked ? node_ask(engine, asking->batch, agency->id, node_id, get_be64(value.data)) : OK;
+        asking->err = author_ask(engine, asking->batch, node_id, get_be64(value.data));
     }
     if (asking->err == OK)
         store_batch_meta_delete(asking->batch, row);

@@ -84,7 +84,8 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
 /* Call when an epoch has been tried. If it did not open and may depend on ML-KEM ciphertexts that this node missed, schedules
    asking its author for the secret. */
 void grants_epoch_known(struct engine *engine, const struct epoch *epoch);
-/* Asks a newly pinned agency for the secrets of epochs that it may have sealed to prekeys that this node has since deleted. */
+/* Asks a newly pinned agency for the secrets of its epochs, and sends it those of this node. It may have sealed to prekeys that are
+   deleted by now, and unpinning drops the requests and answers that wait. */
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 statement_handler grants_asked, grants_taken;
 

@@ -94,17 +94,6 @@ static bool expired_visit(void *context, uint64_t seq, bool verified, struct byt
     return true;
 }
 
-/* The other nodes of its agency answer for a revoked author. */
-static void author_ask(struct engine *engine, struct store_batch *batch, const struct gossip_log_view *view, uint64_t since_ms) {
-    const struct agency *agency = engine_agency(engine, view->agency_id);
-    const struct agency_node *author = agency ? agency_node_find(agency, view->node_id) : NULL;
-    for (size_t i = 0; author && i < agency->node_count; i++) {
-        const struct agency_node *node = &agency->nodes[i];
-        if ((node == author || author->revoked) && memcmp(node->id, engine->node_id, NODE_ID_BYTES) != 0)
-            grants_ask(engine, batch, node->id, since_ms);
-    }
-}
-
 static void log_look(struct looking *looking, struct store_batch *batch, const struct gossip_log_view *view) {
     struct engine *engine = looking->engine;
     struct log_mark *log = looking->log = mark_of(unfetched_of(engine), view->node_id);
@@ -112,7 +101,7 @@ static void log_look(struct looking *looking, struct store_batch *batch, const s
     looking->missed_ms = 0;
     const enum err err = store_entries(engine->store, view->node_id, log->mark, expired_visit, looking);
     if (looking->missed_ms != 0) {
-        author_ask(engine, batch, view, looking->missed_ms);
+        grants_ask(engine, batch, view->node_id, looking->missed_ms);
         log->ask_ms = engine_monotonic_ms(engine) + PAUSE_MS;
     }
     if (err != OK || looking->entries >= ENTRIES_EACH) return;
