@@ -196,10 +196,13 @@ struct inclusions register_of_object(struct engine *engine, struct bytes id) {
     return found;
 }
 
-bool register_has_version(struct engine *engine, const struct item *item) {
+bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms) {
     const struct inclusions found = register_of_object(engine, item->id);
-    for (size_t i = 0; i < found.count; i++)
-        if (found.list[i].version == part_version(item)) return true;
+    struct publication_head head;
+    for (size_t i = 0; i < found.count; i++) {
+        if (found.list[i].version != part_version(item)) continue;
+        if (!register_find(engine, found.list[i].id, &head) || head.first_ms <= until_ms) return true;
+    }
     return false;
 }
 

@@ -93,8 +93,9 @@ const struct registered *register_find(const struct engine *engine, uint64_t id,
 struct inclusions register_of_mark(struct engine *engine, uint64_t mark);
 bool register_includes(struct engine *engine, uint64_t id, uint64_t mark); /* in any version */
 struct inclusions register_of_object(struct engine *engine, struct bytes id);
-/* Was the item part of a publication with this date, label and marks? False if it came in another way, such as by an edition. */
-bool register_has_version(struct engine *engine, const struct item *item);
+/* Was the item part of a publication with this date, label and marks, which began by `until_ms`? False if it came in another way,
+   such as by an edition. A publication is entered before its last block is stored, so a crash may have kept the item in. */
+bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms);
 
 /* Needs no index: a publication's head, which points into `value`. ERR_NOT_FOUND: unknown, or recalled. */
 enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;

@@ -73,7 +73,7 @@ static bool label_was_raised(struct engine *engine, const struct item *item, str
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
         if (each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp && holders_own(engine, each))
             return true;
-    return register_open(engine) != OK || register_has_version(engine, item);
+    return register_open(engine) != OK || register_has_version(engine, item, current->version.written_ms);
 }
 
 bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags) {

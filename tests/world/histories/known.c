@@ -473,6 +473,12 @@ const struct known known_histories[] = {
     {"a restored node sends as history what the lost one kept from a suspended member",
      "backup a2; group a1 history; admit a1 b; admit a1 c; settle; suspend a2 c; publish a2 o1 amber group value; lose a2; "
      "restore a2; resume a1 c", CURED},
+    {"an author is unpinned before its ML-KEM ciphertexts have come",
+     "publish c1 o0 red ad plain; unpin a1 c; days 1", CURED},
+    {"a reader is unpinned while its request for an epoch's secret waits",
+     "publish c1 o0 red ad plain; wait 15; stop c1; days 1; start c1; settle; unpin c1 d", CURED},
+    {"a weaker label is published again after a crash kept it in",
+     "publish c1 o3 amber+strict ad value; crash c1 3; publish c1 o3 green ab tied", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -51,6 +51,12 @@ static bool addressable(const struct run *run, const struct step *step) {
     return true;
 }
 
+/* For an act that must follow the one before: a command takes real time, but no virtual time. False: the node has crashed. */
+static bool moment_passes(struct run *run, unsigned slot) {
+    world_run(run->world, 3);
+    return HAS(mesh_running(run), slot);
+}
+
 enum result { DONE, REFUSED, UNKNOWN };
 
 static enum result send(struct run *run, const struct step *step, const char *file, const struct version *version,
@@ -123,6 +129,7 @@ bool step_publish(struct run *run, const struct step *step) {
         objects |= BIT(object);
     }
     if (!objects) return false;
+    if (step->how == HOW_TIED && !moment_passes(run, step->slot)) return true;
     if (objects & (objects - 1)) run->unnoticed |= objects;
     enum result result = send(run, step, file, &versions[first_of(objects)], "");
     if (step->how == HOW_TIED && may_stay_recalled(run, &run->model.objects[first_of(objects)]) && mesh_said(run, "\"recalled\":1"))
@@ -180,8 +187,7 @@ bool step_resend(struct run *run, const struct step *step) {
     if (end_forgotten(object, version)) return false;
     if (step->how == HOW_AGAIN) {
         if (!version->recalled || !informed(run, step->slot, number) || !run->ids[number][0]) return false;
-        world_run(run->world, 3); /* a recall takes no virtual time, but it does take real time */
-        if (!HAS(mesh_running(run), step->slot)) return true;
+        if (!moment_passes(run, step->slot)) return true;
         (void)snprintf(again, sizeof again, "--again %s", run->ids[number]);
     }
     file_add(run, file, sizeof file, number, index, version);
