@@ -60,12 +60,17 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
 
 enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 
-/* Is it a copy that this node sealed before it heard that the original had left its list? Its readers take it for a return. */
+/* Is it a copy that this node sealed before it heard that the original had ended? Its readers take it for a return. A list's value
+   stays while any list has it: the recall of one version would hide the earlier ones. */
 static bool is_late_copy(struct engine *engine, const struct held_versions *all, struct ends ends,
                          const struct held_version *copy) {
     const struct end *end = standing_removal(ends, &(struct version){.modified_ms = copy->version.modified_ms}, false);
-    if (!end || end->kind != END_LEFT || !owed_is_copy(engine, copy->cursor)) return false;
-    return all->err == OK && !held_current(*all, copy->author);
+    if (!end || all->err != OK || !owed_is_copy(engine, copy->cursor)) return false;
+    for (const struct held_version *each = all->list; each < all->list + all->count; each++) {
+        if (!each->shown || memcmp(each->author, copy->author, AGENCY_ID_BYTES) != 0) continue;
+        if (end->kind == END_LEFT || (each->form == copy->form && each->cursor < copy->cursor)) return false;
+    }
+    return true;
 }
 
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has

@@ -479,6 +479,15 @@ const struct known known_histories[] = {
      "publish c1 o0 red ad plain; wait 15; stop c1; days 1; start c1; settle; unpin c1 d", CURED},
     {"a weaker label is published again after a crash kept it in",
      "publish c1 o3 amber+strict ad value; crash c1 3; publish c1 o3 green ab tied", CURED},
+    {"a node copies for a new member, while another recalls the group's publication",
+     "group a1 history; admit a1 b; settle; publish a1 o0 amber group plain; settle; cut a1 a2; cut a2 b1; cut a2 c1; cut a2"
+     " d1; resend a2 o0 d newest; withdraw a2 o0; wait 250; admit a1 c; settle", CURED},
+    {"a node copies for a new partner, while another recalls the publication for all",
+     "unpin a1 c; settle; publish a1 o0 amber all plain; resend a1 o0 d newest; settle; pin a1 c; settle; cut a1 a2; cut a2 "
+     "b1; cut a2 c1; cut a2 d1; withdraw a2 o0; wait 250; again-to a1 c; settle", CURED},
+    {"a node copies for a sibling that is back, which recalls one of the publications",
+     "group a1 history; admit a1 c; settle; publish a2 o01 amber all plain; publish a2 o0 red group plain; stop a2; days 76;"
+     " resend a1 o0 bd newest; start a2; withdraw a2 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
