@@ -1,7 +1,7 @@
 #include "node/engine/objects/held.h"
 
+#include "node/engine/memory/address.h"
 #include "node/engine/memory/copied.h"
-#include "node/engine/memory/sent.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
@@ -153,15 +153,12 @@ static void ranks_restore(struct engine *engine, struct version *versions, size_
     }
 }
 
-/* Nothing tells whether a share is of a copy. Nor is that known of a lost node's block, whose facts were lost with it. */
+/* Nothing tells whether a share is of a copy. A sibling's publication has an address, unless that was lost with its node. */
 static bool may_be_copy(struct engine *engine, const struct version *version) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), version->node_id);
-    struct sent_readers readers = {0};
     if (version->passed_on) return true;
     if (!node || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) return false;
-    const bool lost = sent_readers(engine, node->id, version->seq, &readers) != OK;
-    sent_readers_free(&readers);
-    return lost;
+    return !address_known(engine, node->id, version->seq);
 }
 
 /* A node publishes each form once. So an item that also stands earlier in the same log is a copy, and takes that rank. */

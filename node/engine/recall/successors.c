@@ -93,8 +93,9 @@ void successors_restate(struct engine *engine, struct store_batch *batch, const 
     const struct held_versions held = held_rivals(engine, item->id);
     const struct held_version *current = held_at(held, item->modified_ms, cursor);
     if (!current || !current->current) return;
-    for (size_t i = (size_t)(current - held.list); i-- > 0 && held.list[i].version.modified_ms == item->modified_ms;) {
+    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= item->modified_ms;) {
         const struct held_version *copy = &held.list[i];
+        if (copy->version.modified_ms != item->modified_ms || copy->form == current->form) continue;
         if (copy->version.written_ms < current->version.written_ms || !owed_is_copy(engine, copy->cursor)) continue;
         const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
         for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {

@@ -488,6 +488,12 @@ const struct known known_histories[] = {
     {"a node copies for a sibling that is back, which recalls one of the publications",
      "group a1 history; admit a1 c; settle; publish a2 o01 amber all plain; publish a2 o0 red group plain; stop a2; days 76;"
      " resend a1 o0 bd newest; start a2; withdraw a2 o0", CURED},
+    {"a sibling's copy of the earlier label comes to the node that changed it",
+     "publish a1 o0 green b plain; settle; publish a2 o0 amber+strict bc tied; crash a2 0; days 76", CURED},
+    {"a node copies the earlier label before it knows the readers of the later one",
+     "publish a1 o0 green b plain; settle; cut a2 a1; publish a2 o0 red b tied; days 76", CURED},
+    {"a node that was cut off for months copies the earlier label",
+     "publish a1 o0 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days 76", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
