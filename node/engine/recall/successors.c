@@ -2,6 +2,8 @@
 
 #include "gossip/statements/share.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/kept.h"
@@ -89,19 +91,34 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
     return found.newest != 0 ? found : (struct successors){0};
 }
 
+/* The block in which this node has last sealed its version again, if that was after `since_ms`; otherwise 0. */
+static uint64_t sealed_again(struct engine *engine, const struct held_version *own, uint64_t since_ms) {
+    uint64_t seq = own->seq;
+    uint32_t index = own->version.index;
+    if (!recall_item_follow(engine, own->node_id, &seq, &index)) return 0;
+    if (seq == own->seq && !owed_is_copy(engine, own->cursor)) return 0;
+    return object_written_ms(engine, own->node_id, seq, since_ms) >= since_ms ? seq : 0;
+}
+
 void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor) {
     const struct held_versions held = held_rivals(engine, item->id);
     const struct held_version *current = held_at(held, item->modified_ms, cursor);
+    uint64_t oldest_ms = 0; /* an own version has followed the older ones when it was sealed */
     if (!current || !current->current) return;
-    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= item->modified_ms;) {
-        const struct held_version *copy = &held.list[i];
-        if (copy->version.modified_ms != item->modified_ms || copy->form == current->form) continue;
-        if (copy->version.written_ms < current->version.written_ms || !owed_is_copy(engine, copy->cursor)) continue;
-        const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
-        for (size_t index = 1; index < gossip_agency_count(engine->gossip); index++) {
+    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= oldest_ms;) {
+        const struct held_version *own = &held.list[i];
+        const bool same_date = own->version.modified_ms == item->modified_ms;
+        if (memcmp(own->version.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !holders_own(engine, own)) continue;
+        if (own->version.modified_ms > item->modified_ms || own->form == current->form) continue;
+        if (same_date && !owed_is_copy(engine, own->cursor)) continue;
+        if (!same_date) oldest_ms = own->version.modified_ms;
+        const uint64_t block = sealed_again(engine, own, current->version.written_ms);
+        for (size_t index = same_date; block != 0 && index < gossip_agency_count(engine->gossip); index++) {
             const struct agency *agency = gossip_agency(engine->gossip, index);
-            if (sealed_to(engine, copy->node_id, copy->seq, agency) && went_to(engine, held, current, agency))
-                owed_add(engine, batch, agency->id, OWED_ANEW | named, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
+            if (!sealed_to(engine, own->node_id, block, agency) || !went_to(engine, held, current, agency)) continue;
+            const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
+            owed_add(engine, batch, agency->id, (same_date ? OWED_ANEW : 0) | named, bytes_of(NULL, 0),
+                     &(struct span){cursor, cursor + 1}, 1);
         }
     }
 }

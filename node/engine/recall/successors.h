@@ -20,8 +20,9 @@ bool successors_restricts(const struct item *earlier, const struct item *later);
    `agency` may be null. `item` must point into the caller's memory, because other pages are read. */
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
 
-/* Call for a sibling's stored item. If this node has copied an earlier form with that date before it heard of the item and its
-   readers, they take the copy for the later one. Those that were sent both get the item once more. */
+/* Call for a sibling's stored item. This node may have sealed an earlier version again before it heard of the item and its readers.
+   A node that was added meanwhile then has only that, and readers take a copy with the item's date for the later one. So the item
+   is queued for the agencies that were sent both. */
 void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor);
 
 /* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could

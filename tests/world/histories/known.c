@@ -494,6 +494,8 @@ const struct known known_histories[] = {
      "publish a1 o0 green b plain; settle; cut a2 a1; publish a2 o0 red b tied; days 76", CURED},
     {"a node that was cut off for months copies the earlier label",
      "publish a1 o0 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days 76", OPEN},
+    {"a replacement brings an added node a version whose correction is still on its way",
+     "publish a1 o01 amber bc plain; settle; correct a2 o0; stop a2; add b2 empty; settle; recall a1 o1 id", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
