@@ -76,6 +76,10 @@ enum err recall_due_load(struct engine *engine) {
     return recalled_each(engine, due_load, &(struct loading){engine, recalls_of(engine)->due_count});
 }
 
+void recall_due_reopen(struct engine *engine, struct own_block block, const struct own_recall *recalled) {
+    (void)due_load(&(struct loading){engine, recalls_of(engine)->due_count}, block, recalled);
+}
+
 void recall_due_heir(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
     const enum err err = recall_due_load(engine);
     (void)batch;

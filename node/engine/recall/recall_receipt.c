@@ -114,6 +114,7 @@ static void said_keep(struct engine *engine, struct store_batch *batch, const ui
     if (!here && !agency_node_find(gossip_agency(engine->gossip, 0), said->node_id)) return;
     enum err err = direct ? OK : recalled_item_find(engine, &block, &index);
     if (err == OK) err = recalled_get(engine, block, &recalled, &text);
+    if (err == OK && said->state == RECALL_WITHDRAWN) recall_due_reopen(engine, block, &recalled);
     if (err == ERR_NOT_FOUND && direct && !here && is_reader(engine, block, reader)) err = OK;
     buf_free(&text);
     memcpy(receipt.node_id, reader, NODE_ID_BYTES);

@@ -270,6 +270,8 @@ memory_handler recall_due_learned;
 memory_handler recall_due_heir; /* call when a restored reader becomes known: it may reopen a recall */
 /* call when a reader's receipt for the recalled block has arrived: schedules a new check of which readers have not answered yet */
 void recall_due_again(struct engine *engine, uint64_t block);
+/* A reader that was not known when the recall was complete has yet to erase: it is asked like any other. */
+void recall_due_reopen(struct engine *engine, struct own_block block, const struct own_recall *recalled);
 void recall_due_pump(struct engine *engine);
 /* Counts of recalled blocks that still lack a receipt, of those overdue by a day, and of the missing receipts. */
 struct recall_dues {

@@ -496,6 +496,8 @@ const struct known known_histories[] = {
      "publish a1 o0 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days 76", OPEN},
     {"a replacement brings an added node a version whose correction is still on its way",
      "publish a1 o01 amber bc plain; settle; correct a2 o0; stop a2; add b2 empty; settle; recall a1 o1 id", CURED},
+    {"a second-hand reader is first heard of after the recall was complete, and its last receipt was dropped",
+     "publish b1 o1 green a plain; wait 250; share a2 o1 c; unpin a2 c; recall b1 o1 id; wait 35; unpin c1 b; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
