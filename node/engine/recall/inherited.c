@@ -103,10 +103,15 @@ static bool all_answer(const struct engine *engine) {
     return memory_lagging(engine, MEMORY_OLDER, NULL) == 0;
 }
 
-enum err inherited_recalls(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
+enum err inherited_recalls(struct engine *engine, struct store_batch *batch) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
     char prefix[RECALL_META_BYTES];
-    if (!all_answer(engine)) return OK;
-    recall_meta_name(prefix, META_RECALL, node_id, 0);
-    strrchr(prefix, '/')[1] = '\0';
-    return meta_load(engine->store, prefix, row_adopt, &(struct adopting){engine, batch, node_id});
+    enum err err = OK;
+    for (const struct agency_node *node = own->nodes; err == OK && node < own->nodes + own->node_count; node++) {
+        if (!node->revoked || !all_answer(engine)) continue;
+        recall_meta_name(prefix, META_RECALL, node->id, 0);
+        strrchr(prefix, '/')[1] = '\0';
+        err = meta_load(engine->store, prefix, row_adopt, &(struct adopting){engine, batch, node->id});
+    }
+    return err;
 }

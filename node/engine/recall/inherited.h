@@ -15,8 +15,8 @@ void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8
 /* Call for each notice of a recall: it names the objects. */
 void inherited_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct recall_notice *notice);
-/* Call when an own node is revoked. Takes over the wait for the receipts of its recalls. If a block's readers were lost too, every
-   node counts as one. */
-enum err inherited_recalls(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
+/* Takes over the wait for the receipts of the revoked nodes' recalls, as soon as all partners can repeat theirs. Call when the
+   nodes of any agency have changed. If a block's readers were lost too, every node counts as one. */
+enum err inherited_recalls(struct engine *engine, struct store_batch *batch) MUST_USE;
 
 #endif

@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/recall/inherited.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/group_change.h"
@@ -194,6 +195,7 @@ static void readers_compare(struct engine *engine) {
     if (!batch) return;
     enum err err = unpinned_note(engine, batch);
     for (size_t i = 0; err == OK && i < count; i++) err = reader_compare(engine, batch, i);
+    if (err == OK) err = inherited_recalls(engine, batch);
     makeup->terms = err == OK ? terms : 0;
     if (err != OK && err != ERR_FULL)
         engine_tell(engine, LOG_STORE_DAMAGED, NULL, "what partners have missed cannot be made up: %s; will retry", err_text(err));

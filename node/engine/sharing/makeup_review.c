@@ -16,7 +16,6 @@
 #include "node/store/read_failures.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/recall/left.h"
-#include "node/engine/recall/inherited.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/objects/ends.h"
 
@@ -130,10 +129,8 @@ void makeup_retired(struct engine *engine) {
     struct adopting adopting = {engine, store_batch_new(engine->store)};
     if (!adopting.batch) return;
     enum err err = OK;
-    for (size_t i = 0; err == OK && i < own->node_count; i++) {
+    for (size_t i = 0; err == OK && i < own->node_count; i++)
         if ((retired & ~makeup->retired) >> i & 1) err = node_adopt(&adopting, &own->nodes[i]);
-        if (err == OK && own->nodes[i].revoked) err = inherited_recalls(engine, adopting.batch, own->nodes[i].id);
-    }
     if (err == OK) err = left_again(engine, adopting.batch);
     if (err == OK) makeup->retired = retired;
     makeup_learned(engine, NULL, NULL); /* no more facts come from such a node */

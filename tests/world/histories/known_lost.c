@@ -317,6 +317,9 @@ const struct known lost_histories[] = {
     {"a restored only node knows the second recall of what --again had brought back",
      "publish c1 o0 green all plain; recall c1 o0 filter; settle; settle; resend c1 o0 ad again; backup c1; recall c1 "
      "o0 id; lose c1; restore-alone c1; resend c1 o0 a newest", CURED},
+    {"a node is restored while another agency's restored node is off",
+     "backup d1; backup c1; lose d1; publish c1 o3 amber b value; withdraw c1 o3; restore-alone d1; lose c1; stop d1; "
+     "restore c1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
