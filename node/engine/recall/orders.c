@@ -167,8 +167,8 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
     if (!order_read(&told, value)) return ERR_FORMAT;
     size_t at = find(engine, told.object_id, &held);
     bool same = at != SIZE_MAX && held.modified_ms == told.modified_ms;
-    /* A sibling that gave the same order long ago reports it as done under that date. */
-    if (!same && told.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine)) return OK;
+    /* A sibling that gave an order for the object long ago answers a new one with that. */
+    if (at == SIZE_MAX && told.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine)) return OK;
     if (at != SIZE_MAX && held.modified_ms > told.modified_ms) return OK;
     if (same) join(&done, held.done, told.done);
     if (same && done.size == held.done.size) {

@@ -498,6 +498,9 @@ const struct known known_histories[] = {
      "publish a1 o01 amber bc plain; settle; correct a2 o0; stop a2; add b2 empty; settle; recall a1 o1 id", CURED},
     {"a second-hand reader is first heard of after the recall was complete, and its last receipt was dropped",
      "publish b1 o1 green a plain; wait 250; share a2 o1 c; unpin a2 c; recall b1 o1 id; wait 35; unpin c1 b; settle", CURED},
+    {"a node that was cut off for months has an older order for the same object",
+     "publish a1 o0 amber bc plain; settle; cut a2 a1; cut a2 b1; cut a2 c1; cut a2 d1; recall a2 o0 id; add a3 empty; days "
+     "76", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
