@@ -64,6 +64,11 @@ static bool corrects_personal_data(const struct item *item) {
 
 /* --- arrivals --- */
 
+/* A restored node does not know yet what the lost one had passed on. */
+static bool may_concern(struct engine *engine, const struct item *item) {
+    return corrects_personal_data(item) || reshare_any(engine, item->id) || (engine->unbriefed && correction_is(item->text));
+}
+
 void corrections_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     struct corrections *corrections = corrections_of(engine);
     const struct item *item = object->item;
@@ -75,8 +80,7 @@ void corrections_arrived(struct engine *engine, struct store_batch *batch, const
     if (own && !shared) return;
     if (shared && share_read(&facts, &original, item->text) == OK) item = &original;
     if (statement_is(item->type)) return;
-    if (own ? reshare_admitted(engine, engine->agency_id, item) : !corrects_personal_data(item) && !reshare_any(engine, item->id))
-        return;
+    if (own ? reshare_admitted(engine, engine->agency_id, item) : !may_concern(engine, item)) return;
     const struct correction_row row = {
         .kind = CORRECTION_ARRIVED, .cursor = object->cursor, .since_ms = object->head->arrived_ms, .id = item->id};
     row_keep(engine, batch, SIZE_MAX, object->head->agency_id, &row);
@@ -104,11 +108,12 @@ static void row_renew(struct engine *engine, struct store_batch *batch, const ui
     row_keep(engine, batch, SIZE_MAX, cause_id, &row);
 }
 
-/* The admin of a hidden group passes on every version, as long as its author is a member. */
+/* The admin of a hidden group passes on every version, as long as it knows that its author is a member. */
 static bool passed_on_anyway(const struct engine *engine, const struct object_view *view) {
     struct marks marks;
-    return marks_decode(&marks, view->item.marks) == OK && groups_passes(engine, marks.group, engine->agency_id) &&
-           !groups_shut_out(engine, marks.group, view->author, view->head.arrived_ms);
+    if (marks_decode(&marks, view->item.marks) != OK || !groups_passes(engine, marks.group, engine->agency_id)) return false;
+    return !group_unconfirmed(groups_find(engine, marks.group.data), engine_wall_ms(engine)) &&
+           !groups_shut_out(engine, marks.group, view->author, UINT64_MAX);
 }
 
 /* Turns a version that has arrived into what is to be done about it. `again`: it has been looked at before. */

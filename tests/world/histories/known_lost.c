@@ -320,6 +320,12 @@ const struct known lost_histories[] = {
     {"a node is restored while another agency's restored node is off",
      "backup d1; backup c1; lose d1; publish c1 o3 amber b value; withdraw c1 o3; restore-alone d1; lose c1; stop d1; "
      "restore c1", CURED},
+    {"a removed member's correction reaches a restored admin before what the lost one had passed on",
+     "group b1 hidden-history; admit b1 a; admit b1 d; settle; publish a1 o0 amber group expiring; publish a2 o0 green all "
+     "plain; settle; publish a2 o0 green group value; backup b1; settle; remove b1 a; correct a1 o0; lose b1", CURED},
+    {"a removed member's correction reaches a restored admin that does not know of the removal",
+     "group b1 hidden-history; admit b1 a; admit b1 d; settle; crash b1 0; start b1; publish a2 o0 green group value; backup"
+     " b1; settle; remove b1 a; correct a1 o0; lose b1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
