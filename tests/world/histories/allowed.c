@@ -194,6 +194,11 @@ const struct known allowed_histories[] = {
      "erase c1 o3 first; lose a2", CURED},
     {"`only-node`: after 75 days the backup's outbox undoes a label that was changed since",
      "stop c1; start c1; publish c1 o0 green ab plain; backup c1; publish c1 o0 amber a tied; lose c1; days 76", CURED},
+    {"`barred`: a new member is suspended again before its history has gone",
+     "group a1 history; admit a1 b; suspend a2 d; settle; admit a1 d; resume a2 d; suspend a2 d; settle; publish a1 o2 green"
+     " group plain; resume a2 d", CURED},
+    {"`barred`: a member is suspended before a node has heard of its admission",
+     "group a1 history; admit a1 b; settle; admit a1 d; suspend a2 d; settle; publish a2 o2 green group plain; resume a2 d", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

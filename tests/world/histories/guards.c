@@ -22,7 +22,9 @@ bool step_suspend(struct run *run, const struct step *step) {
     if (model_belief(&run->model, step->slot, TOPIC_PIN(by, step->whom)) != SURELY_ON) return false;
     if (model_belief(&run->model, step->slot, topic) != (on ? SURELY_OFF : SURELY_ON)) return false;
     mesh_must(run, step->slot, "trust %s %c", on ? "suspend" : "resume", 'a' + step->whom);
-    (void)model_fact(&run->model, step->slot, topic, on);
+    const bool settled = model_informed(&run->model, run->model.living, topic, by) &&
+                         model_informed(&run->model, slots_of(by), TOPIC_MEMBER(step->whom), run->model.group.admin);
+    run->model.facts[model_fact(&run->model, step->slot, topic, on)].sudden = !settled;
     if (on) model_bar(&run->model, by, step->whom, GREEN);
     return true;
 }

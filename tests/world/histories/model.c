@@ -59,7 +59,7 @@ static bool history_waits(const struct model *model, unsigned slot, unsigned age
     bool waits = false;
     for (const struct fact *fact = model->facts; fact < model->facts + model->fact_count; fact++) {
         if (fact->topic == TOPIC_MEMBER(agency)) waits = true;
-        if (fact->topic == TOPIC_SUSPENDED(agency_of(slot), agency)) waits = false;
+        if (fact->topic == TOPIC_SUSPENDED(agency_of(slot), agency) && fact->on && !fact->sudden) waits = false;
     }
     waits &= model_belief(model, slot, TOPIC_SUSPENDED(agency_of(slot), agency)) != SURELY_OFF;
     return model->group.history && (waits || model_belief(model, slot, TOPIC_MEMBER(agency)) == EITHER);

@@ -54,6 +54,7 @@ struct fact {
     unsigned topic, agency;
     bool on;
     bool far;           /* it travels through a third agency, so it surely arrives only when the whole mesh is linked */
+    bool sudden;        /* a suspension that may have come before the partner's admission or resumption took effect */
     unsigned seen;      /* slots that surely know it */
     unsigned audience;  /* slots that will learn it */
     unsigned backed_up; /* slots whose backup has it */
