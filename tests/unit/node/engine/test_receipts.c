@@ -59,6 +59,7 @@ static int setup(void **state) {
 static int teardown(void **state) {
     (void)state;
     buf_free(&engine->scratch_entry);
+    recalls_free(engine);
     memory_free(engine);
     fixture_engine_end(engine);
     free(engine);
