@@ -8,10 +8,11 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PART_BYTES     12
-#define PARTS_PER_FACT (MEMORY_VALUE_BYTES_MAX / PART_BYTES)
-#define SLOTS_MIN      256
-#define IDLE_MS        (10 * 60 * 1000ull)
+#define PARTS_KEY_BYTES 24
+#define PART_BYTES      12
+#define PARTS_PER_FACT  (MEMORY_VALUE_BYTES_MAX / PART_BYTES)
+#define SLOTS_MIN       256
+#define IDLE_MS         (10 * 60 * 1000ull)
 
 SCHEMA(publication_head, UINT(time_ms), UINT(last_count), BOOL(everybody), BOOL(others), FIXED_OR_EMPTY(group_id),
        BIN(readers, 0, REGISTER_READERS_MAX *REGISTER_READER_BYTES), BIN(withheld, 0, REGISTER_WITHHELD_BYTES),
@@ -51,6 +52,7 @@ void register_free(struct engine *engine) {
     for (size_t i = 0; i < registry->count; i++) buf_free(&registry->list[i].head);
     free(registry->list);
     free(registry->slots);
+    buf_free(&registry->times);
     buf_free(&registry->found);
     *registry = (struct registry){0};
 }
@@ -108,10 +110,18 @@ static bool part_index(struct registry *registry, struct registered *row, struct
         if (other->version == part.version) return true;
         counted = true;
     }
-    registry->slots[at] = (struct inclusion){part.mark, row->id, part.version};
+    registry->slots[at] = (struct inclusion){part.mark, row->id, part.version, (uint32_t)(registry->times.size / 8 - 1)};
     registry->slot_count++;
     row->parts += !counted;
     return true;
+}
+
+static bool parts_index(struct registry *registry, struct registered *row, const struct memory_fact *fact) {
+    buf_put_u64(&registry->times, fact->key.size == PARTS_KEY_BYTES ? get_be64(fact->key.data + 16) : 0);
+    bool good = !registry->times.failed;
+    for (size_t at = 0; good && at + PART_BYTES <= fact->value.size; at += PART_BYTES)
+        good = part_index(registry, row, (struct part){get_be64(fact->value.data + at), get_be32(fact->value.data + at + 8)});
+    return good;
 }
 
 /* False: out of memory. */
@@ -126,8 +136,7 @@ static bool fact_index(void *context, const struct memory_fact *fact) {
         good = !row->head.failed;
     }
     if (good && fact->kind == FACT_PUBLICATION_RECALLED && fact->value.size == 8) row->recalled_ms = get_be64(fact->value.data);
-    for (size_t at = 0; good && fact->kind == FACT_PUBLICATION_PARTS && at + PART_BYTES <= fact->value.size; at += PART_BYTES)
-        good = part_index(registry, row, (struct part){get_be64(fact->value.data + at), get_be32(fact->value.data + at + 8)});
+    if (good && fact->kind == FACT_PUBLICATION_PARTS) good = parts_index(registry, row, fact);
     registry->loaded = good;
     return good;
 }
@@ -198,11 +207,9 @@ struct inclusions register_of_object(struct engine *engine, struct bytes id) {
 
 bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms) {
     const struct inclusions found = register_of_object(engine, item->id);
-    struct publication_head head;
-    for (size_t i = 0; i < found.count; i++) {
-        if (found.list[i].version != part_version(item)) continue;
-        if (!register_find(engine, found.list[i].id, &head) || head.first_ms <= until_ms) return true;
-    }
+    const uint8_t *times = registry_of(engine)->times.data;
+    for (const struct inclusion *each = found.list; each < found.list + found.count; each++)
+        if (each->version == part_version(item) && get_be64(times + (size_t)8 * each->time_index) <= until_ms) return true;
     return false;
 }
 
@@ -219,12 +226,8 @@ enum err register_standing(struct engine *engine, uint64_t id, struct publicatio
 
 uint64_t register_id_new(struct engine *engine) { return random_u64(&engine->random) | 1; }
 
-static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t kind, uint64_t id, const struct buf *value) {
-    uint8_t key[8 + HASH_BYTES] = {0};
-    const bool parts = kind == FACT_PUBLICATION_PARTS;
-    const struct memory_fact fact = {.kind = kind, .key = bytes_of(key, parts ? 16 : 8), .value = bytes_of_buf(value)};
-    put_be64(key, id);
-    if (parts) hash_of(key + 8, "comity-parts", fact.value, bytes_of(NULL, 0));
+static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t kind, struct bytes key, const struct buf *value) {
+    const struct memory_fact fact = {.kind = kind, .key = key, .value = bytes_of_buf(value)};
     const enum err err = value->failed ? ERR_MEMORY : memory_put(engine, batch, &fact);
     if (err == OK) register_learned(engine, batch, &fact);
     if (err != OK) engine_notice(engine, "the register of publications cannot be written: %s", err_text(err));
@@ -232,22 +235,28 @@ static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t k
 
 void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count) {
     struct buf value = {0};
+    uint8_t key[8 + HASH_BYTES];
+    put_be64(key, id);
     value.failed = publication_head_write(&value, head) != OK;
-    fact_put(engine, NULL, FACT_PUBLICATION, id, &value);
+    fact_put(engine, NULL, FACT_PUBLICATION, bytes_of(key, 8), &value);
     for (size_t first = 0; first < count; first += PARTS_PER_FACT) {
         buf_clear(&value);
         for (size_t i = first; i < count && i < first + PARTS_PER_FACT; i++) {
             buf_put_u64(&value, parts[i].mark);
             buf_put_u32(&value, parts[i].version);
         }
-        fact_put(engine, NULL, FACT_PUBLICATION_PARTS, id, &value);
+        hash_of(key + 8, "comity-parts", bytes_of_buf(&value), bytes_of(NULL, 0));
+        put_be64(key + 16, head->time_ms);
+        fact_put(engine, NULL, FACT_PUBLICATION_PARTS, bytes_of(key, PARTS_KEY_BYTES), &value);
     }
     buf_free(&value);
 }
 
 void register_recall(struct engine *engine, struct store_batch *batch, uint64_t id) {
     struct buf value = {0};
+    uint8_t key[8];
+    put_be64(key, id);
     buf_put_u64(&value, engine_wall_ms(engine));
-    fact_put(engine, batch, FACT_PUBLICATION_RECALLED, id, &value);
+    fact_put(engine, batch, FACT_PUBLICATION_RECALLED, bytes_of(key, sizeof key), &value);
     buf_free(&value);
 }

@@ -9,7 +9,7 @@
 #include "node/engine/runtime/principal.h"
 
 #define FACT_PUBLICATION          56 /* publication: a struct publication_head */
-#define FACT_PUBLICATION_PARTS    57 /* publication, a hash: some parts, each a mark (8 bytes) and a version (4) */
+#define FACT_PUBLICATION_PARTS    57 /* publication, a hash, a time: some parts, each a mark (8 bytes) and a version (4) */
 #define FACT_PUBLICATION_RECALLED 58 /* publication: when it was recalled (8 bytes) */
 
 #define REGISTER_READER_BYTES   8 /* of an agency's id */
@@ -69,6 +69,7 @@ struct registered {
 struct inclusion {
     uint64_t mark, id; /* id 0: a free slot */
     uint32_t version;
+    uint32_t time_index; /* in the registry's `times` */
 };
 struct inclusions {
     const struct inclusion *list;
@@ -82,6 +83,7 @@ struct registry {
     size_t count, capacity;
     struct inclusion *slots; /* open addressing */
     size_t slot_count, slot_capacity;
+    struct buf times; /* for each fact with parts: when they were entered (8 bytes) */
     struct buf found;
 };
 MODULE_STATE(registry);
@@ -93,8 +95,8 @@ const struct registered *register_find(const struct engine *engine, uint64_t id,
 struct inclusions register_of_mark(struct engine *engine, uint64_t mark);
 bool register_includes(struct engine *engine, uint64_t id, uint64_t mark); /* in any version */
 struct inclusions register_of_object(struct engine *engine, struct bytes id);
-/* Was the item part of a publication with this date, label and marks, which began by `until_ms`? False if it came in another way,
-   such as by an edition. A publication is entered before its last block is stored, so a crash may have kept the item in. */
+/* Was the item entered with this date, label and marks by `until_ms`? False if it came in another way, such as by an edition. A
+   publication is entered before its last block is stored, so a crash may have kept the item in. */
 bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms);
 
 /* Needs no index: a publication's head, which points into `value`. ERR_NOT_FOUND: unknown, or recalled. */

@@ -501,6 +501,9 @@ const struct known known_histories[] = {
     {"a node that was cut off for months has an older order for the same object",
      "publish a1 o0 amber bc plain; settle; cut a2 a1; cut a2 b1; cut a2 c1; cut a2 d1; recall a2 o0 id; add a3 empty; days "
      "76", CURED},
+    {"a weaker label is cut off by a crash while it continues an earlier publication",
+     "group b1 hidden; admit b1 d; publish b1 o0 amber group plain; publish b1 o0 amber+strict a plain; crash b1 3; "
+     "publish b1 o0 green group tied", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
