@@ -231,7 +231,6 @@ bool step_backup(struct run *run, const struct step *step) {
     mesh_start(run, step->slot);
     const bool outbox = mesh_outbox(run, step->slot);
     mesh_must(run, step->slot, "backup %s/%s.%u", run->world->dir, slot_names[step->slot], ++place->backups);
-    place->backed_up = place->node;
     model_backup(&run->model, step->slot, outbox);
     return true;
 }
@@ -282,8 +281,8 @@ bool step_restore(struct run *run, const struct step *step) {
     check_changed(run);
     char name[12];
     (void)snprintf(name, sizeof name, "%u", place->backups);
-    /* The backup of an earlier node has none of the lost one's keys. */
-    for (size_t i = 0; place->backed_up != place->node && i < run->block_count; i++) run->blocks[i].openers &= ~BIT(slot);
+    /* The new node takes over no prekey. It opens only the epochs whose secrets it has, and residue_check asks for those. */
+    for (size_t i = 0; i < run->block_count; i++) run->blocks[i].openers &= ~BIT(slot);
     from_backup(run, slot, name);
     model_restore(&run->model, slot, world_now_ms(run->world));
     place->lost = false;

@@ -199,6 +199,9 @@ const struct known allowed_histories[] = {
      " group plain; resume a2 d", CURED},
     {"`barred`: a member is suspended before a node has heard of its admission",
      "group a1 history; admit a1 b; settle; admit a1 d; suspend a2 d; settle; publish a2 o2 green group plain; resume a2 d", CURED},
+    {"a restored reader only relays the payload of a lost author that it has erased",
+     "backup c1; backup a1; publish c1 o5 amber a plain; lose c1; restore c1; erase b1 o5 newest; lose a1; erase a2 o5 "
+     "newest", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

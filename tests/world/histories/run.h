@@ -23,7 +23,6 @@ struct place {
     size_t node; /* in the world */
     bool used, lost;
     unsigned backups; /* the last one is used */
-    size_t backed_up; /* the node that made it */
     char id[33];      /* of a lost node, which is revoked after the restore */
     uint64_t looked;  /* the node's number of commits when `shown` was read */
     struct view shown;
