@@ -6,6 +6,7 @@
 #include "node/engine/ingest/gaps.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
+#include "node/engine/ownlog/say.h"
 #include "gossip/core/author.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/sharing/makeup.h"
@@ -228,7 +229,14 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-/* --- asking --- */
+/* --- asking ---
+
+   A row has the time from which one author is to be asked. Unpinning drops a request that waits for a link, so the row stays until
+   its request has left this node. Meanwhile it has a second number, which marks it as asked. */
+
+static void ask_soon(struct engine *engine) {
+    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+}
 
 static enum err node_ask(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
                          uint64_t since_ms) {
@@ -253,13 +261,30 @@ static bool may_have_missed(struct engine *engine, const struct agency *agency) 
     return prekeys_of(engine)->over > 0;
 }
 
+struct asking {
+    struct engine *engine;
+    struct store_batch *batch;
+    uint8_t node_id[NODE_ID_BYTES]; /* the author that was asked last */
+    enum err err;                   /* of that request */
+};
+
+static bool row_reopen(void *context, const char *key, struct bytes value) {
+    const struct asking *asking = context;
+    if (value.size >= 8) store_batch_meta(asking->batch, key, bytes_of(value.data, 8));
+    ask_soon(asking->engine);
+    return true;
+}
+
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     if (!agency || !may_have_missed(engine, agency)) return;
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? OK : ERR_MEMORY;
     for (const struct agency_node *node = agency->nodes; err == OK && node < agency->nodes + agency->node_count; node++) {
-        if (node->revoked) continue;
+        char rows[STORE_META_KEY_BYTES_MAX + 1];
+        name_of(rows, META_GRANT_ASK, node->id);
+        err = store_meta_each(engine->store, rows, row_reopen, &(struct asking){.engine = engine, .batch = batch});
+        if (err != OK || node->revoked) continue;
         grants_owe(engine, batch, node->id, 0, 0);
         err = node_ask(engine, batch, agency_id, node->id, 0);
     }
@@ -275,7 +300,7 @@ void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t 
     name_of(node, META_GRANT_ASK, node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)since_ms);
     meta_numbers_put(batch, name, &since_ms, 1);
-    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    ask_soon(engine);
 }
 
 void grants_epoch_known(struct engine *engine, const struct epoch *epoch) {
@@ -311,20 +336,10 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
     if (!given) grants_ask(engine, batch, entry->node_id, entry->time_ms);
 }
 
-struct asking {
-    struct engine *engine;
-    struct store_batch *batch;
-    /* while going through the stored list of epochs that arrived late: the author node of the previous epoch, kept so that each
-       author is asked for its epoch secrets only once */
-    uint8_t node_id[NODE_ID_BYTES];
-    enum err err; /* result of asking the node `node_id` for the secrets of its epochs that arrived late */
-};
-
-/* The other nodes of its agency answer for a revoked author. An agency that is not pinned is asked when it is (grants_pinned). */
-static enum err author_ask(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, uint64_t since_ms) {
-    struct gossip_log_view log;
-    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
-    const struct agency_node *author = agency ? agency_node_find(agency, node_id) : NULL;
+/* The other nodes of its agency answer for a revoked author. */
+static enum err author_ask(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
+                           uint64_t since_ms) {
+    const struct agency_node *author = agency_node_find(agency, node_id);
     enum err err = OK;
     for (size_t i = 0; err == OK && author && i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
@@ -334,27 +349,38 @@ static enum err author_ask(struct engine *engine, struct store_batch *batch, con
     return err;
 }
 
-/* Callback for each stored row about an epoch that arrived too late to be opened here: asks the epoch's author to send the secrets.
-   The rows come sorted by the author's node and by time, so one request, sent at a node's first row, covers all rows of that
-   node. */
+static bool any_queued(const struct engine *engine, const struct agency *agency) {
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (say_queued(engine, agency->nodes[i].id) > 0) return true;
+    return false;
+}
+
+/* The rows come sorted by author and time, so the request for an author's first row covers its others. Those of an agency that is
+   not pinned wait for its next pin. */
 static bool late_one(void *context, const char *key, struct bytes value) {
     struct asking *asking = context;
     struct engine *engine = asking->engine;
+    struct gossip_log_view log;
     uint8_t node_id[NODE_ID_BYTES];
     char row[STORE_META_KEY_BYTES_MAX + 1];
     const char *hex = key + strlen(META_GRANT_ASK);
-    if (value.size != 8 || strlen(hex) < 2 * NODE_ID_BYTES ||
-        !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
+    if (value.size < 8 || strlen(hex) < 2 * NODE_ID_BYTES || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return true;
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    const uint64_t since_ms = get_be64(value.data);
+    const bool asked = value.size > 8;
     snprintf(row, sizeof row, "%s", key);
-    if (memcmp(node_id, asking->node_id, NODE_ID_BYTES) != 0) {
+    if (!agency && asked) meta_numbers_put(asking->batch, row, &since_ms, 1);
+    if (!agency) return true;
+    if (!asked && memcmp(node_id, asking->node_id, NODE_ID_BYTES) != 0) {
         memcpy(asking->node_id, node_id, NODE_ID_BYTES);
-        asking->err = author_ask(engine, asking->batch, node_id, get_be64(value.data));
+        asking->err = author_ask(engine, asking->batch, agency, node_id, since_ms);
     }
-    if (asking->err == OK)
+    if (!asked && asking->err == OK) meta_numbers_put(asking->batch, row, (uint64_t[]){since_ms, 1}, 2);
+    if (asked && !any_queued(engine, agency))
         store_batch_meta_delete(asking->batch, row);
     else
-        grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+        ask_soon(engine);
     return true;
 }
 
@@ -364,7 +390,10 @@ static void late_ask(struct engine *engine, uint64_t now_ms) {
     grants_of(engine)->ask_ms = 0;
     if (!asking.batch || store_meta_each(engine->store, META_GRANT_ASK, late_one, &asking) != OK)
         grants_of(engine)->ask_ms = now_ms + AGAIN_MS;
-    if (asking.batch) store_commit(engine->store, asking.batch, 0);
+    if (asking.batch && store_batch_bytes(asking.batch) > 0)
+        store_commit(engine->store, asking.batch, 0);
+    else if (asking.batch)
+        store_batch_free(asking.batch);
 }
 
 /* --- receiving --- */

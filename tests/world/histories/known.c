@@ -504,6 +504,12 @@ const struct known known_histories[] = {
     {"a weaker label is cut off by a crash while it continues an earlier publication",
      "group b1 hidden; admit b1 d; publish b1 o0 amber group plain; publish b1 o0 amber+strict a plain; crash b1 3; "
      "publish b1 o0 green group tied", CURED},
+    {"an author is unpinned before it is asked for an expired payload",
+     "unpin c1 a; settle; publish a1 o0 amber c plain; days 31; days 76; pin c1 a; settle; wait 20000; unpin c1 a; wait "
+     "90000", CURED},
+    {"an author is unpinned and pinned while such a request waits for its link",
+     "unpin c1 a; settle; publish a1 o0 amber c plain; days 31; days 76; pin c1 a; settle; wait 20000; stop a1; wait "
+     "70000; unpin c1 a; pin c1 a", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
