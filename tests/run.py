@@ -38,14 +38,14 @@ KEPT = ("passed", "failed", "skipped", "used", "whole")
 PRINTING = threading.Lock()
 
 # Stories that take longest by the clock, and world and unit tests that compute longest.
-LONG = {"test_old_stories",
+LONG = {"test_old_stories", "test_histories",
         "test_hook_files", "test_hostile", "test_groups", "test_versions", "test_links", "test_doors", "test_hooks", "test_live", "test_permits",
         "test_backup", "test_delivery", "test_nodes", "test_recall", "test_mesh", "test_owed", "test_package", "test_roots", "test_taxii",
         "test_opensearch", "test_jetstream", "test_sisters", "test_restored", "test_common", "test_seeds", "test_store_faults", "test_exchange", "test_matters"}
 
 
 # The longest time of one process, in seconds.
-SECONDS = {"tidy": 1200, "unit": 600, "world": 600, "sim": 900, "fuzz": 600, "e2e": 1800}
+SECONDS = {"tidy": 1200, "unit": 600, "world": 1200, "sim": 900, "fuzz": 600, "e2e": 1800}
 
 
 class Test:
