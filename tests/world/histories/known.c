@@ -510,6 +510,9 @@ const struct known known_histories[] = {
     {"an author is unpinned and pinned while such a request waits for its link",
      "unpin c1 a; settle; publish a1 o0 amber c plain; days 31; days 76; pin c1 a; settle; wait 20000; stop a1; wait "
      "70000; unpin c1 a; pin c1 a", CURED},
+    {"such a copy is recalled, and hides the later label",
+     "publish a1 o01 amber bc plain; resend a2 o0 all newest; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish"
+     " a1 o0 red bc tied; withdraw a1 o0; days 76", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
