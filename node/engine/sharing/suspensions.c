@@ -274,8 +274,16 @@ static bool file_exists(const struct engine *engine, const char *name) {
     return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
 }
 
-/* Suspends the grants that were made by the stolen node `node_id`. *found is set if there was one. False: a grant could not be
-   suspended. */
+/* A restored node reads its siblings' logs in any order. So another node may tell it that a suspension has ended before the maker's
+   statement does, which alone counts. It shows and sends nothing until it has read them all. */
+static bool confirmation_may_follow(const struct engine *engine, const struct origin_row *row) {
+    uint8_t key[SUSPENSION_KEY_BYTES];
+    struct access_line line;
+    key_of(key, row);
+    return engine->replaying && access_said(engine, ACCESS_SUSPENDED, bytes_of(key, sizeof key), &line) && line.text.size == 0;
+}
+
+/* Suspends the grants that were made by the stolen node `node_id`. *found is set if there was one. False: a grant is left. */
 static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *found) {
     const struct records *rows = &origins_of(engine)->rows;
     struct origin_row row;
@@ -284,6 +292,10 @@ static bool grants_review(struct engine *engine, const uint8_t *node_id, bool *f
         /* A suspension that removes a grant deletes its rows, so the table may have become shorter. */
         if (i >= rows->count || !origin_at(engine, i, &row) || row.reviewed) continue;
         if (memcmp(row.origin.node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        if (confirmation_may_follow(engine, &row)) {
+            complete = false;
+            continue;
+        }
         *found = true;
         enum err err = suspend(engine, &row);
         if (err != OK)
@@ -333,8 +345,8 @@ static void removed_partners_forget(struct engine *engine) {
 bool suspensions_due(const struct engine *engine) {
     const struct suspensions *state = suspensions_of(engine);
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    return origins_of(engine)->changed || state->file_due || memcmp(state->chain_head, own->head, HASH_BYTES) != 0 ||
-           memcmp(state->charter, own->charter, HASH_BYTES) != 0;
+    return origins_of(engine)->changed || state->file_due || state->replaying != engine->replaying ||
+           memcmp(state->chain_head, own->head, HASH_BYTES) != 0 || memcmp(state->charter, own->charter, HASH_BYTES) != 0;
 }
 
 bool suspensions_review(struct engine *engine) {
@@ -353,6 +365,7 @@ bool suspensions_review(struct engine *engine) {
     state->live_key = file_exists(engine, DIR_LIVE_KEY);
     memcpy(state->chain_head, own->head, HASH_BYTES);
     memcpy(state->charter, own->charter, HASH_BYTES);
+    state->replaying = engine->replaying;
     state->file_due = origins_of(engine)->changed = false;
     return access_due(engine);
 }

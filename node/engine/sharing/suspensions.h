@@ -28,6 +28,7 @@ SCHEMA_FOR(suspension);
 struct suspensions {
     /* hashes that identify the state of this agency's chain when grants were last reviewed */
     uint8_t chain_head[HASH_BYTES], charter[HASH_BYTES];
+    bool replaying; /* engine->replaying at that review */
     /* whether each node of this agency counts as stolen, by its index in the agency's chain */
     bool stolen[AGENCY_NODES_MAX];
     /* whether this node has a key file for the web process, and one for the live feed */

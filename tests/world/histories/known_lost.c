@@ -326,6 +326,10 @@ const struct known lost_histories[] = {
     {"a removed member's correction reaches a restored admin that does not know of the removal",
      "group b1 hidden-history; admit b1 a; admit b1 d; settle; crash b1 0; start b1; publish a2 o0 green group value; backup"
      " b1; settle; remove b1 a; correct a1 o0; lose b1", CURED},
+    {"a restored node reads of a theft in one log before it reads the confirmation in another",
+     "group a1 plain; admit a1 b; settle; publish b1 o01 amber+strict cd plain; settle; backup a1; plant a1; remove a1 b;"
+     " backup a2; settle; publish a1 o3 red group plain; lose a1; restore a1; lose a2; file c1 o1 green ab plain; restore"
+     " a2; erase-file b1 o1; lose a2; recall b1 o0 id; resend b1 o0 all again", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
