@@ -168,13 +168,13 @@ static unsigned idle_hour(struct run *run) {
     return stored_writings(run) - written;
 }
 
-/* What is wrong or still at work after an hour gets one more to mend. */
+/* What is wrong or still at work after an hour gets one more to mend. What was disclosed or has gone back cannot mend. */
 static void judge(struct run *run) {
     struct outcome *outcome = run->outcome;
-    const unsigned before = outcome->faults;
+    const unsigned before = outcome->faults, lasting = BIT(FAULT_UNSENT) | BIT(FAULT_LABEL) | BIT(FAULT_GOES_BACK);
     rest(run, HOUR);
     for (int round = 0; round < 2; round++) {
-        outcome->faults = before;
+        outcome->faults &= before | lasting;
         if (round > 0) linger(run);
         announce(run, NULL);
         check_at_rest(run);
