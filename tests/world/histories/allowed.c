@@ -202,6 +202,9 @@ const struct known allowed_histories[] = {
     {"a restored reader only relays the payload of a lost author that it has erased",
      "backup c1; backup a1; publish c1 o5 amber a plain; lose c1; restore c1; erase b1 o5 newest; lose a1; erase a2 o5 "
      "newest", CURED},
+    {"`only-node`: a forgotten narrowing lets a reader that was long away get the version again",
+     "backup b1; publish b1 o0 green all plain; settle; publish b1 o0 amber cd value; settle; lose b1; restore b1; "
+     "backup-anew b1; publish b1 o0 amber a plain; lose b1; stop c1; days 76", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

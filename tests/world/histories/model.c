@@ -474,14 +474,14 @@ static bool payload_gone(struct model *model, const struct version *version, uin
            ((version->unaddressed || version->label >= STRICT) && block_touched(model, version));
 }
 
-/* May the version have been recalled in a revoked node's name since the backup, in a payload that has expired? */
+/* Could a recall of the version since the backup be in a revoked node's name, in a payload that has expired? */
 static bool recall_expired(const struct model *model, unsigned slot, const struct object *object, const struct version *version,
                            uint64_t now_ms) {
     bool revoked = false;
     for (size_t fact = version->fact; fact < model->fact_count; fact++)
         revoked |= model->facts[fact].topic == TOPIC_CHAIN(object->author);
-    return revoked && version->claims[object->author].ended == END_RECALLED && version->modified_ms + PAYLOAD_MS < now_ms &&
-           HAS(model->facts[version->fact].backed_up, slot) && !informed_by_backup(model, slot, object);
+    return revoked && version->modified_ms + PAYLOAD_MS < now_ms && HAS(model->facts[version->fact].backed_up, slot) &&
+           !informed_by_backup(model, slot, object);
 }
 
 /* The version's end has left no trace in the log. */
@@ -520,7 +520,10 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
                 if (own && only && version->again && !seen(model, version->fact, slot))
                     version->claims[reader].may_end = EXEMPT_ONLY_NODE;
             const bool ended_in_outbox = version->ended_waiting && HAS(model->facts[version->fact].waited, slot);
-            if (own && only && (ended_in_outbox || recall_expired(model, slot, object, version, now_ms))) end_forget(version);
+            const bool forgets = own && only && recall_expired(model, slot, object, version, now_ms);
+            if ((own && only && ended_in_outbox) || (forgets && claim->ended == END_RECALLED)) end_forget(version);
+            EACH_AGENCY (reader)
+                if (forgets && version->claims[reader].ended == END_NARROWED) reopen(&version->claims[reader], EXEMPT_ONLY_NODE);
             if (missing && agency == model->group.admin &&
                 (model_was(model, TOPIC_CHAIN(object->author)) || version->modified_ms + PAYLOAD_MS < now_ms))
                 model_sealed_anew(model, version);
