@@ -303,7 +303,7 @@ static const char *argument(const struct web_request *request, const char *name)
 }
 
 /* May this subscription be used here? ERR_NOT_FOUND; ERR_DENIED: it is for another exit, and its place is another consumer's. */
-static enum err subscription_check(const struct web_request *request, const char *name) {
+static enum err subscription_check(const struct web_request *request, const char *name, struct fetch_position *kept) {
     struct buf document = {0};
     const struct link_question question = {ASK(SUBSCRIPTION, ask_named, asked_text("show"), asked_text(name)),
                                            .part = link_document, .context = &document};
@@ -311,6 +311,8 @@ static enum err subscription_check(const struct web_request *request, const char
     if (err != OK && err != ERR_CLOSED) err = ERR_NOT_FOUND;
     if (err == OK && !bytes_equal_text(document_string(bytes_of_buf(&document), "exit"), policy_exit_name(POLICY_LIVE)))
         err = ERR_DENIED;
+    kept->cursor = document_number(bytes_of_buf(&document), "cursor");
+    kept->gone = document_number(bytes_of_buf(&document), "gone");
     buf_free(&document);
     return err;
 }
@@ -336,7 +338,7 @@ bool web_selection_read(struct web_request *request, struct web_taking *taking, 
     taking->proof = request->user.proof;
     enum err err = web_scope(request->web, &request->user, &taking->scope);
     if (err == OK && !name) return true;
-    if (err == OK) err = fields_name_valid(bytes_of_text(name)) ? subscription_check(request, name) : ERR_NOT_FOUND;
+    if (err == OK) err = fields_name_valid(bytes_of_text(name)) ? subscription_check(request, name, &taking->kept) : ERR_NOT_FOUND;
     if (err == OK) {
         snprintf(taking->subscription, sizeof taking->subscription, "%s", name);
         return true;
@@ -356,6 +358,7 @@ static bool place_read(struct web_request *request, struct web_taking *taking, c
     if (!from) {
         taking->stored = taking->subscription[0] != 0;
         taking->fresh = !taking->stored;
+        if (taking->stored) taking->end.at = taking->kept; /* the positions of the first page's lines start from it */
         return true;
     }
     if (!position_read(request->web, from, &taking->end.at.cursor, &taking->end.at.gone)) {

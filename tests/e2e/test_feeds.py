@@ -152,6 +152,32 @@ def withdrawals(place):
 
 
 @story
+def resumed(place):
+    """A subscription's client that is cut off after a withdrawal goes on from its position, and misses nothing."""
+    a, b = web_mesh(place, "agency.a", "agency.b")
+    web = Web(b, "stream", token(b, "stream", "--rate", "1000"))
+    check_equal(b("subscription", "add", "wire", "--filter", "", "--exit", "live", "--from", "start").code, OK, "a subscription")
+    old, _ = indicators("old", 2)
+    a.publish_good(old, "TLP:GREEN", [b])
+    must(lambda: len(web.ids()) == 2, 20, "two objects are there")
+    taken = web("/feed.jsonl", {"subscription": "wire"}).headers["x-comity-position"]
+    check_equal(web("/feed.jsonl", {"subscription": "wire", "after": taken}).body, b"", "they are taken and acknowledged")
+    check_equal(a("recall", old[0]["id"], "--reason", "x").code, OK, "one is recalled")
+    new, _ = indicators("new", 2)
+    a.publish_good(new, "TLP:GREEN", [b])
+    must(lambda: set(web.ids()) == {each["id"] for each in old[1:] + new}, 20, "and two more come")
+    position, value = Events(web, query={"subscription": "wire"}).next()
+    check_equal(value["withdrawn"], old[0]["id"], "a stream begins with the withdrawal")
+    check_equal(position.split(".")[0], taken.split(".")[0], "whose position is before the new objects")
+    web.connection.close()
+    first = json.loads(web("/feed.jsonl", {"subscription": "wire"}).body.splitlines()[0])
+    check_equal(first["position"], position, "as in the lines")
+    stream = Events(web, position, {"subscription": "wire"})
+    check_equal([stream.next()[1]["object"]["id"] for _ in new], [each["id"] for each in new], "the next stream brings them")
+    web.connection.close()
+
+
+@story
 def lists(place):
     """Firewalls pull lists; nothing is sent twice; what is recalled leaves them, and every other exit."""
     a, b = web_mesh(place, "agency.a", "agency.b")
