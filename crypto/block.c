@@ -40,6 +40,7 @@ struct block {
     size_t frame_count;
     size_t pending_at;
     uint16_t pending_count;
+    struct block_note pending_note;
     size_t item_count;
     uint8_t leaf_key[HASH_BYTES]; /* of a closed block */
     bool closed;
@@ -115,7 +116,8 @@ static size_t pending_bytes(const struct block *block) { return block->plain.siz
 
 /* Would the pending frame with `more` in it fit, however badly it compresses? */
 static bool pending_fits(const struct block *block, size_t more) {
-    return payload_fits(block->frame_count + 1, block->packed.size + ZSTD_compressBound(pending_bytes(block) + more));
+    return payload_fits(block->frame_count + 1, block->packed.size + ZSTD_compressBound(pending_bytes(block) + more) +
+                                                    block_note_bytes(block->pending_note));
 }
 
 /* Compresses what is pending into a frame. */
@@ -124,6 +126,7 @@ static enum err pending_flush(struct block *block) {
     size_t start = block->packed.size;
     struct bytes plain = bytes_of(block->plain.data + block->pending_at, pending_bytes(block));
     enum err error = block_frame_pack(block->codec, &block->packed, plain);
+    if (error == OK) error = block_note_put(&block->packed, block->pending_note);
     if (error != OK) return error;
     block->frames[block->frame_count++] = (struct frame_place){
         .packed_at = (uint32_t)start,
@@ -167,14 +170,20 @@ static enum err large_add(struct block *block, struct bytes item) {
     return block->item_count == 0 ? ERR_TOO_BIG : ERR_FULL;
 }
 
-enum err block_add(struct block *block, struct bytes item) {
+static bool note_same(const struct block_note *a, const struct block_note *b) {
+    return bytes_equal(bytes_of(a->data, a->size), bytes_of(b->data, b->size));
+}
+
+static enum err item_add(struct block *block, struct bytes item, const struct block_note *note) {
     assert(!block->closed);
     if (item.size > BLOCK_ITEM_BYTES_MAX) return ERR_TOO_BIG;
     size_t need = ITEM_HEAD_BYTES + item.size;
     if (block->item_count >= BLOCK_ITEMS_MAX || block->plain.size + need > BLOCK_PLAIN_BYTES_MAX) return ERR_FULL;
     enum err error = OK;
-    if (block->pending_count >= BLOCK_FRAME_ITEMS || pending_bytes(block) + need > BLOCK_FRAME_PLAIN_BYTES)
+    if (block->pending_count >= BLOCK_FRAME_ITEMS || pending_bytes(block) + need > BLOCK_FRAME_PLAIN_BYTES ||
+        !note_same(note, &block->pending_note))
         error = pending_flush(block);
+    if (error == OK) block->pending_note = *note;
     /* Towards the end of the payload, real sizes in place of guessed ones make room, as long as frames stay worth their heads. */
     bool large = need > ITEM_LARGE_BYTES;
     if (error == OK && !pending_fits(block, need) && (large || block->pending_count >= BLOCK_FRAME_ITEMS / 2))
@@ -182,6 +191,16 @@ enum err block_add(struct block *block, struct bytes item) {
     if (error != OK) return error;
     if (pending_fits(block, need)) return pending_append(block, item);
     return large ? large_add(block, item) : ERR_FULL;
+}
+
+enum err block_add(struct block *block, struct bytes item) {
+    static const struct block_note none;
+    return item_add(block, item, &none);
+}
+
+enum err block_add_noted(struct block *block, struct bytes item, struct block_note note) {
+    const enum err error = item_add(block, item, &note);
+    return error == ERR_TOO_BIG && note.size > 0 ? block_add(block, item) : error;
 }
 
 void block_key(uint8_t out[static 32], const uint8_t epoch_secret[static EPOCH_SECRET_BYTES], uint32_t index) {

@@ -28,6 +28,13 @@ struct block_frame {
     uint16_t item_count;
 };
 
+/* What a writer says of all items of a frame. It follows the frame in a form that zstd skips, so a reader need not know of it. */
+#define BLOCK_NOTE_BYTES_MAX 47
+struct block_note {
+    uint8_t size; /* 0: none */
+    uint8_t data[BLOCK_NOTE_BYTES_MAX];
+};
+
 /* The sealed payload's public facts, signed in the BLOCK entry's body. */
 struct block_seal {
     uint8_t payload_hash[HASH_BYTES]; /* hash_of("comity-payload", payload) */
@@ -45,6 +52,8 @@ void block_reset(struct block *block);
 /* Appends one item. ERR_TOO_BIG: this item alone can never fit. ERR_FULL: seal this block first and add it to the next one.
    (The estimate is on packed sizes: block_seal of what was accepted always fits.) */
 enum err block_add(struct block *block, struct bytes item) MUST_USE;
+/* The same, into a frame with this note. An item that fits only without its note goes without it. */
+enum err block_add_noted(struct block *block, struct bytes item, struct block_note note) MUST_USE;
 size_t block_item_count(const struct block *block);
 
 /* Closes the last frame, seals and appends the payload to `payload`. The block then holds its frames for reading. */
@@ -92,5 +101,10 @@ size_t block_size_class(size_t bytes);
 
 /* Pack one run of items into a frame outside a block (the store repacks pages after a recall). Appends to `packed`. */
 enum err block_frame_pack(struct block_codec *codec, struct buf *packed, struct bytes plain) MUST_USE;
+/* Appends the note to a frame that was just packed. It takes block_note_bytes. */
+enum err block_note_put(struct buf *packed, struct block_note note) MUST_USE;
+size_t block_note_bytes(struct block_note note);
+/* The note of a packed frame; none if it has none, or one that is too long. */
+struct block_note block_note_of(struct bytes packed);
 
 #endif

@@ -23,6 +23,7 @@ static const struct manner {
 #define MANNERS (sizeof manners / sizeof *manners)
 
 #define SKIPPABLE_MAGIC      0x184D2A50u
+#define NOTE_MAGIC           (SKIPPABLE_MAGIC + 1)
 #define SKIPPABLE_HEAD_BYTES 8
 
 struct block_codec {
@@ -70,6 +71,37 @@ void block_codec_free(struct block_codec *codec) {
     free(codec);
 }
 
+/* zstd's own fields are little-endian. */
+static void skippable_head(uint8_t out[static SKIPPABLE_HEAD_BYTES], uint32_t magic, size_t bytes) {
+    const uint32_t head[2] = {magic, (uint32_t)bytes};
+    for (size_t i = 0; i < SKIPPABLE_HEAD_BYTES; i++) out[i] = (uint8_t)(head[i / 4] >> 8 * (i % 4));
+}
+
+size_t block_note_bytes(struct block_note note) { return note.size > 0 ? SKIPPABLE_HEAD_BYTES + (size_t)note.size : 0; }
+
+enum err block_note_put(struct buf *packed, struct block_note note) {
+    if (note.size == 0) return OK;
+    uint8_t *at = buf_grow(packed, block_note_bytes(note));
+    if (at == NULL) return buf_result(packed);
+    skippable_head(at, NOTE_MAGIC, note.size);
+    memcpy(at + SKIPPABLE_HEAD_BYTES, note.data, note.size);
+    return OK;
+}
+
+struct block_note block_note_of(struct bytes packed) {
+    struct block_note note = {0};
+    uint8_t head[SKIPPABLE_HEAD_BYTES];
+    size_t size;
+    while (packed.size > 0 && !ZSTD_isError(size = ZSTD_findFrameCompressedSize(packed.data, packed.size)) && size < packed.size)
+        packed = bytes_of(packed.data + size, packed.size - size);
+    if (packed.size <= sizeof head || packed.size > sizeof head + sizeof note.data) return note;
+    skippable_head(head, NOTE_MAGIC, packed.size - sizeof head);
+    if (memcmp(packed.data, head, sizeof head) != 0) return note;
+    note.size = (uint8_t)(packed.size - sizeof head);
+    memcpy(note.data, packed.data + sizeof head, note.size);
+    return note;
+}
+
 /* Brings a frame that shrank too well up to the ratio that readers accept, with a frame that zstd skips. */
 static enum err ratio_pad(struct buf *packed, size_t packed_bytes, size_t plain_bytes) {
     size_t least = (plain_bytes + BLOCK_RATIO_MAX - 1) / BLOCK_RATIO_MAX;
@@ -77,10 +109,8 @@ static enum err ratio_pad(struct buf *packed, size_t packed_bytes, size_t plain_
     size_t padding = least - packed_bytes > SKIPPABLE_HEAD_BYTES ? least - packed_bytes : SKIPPABLE_HEAD_BYTES;
     uint8_t *at = buf_grow(packed, padding);
     if (at == NULL) return buf_result(packed);
-    /* zstd's own fields are little-endian. */
-    uint32_t head[2] = {SKIPPABLE_MAGIC, (uint32_t)(padding - SKIPPABLE_HEAD_BYTES)};
     memset(at, 0, padding);
-    for (size_t i = 0; i < SKIPPABLE_HEAD_BYTES; i++) at[i] = (uint8_t)(head[i / 4] >> 8 * (i % 4));
+    skippable_head(at, SKIPPABLE_MAGIC, padding - SKIPPABLE_HEAD_BYTES);
     return OK;
 }
 

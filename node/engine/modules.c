@@ -28,6 +28,7 @@
 #include "node/engine/sharing/lapses.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/queued.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
@@ -538,4 +539,4 @@ static const struct message_type messages[] = {
     {0},
 };
 
-const struct modules engine_modules = {list, messages, leaving_judge};
+const struct modules engine_modules = {list, messages, leaving_judge, ranks_of_statement};

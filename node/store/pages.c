@@ -85,6 +85,7 @@ static enum err head_read(struct page_head *out, struct bytes key, struct bytes 
     if (key.size != PAGES_KEY_BYTES || layout_read(out, head_layout(), &cursor) != OK) return ERR_CORRUPT;
     out->cursor = get_be64(key.data) - out->item_count + 1;
     out->arrived_ms = out->added_us / 1000;
+    out->rank = (struct rank){0};
     return out->item_count > 0 && out->cursor < UINT64_MAX - out->item_count ? OK : ERR_CORRUPT;
 }
 
@@ -112,6 +113,7 @@ enum err pages_seal_plain(struct pages *pages, rocksdb_writebatch_t *batch, stru
                           const struct page_head *head, struct bytes plain) {
     struct buf packed = {0};
     enum err error = block_frame_pack(pages->codec, &packed, plain);
+    if (error == OK) error = block_note_put(&packed, rank_note(head->rank));
     if (error == OK) error = pages_seal(pages, batch, carried, head, bytes_of_buf(&packed));
     buf_free(&packed);
     return error;
@@ -132,7 +134,7 @@ void pages_forget(struct pages *pages) {
 
 void pages_random(struct pages *pages, uint8_t *out, size_t bytes) { random_bytes(&pages->random, out, bytes); }
 
-static enum err unseal(struct pages *pages, const struct page_head *head, struct bytes key, struct bytes value, struct buf *plain) {
+static enum err unseal(struct pages *pages, struct page_head *head, struct bytes key, struct bytes value, struct buf *plain) {
     const uint8_t *secret;
     if (value.size < PAGES_OVERHEAD_BYTES) return ERR_CORRUPT;
     enum err error = buckets_key(pages->buckets, head->bucket, &secret);
@@ -148,6 +150,7 @@ static enum err unseal(struct pages *pages, const struct page_head *head, struct
     if (crypto_aead_xchacha20poly1305_ietf_decrypt(packed, NULL, NULL, nonce + 24, value.size - PAGES_HEAD_BYTES - 24, ad,
                                                    sizeof ad, nonce, secret) != 0)
         return rocks_record_checked(pages->rocks, ROCKS_PAGES, ERR_CORRUPT);
+    head->rank = rank_of_note(block_note_of(bytes_of(packed, packed_bytes)));
     error = block_frame_unpack(pages->codec, plain, bytes_of(packed, packed_bytes), head->plain_bytes);
     return error == OK || error == ERR_MEMORY ? error : ERR_CORRUPT;
 }
@@ -184,9 +187,9 @@ static enum err page_load(struct pages *pages, rocksdb_iterator_t *iterator, con
     const char *key = rocksdb_iter_key(iterator, &key_bytes);
     const char *value = rocksdb_iter_value(iterator, &value_bytes);
     struct slot *slot = slot_oldest(pages);
-    enum err error = unseal(pages, head, bytes_of(key, key_bytes), bytes_of(value, value_bytes), &slot->plain);
+    enum err error = unseal(pages, &out->head, bytes_of(key, key_bytes), bytes_of(value, value_bytes), &slot->plain);
     if (error != OK) return error;
-    slot->head = *head;
+    slot->head = out->head;
     slot_give(pages, slot, out);
     return OK;
 }

@@ -44,6 +44,7 @@ struct salvage_block {
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t time_ms, expires_ms;
     struct bytes items[BLOCK_ITEMS_MAX];
+    struct rank ranks[BLOCK_ITEMS_MAX];
 };
 enum salvage_answer {
     SALVAGE_HERE,  /* these are its items */

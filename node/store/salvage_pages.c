@@ -56,6 +56,10 @@ static enum err page_make(struct salvage *salvage, struct store *store, const st
     struct buf plain = {0};
     uint64_t items = 0;
     for (; *at < end && plain.size < PAGE_BYTES && head.item_count < BLOCK_FRAME_ITEMS; (*at)++, head.item_count++) {
+        if (block->items[*at].size > 0) {
+            if (items > 0 && !rank_same(&head.rank, &block->ranks[*at])) break;
+            head.rank = block->ranks[*at];
+        }
         buf_put_u32(&plain, (uint32_t)block->items[*at].size);
         buf_put(&plain, block->items[*at]);
         items += block->items[*at].size > 0;

@@ -26,6 +26,7 @@
 #include "gossip/records/disclosure.h"
 #include "gossip/records/entry.h"
 #include "gossip/records/item.h"
+#include "gossip/records/rank.h"
 #include "node/base/histogram.h"
 
 #define STORE_TABLE_TERMS        (512 * 1024) /* 12 MB in memory, twice that while one is written; 13 MB as a file */
@@ -102,6 +103,7 @@ struct page_head {
                           rises: no two items have the same. 0 when written: arrived_ms */
     uint64_t expires_ms;
     uint32_t bucket; /* retention bucket: set by the store from expires_ms */
+    struct rank rank; /* if its items were published before. It is sealed with them, so store_page_head does not give it */
 };
 
 /* Adds a page: seals `packed` (a block frame, not compressed again). Its items' terms follow through store_batch_terms, in the same

@@ -61,6 +61,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     if (reader == NULL) reader = block_new(codec);
     assert(codec != NULL && block != NULL && reader != NULL);
     container_open(block, bytes_of(data, size));
+    assert(block_note_of(bytes_of(data, size)).size <= BLOCK_NOTE_BYTES_MAX);
     hash_of(seal.payload_hash, "comity-payload", bytes_of(data, size), bytes_of(NULL, 0));
     enum err error = block_open(block, bytes_of(data, size), &seal, epoch_secret, 0);
     assert(error != OK);

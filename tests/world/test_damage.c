@@ -2,6 +2,7 @@
 /* Damage to a node's files: no answer is silently wrong, and the manual's steps bring every object back. */
 #include "node/base/dir.h"
 #include "node/base/folder.h"
+#include "node/engine/runtime/runtime.h"
 #include "node/store/manifest.h"
 #include "tests/world/parts.h"
 
@@ -271,6 +272,45 @@ static void test_pages_from_payloads(void **state) {
     world_close(world);
 }
 
+/* The sum of the numbers of the blocks in which the node's copies were first published. */
+static uint64_t ranks_sum(struct world *world, size_t node, size_t *copies) {
+    struct page page;
+    uint64_t sum = 0;
+    *copies = 0;
+    for (uint64_t at = 1; store_page_from(world->nodes[node].engine->store, at, &page) == OK;) {
+        struct bytes item;
+        for (struct cursor walk = cursor_of(page.plain); page.head.rank.seq != 0 && block_frame_next(&walk, &item);) {
+            *copies += item.size > 0;
+            sum += item.size > 0 ? page.head.rank.seq : 0;
+        }
+        at = page.head.cursor + page.head.item_count;
+    }
+    return sum;
+}
+
+static void test_copies_keep_their_ranks(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 46);
+    size_t copies;
+    world_run(world, MINUTE);
+    list_publish(world, B, "first", "c");
+    list_publish(world, B, "second", "c");
+    list_publish(world, B, "first", "a,c");
+    list_publish(world, B, "second", "a,c");
+    world_must(world, B, "recall %s --reason mistake", world_id(world, B, "first7.example"));
+    world_run(world, 2 * MINUTE);
+    restart(world);
+    const uint64_t sum = ranks_sum(world, A, &copies);
+    assert_int_equal(copies, 2 * LISTED - 1);
+    world_stop(world, A);
+    table_spoil(world, "pages", MISSING);
+    world_must(world, A, "rebuild --quiet");
+    world_start(world, A);
+    assert_int_equal(ranks_sum(world, A, &copies), sum);
+    assert_int_equal(copies, 2 * LISTED - 1);
+    world_close(world);
+}
+
 /* A sound table under another's name, as a file system's repair or a copy by hand leaves it, is a lost one. */
 static void test_another_table(void **state) {
     (void)state;
@@ -406,7 +446,7 @@ int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
         world_test(test_pages_from_payloads), world_test(test_erasure_waits),        world_test(test_no_second_history),
         world_test(test_scrub_by_itself),     world_test(test_backups_are_verified), world_test(test_cards_and_keys),
-        world_test(test_another_table),       world_test(test_each_file_each_way),
+        world_test(test_another_table),       world_test(test_each_file_each_way),   world_test(test_copies_keep_their_ranks),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -42,11 +42,15 @@ static bool items_take(struct rebuild_source *source, struct salvage_block *out,
     if (!own && !row_get(source, META_ALIAS, out->node_id, seq)) return false;
     struct cursor alias = cursor_of(bytes_of_buf(&source->row));
     if (!own && cursor_u64(&alias) != out->seq) return false;
-    for (size_t i = 0; i < block_frame_count(source->block); i++)
+    for (size_t i = 0; i < block_frame_count(source->block); i++) {
+        const struct rank rank = rank_of_note(block_note_of(block_frame_at(source->block, i).packed));
         for (struct cursor items = cursor_of(block_frame_plain(source->block, i)); block_frame_next(&items, &item); index++) {
             const uint32_t place = own ? index : index > 0 && alias.left >= 2 ? cursor_u16(&alias) : UINT32_MAX;
-            if (place < out->count) out->items[place] = item;
+            if (place >= out->count) continue;
+            out->items[place] = item;
+            out->ranks[place] = rank;
         }
+    }
     return true;
 }
 

@@ -129,6 +129,7 @@ enum err reader_pages(struct engine *engine, struct store_batch *batch, const st
         page.item_count = frame.item_count;
         page.added_us = added_at(engine, head->arrived_ms, frame.item_count);
         page.plain_bytes = frame.plain_bytes;
+        page.rank = rank_of_note(block_note_of(frame.packed));
         enum err err = store_batch_page(batch, &page, frame.packed);
         if (err != OK) return err;
         uint64_t over_ms = frame_terms(engine, batch, &page, block_frame_plain(block, i));

@@ -112,11 +112,6 @@ const struct addressed *address_of(struct engine *engine, const uint8_t node_id[
     return slot;
 }
 
-bool address_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
-    uint8_t key[KEY_BYTES];
-    return memory_get(engine, FACT_ADDRESS, key_of(key, node_id, seq), NULL) == OK;
-}
-
 bool address_retired(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
     return node && node->revoked;

@@ -51,8 +51,6 @@ void addresses_free(struct engine *engine);
 void address_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
 /* Valid until the next call. What cannot be read counts as not known. */
 const struct addressed *address_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
-/* `has_address` alone. It leaves the results of address_of valid. */
-bool address_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 enum address_effect address_effect(const struct address *address, uint32_t index);
 /* Was the block kept from this member, as during a suspension? One that has joined again since is a new member. */
 bool address_refused(const struct address *address, const struct roster_member *member);

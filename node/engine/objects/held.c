@@ -1,8 +1,7 @@
 #include "node/engine/objects/held.h"
 
-#include "node/engine/memory/address.h"
-#include "node/engine/memory/copied.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/owed.h"
@@ -69,6 +68,7 @@ static enum err version_read(struct engine *engine, struct held_version *out, st
     out->grouped = object->marks.size > 0 && marks_decode(&marks, object->marks) == OK && marks.group.size == HASH_BYTES;
     if (out->grouped) memcpy(out->group_id, marks.group.data, HASH_BYTES);
     out->version = object_version(engine, &head, cursor, object, passed_on ? &facts : NULL);
+    out->rank = ranks_stated(&head, passed_on ? &facts : NULL);
     return OK;
 }
 
@@ -139,42 +139,18 @@ static bool is_crossed_twin(struct engine *engine, const struct held_slot *slot,
     return false;
 }
 
-/* A version that has come in a replacement keeps the rank of its first block. If that was a sibling's copy for a partner, its
-   place says nothing, and it ranks last. Rank matters only between those with the last `modified`, which end the list. */
-static void ranks_restore(struct engine *engine, struct version *versions, size_t count) {
+/* Puts each version where it was first published. That matters only between those with the last `modified`, which end the list. */
+static void ranks_restore(struct engine *engine, const struct held_slot *slot, const size_t *places, struct version *versions,
+                          size_t count) {
     if (count < 2 || versions[count - 2].modified_ms != versions[count - 1].modified_ms) return;
     for (size_t i = count; i-- > 0 && versions[i].modified_ms == versions[count - 1].modified_ms;) {
         struct version *version = &versions[i];
-        const uint64_t first = recall_first_block(engine, version->node_id, version->seq, &version->index);
-        if (first != version->seq) version->written_ms = object_written_ms(engine, version->node_id, first, version->written_ms);
-        const bool copy = first != version->seq && !version->passed_on && copied_block(engine, version->node_id, first);
-        if (copy) version->written_ms = 0;
-        version->seq = copy ? 0 : first;
-    }
-}
-
-/* Nothing tells whether a share is of a copy. A sibling's publication has an address, unless that was lost with its node. */
-static bool may_be_copy(struct engine *engine, const struct version *version) {
-    const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), version->node_id);
-    if (version->passed_on) return true;
-    if (!node || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) return false;
-    return !address_known(engine, node->id, version->seq);
-}
-
-/* A node publishes each form once. So an item that also stands earlier in the same log is a copy, and takes that rank. */
-static void copies_rank(struct engine *engine, const struct held_slot *slot, const size_t *places, struct version *versions,
-                        size_t count) {
-    size_t first = count;
-    while (first > 0 && versions[first - 1].modified_ms == versions[count - 1].modified_ms) first--;
-    for (size_t i = first; i < count; i++) {
-        const bool passed_on = versions[i].passed_on;
-        if (count - first < 2 || versions[i].seq == 0 || !may_be_copy(engine, &versions[i])) continue;
-        for (size_t k = first; k < count; k++) {
-            if (slot->list[places[k]].form != slot->list[places[i]].form || versions[k].seq >= versions[i].seq) continue;
-            if (memcmp(versions[k].node_id, versions[i].node_id, NODE_ID_BYTES) != 0) continue;
-            versions[i] = versions[k];
-            versions[i].passed_on = passed_on;
-        }
+        struct rank rank = slot->list[places[i]].rank;
+        if (rank.seq == 0) rank = ranks_unstated(engine, version->node_id, version->seq, &version->index);
+        if (rank.seq == 0) continue;
+        memcpy(version->node_id, rank.node_id, NODE_ID_BYTES);
+        version->seq = rank.seq;
+        version->written_ms = rank.written_ms;
     }
 }
 
@@ -194,8 +170,7 @@ static void author_judge(struct engine *engine, struct held_slot *slot, struct b
         versions[count] = held->version;
         count += held->shown && !is_crossed_twin(engine, slot, held);
     }
-    ranks_restore(engine, versions, count);
-    copies_rank(engine, slot, places, versions, count);
+    ranks_restore(engine, slot, places, versions, count);
     const size_t current = standing_current((struct ends){0}, versions, count); /* none of them has ended */
     if (current < count) slot->list[places[current]].current = true;
     free(versions);

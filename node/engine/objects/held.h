@@ -13,6 +13,7 @@
 
 struct held_version {
     struct version version;
+    struct rank rank; /* as its page states it (ranks.h) */
     uint64_t cursor;
     uint64_t form; /* a hash of the item, with its label and marks */
     uint8_t author[AGENCY_ID_BYTES];

@@ -3,6 +3,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/owed.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -65,8 +66,10 @@ struct version object_version(struct engine *engine, const struct page_head *hea
     memcpy(version.node_id, share ? share->object.entry.node_id : head->node_id, NODE_ID_BYTES);
     version.seq = share ? share->object.entry.seq : head->seq;
     version.index = share ? share->item_index : head->item_first + (uint32_t)(cursor - head->cursor);
-    version.written_ms =
-        share ? share->object.entry.time_ms : object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
+    const struct rank rank = ranks_stated(head, share);
+    version.written_ms = rank.seq != 0 ? rank.written_ms
+                         : share       ? share->object.entry.time_ms
+                                       : object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
     return version;
 }
 

@@ -10,7 +10,7 @@
 /* One version of an object, as one node published it. */
 struct version {
     uint64_t modified_ms;
-    uint64_t written_ms;            /* the date of its block, by the clock of the node that signed it; END_ALL: none yet */
+    uint64_t written_ms;            /* the date of its first block (ranks.h), by its signer's clock; END_ALL: none yet */
     uint8_t node_id[NODE_ID_BYTES]; /* that node */
     uint64_t seq;                   /* its block in that node's log */
     uint32_t index;                 /* its place in the block */

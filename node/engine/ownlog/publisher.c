@@ -335,7 +335,8 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
     struct builder *builder = &publication->builders[carriage];
     enum err err = ERR_FULL;
     const size_t hashes = ledger_values_count(item);
-    if (builder->block && builder->hashes + hashes <= LEDGER_VALUES_MAX) err = block_add(builder->block, encoded);
+    const struct block_note note = rank_note(publication->rank);
+    if (builder->block && builder->hashes + hashes <= LEDGER_VALUES_MAX) err = block_add_noted(builder->block, encoded, note);
     if (err == ERR_FULL) {
         if (builder->block && block_item_count(builder->block) > 0) {
             err = block_draft(engine, publication, carriage);
@@ -347,7 +348,7 @@ enum err publisher_block_put(struct engine *engine, struct publication *publicat
         builder->cause = (struct ledger_basis){0};
         memcpy(builder->cause.by, publication->user.by, sizeof builder->cause.by);
         builder->cause.uid = publication->user.uid;
-        err = block_add(builder->block, encoded);
+        err = block_add_noted(builder->block, encoded, note);
         if (err != OK) publisher_block_give(engine, builder->block), builder->block = NULL;
     }
     uint64_t end_ms = lifetime_end_ms(item), until = end_ms ? end_ms : UINT64_MAX;
@@ -372,6 +373,7 @@ enum err publisher_statement(struct engine *engine, struct publication *publicat
     struct item item;
     enum err err = room_if(engine, 2, publisher_signs);
     if (err != OK || item_decode(&item, encoded) != OK || publisher_known(engine, publication, &item, 0, NULL)) return err;
+    publication->rank = engine->modules->rank(engine, &item);
     err = publisher_block_put(engine, publication, carriage, &item, encoded);
     if (err == OK) ledger_basis_add(&publication->builders[carriage].cause, NULL, "statement");
     if (err == OK) ledger_basis_join(&publication->builders[carriage].cause, cause);

@@ -9,6 +9,7 @@
 #include "gossip/core/author.h"
 #include "gossip/policy/policy.h"
 #include "gossip/records/list_id.h"
+#include "gossip/records/rank.h"
 #include "node/access/tokens.h"
 #include "node/control/scope.h"
 #include "node/engine/runtime/principal.h"
@@ -162,6 +163,7 @@ struct publication {
     struct audience audience;
     unsigned needs;          /* the kinds of keys (ML-KEM, pre-shared) that must protect the publication's blocks */
     struct sender user;      /* the user who publishes; unset if the node itself publishes items again that were approved before */
+    struct rank rank;        /* of the current item, if that was published before */
     struct bytes references; /* the current item's references to other objects, as the client extracted them */
     struct bytes answers;    /* the operator's decisions on the item's unknown markings, for the ledger; empty: none were needed */
     /* the operator's decisions on unknown markings that were last written to the ledger as a separate row, so that they are not

@@ -5,6 +5,7 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/queued.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
@@ -281,7 +282,9 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
     if (object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
     const struct item_place original = recall_first_place(engine, item_place_of(&page.head, cursor));
-    err = list_choose(engine, &page.head);
+    sending->publication.rank = ranks_of_page(engine, &page.head);
+    err = store_read_since(engine->store, reads);
+    if (err == OK) err = list_choose(engine, &page.head);
     if (err == OK) err = readers_choose(engine);
     if (err == ERR_NOT_FOUND) return OK;
     if (err == OK) err = items_copy(engine, &sending->publication, encoded, &original, &verdict);
@@ -380,7 +383,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
-    /* Of two versions with one date, the copy that is sealed last would count. And a member that is removed while its history is
+    /* Of two versions with one date, release 0.3.0 takes the copy that is sealed last. And a member that is removed while its history is
        on the way might get the older one alone. */
     const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || successors_stand_in(engine, &item, later));
     const bool one_only = replaced || (later.newest != 0 && (sending->flags & (OWED_HISTORY | OWED_EARLIER)));

@@ -16,7 +16,6 @@
 #include "node/store/keys.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/objects/holders.h"
-#include "node/engine/ownlog/owed.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -60,19 +59,6 @@ static bool is_here(const struct engine *engine, const uint8_t *node_id) {
 
 enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 
-/* Is it a copy that this node sealed before it heard that the original had ended? Its readers take it for a return. A list's value
-   stays while any list has it: the recall of one version would hide the earlier ones. */
-static bool is_late_copy(struct engine *engine, const struct held_versions *all, struct ends ends,
-                         const struct held_version *copy) {
-    const struct end *end = standing_removal(ends, &(struct version){.modified_ms = copy->version.modified_ms}, false);
-    if (!end || all->err != OK || !owed_is_copy(engine, copy->cursor)) return false;
-    for (const struct held_version *each = all->list; each < all->list + all->count; each++) {
-        if (!each->shown || memcmp(each->author, copy->author, AGENCY_ID_BYTES) != 0) continue;
-        if (end->kind == END_LEFT || (each->form == copy->form && each->cursor < copy->cursor)) return false;
-    }
-    return true;
-}
-
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
    left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. Sets all->err if
    that is not known. */
@@ -84,8 +70,7 @@ static enum fate fate_of(struct engine *engine, const struct ending_job *job, co
     const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
     const struct end *end = standing_removal(ends, &held->version, by_author);
     if (ends.err != OK) all->err = ends.err;
-    if (!end && ending_orphaned(engine, held->node_id, held->seq, ends, &held->version)) return FATE_GOES;
-    if (!end) return is_late_copy(engine, all, ends, held) ? FATE_GOES : FATE_STAYS;
+    if (!end) return ending_orphaned(engine, held->node_id, held->seq, ends, &held->version) ? FATE_GOES : FATE_STAYS;
     if (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq)) return FATE_STAYS;
     const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
     return listed && !lost_recall_of(engine, held->node_id) ? FATE_HIDDEN : FATE_GOES;

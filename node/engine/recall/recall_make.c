@@ -3,6 +3,7 @@
 #include "gossip/statements/share.h"
 #include "node/base/ids.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/ownlog/exclusion.h"
@@ -72,9 +73,17 @@ static int item_compare(const void *a, const void *b) {
 struct recall_stay {
     uint32_t index; /* in the block */
     struct bytes encoded;
+    uint8_t node_id[NODE_ID_BYTES]; /* the rank that its page states */
+    uint64_t seq, written_ms;
 };
 SCHEMA_FOR(recall_stay);
-SCHEMA(recall_stay, UINT(index), BIN(encoded));
+SCHEMA(recall_stay, UINT(index), BIN(encoded), FIXED(node_id), UINT(seq), UINT(written_ms));
+
+static struct rank rank_of(const struct recall_stay *stay) {
+    struct rank rank = {.seq = stay->seq, .written_ms = stay->written_ms};
+    memcpy(rank.node_id, stay->node_id, NODE_ID_BYTES);
+    return rank;
+}
 
 struct making {
     struct engine *engine;
@@ -237,7 +246,9 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
     making->outdated = making->outdated || successors_outdate_share(making->engine, &item);
     ledger_basis_add(&making->cause, &item, NULL);
     asked_note(making, &item);
-    recall_stay_write(&making->stays, &(struct recall_stay){index, encoded});
+    struct recall_stay stay = {.index = index, .encoded = encoded, .seq = head->rank.seq, .written_ms = head->rank.written_ms};
+    memcpy(stay.node_id, head->rank.node_id, NODE_ID_BYTES);
+    recall_stay_write(&making->stays, &stay);
 }
 
 /* Converts an index in the holder to an index in the block. The map of a replacement is in ascending order. */
@@ -297,7 +308,8 @@ static enum err block_fill(struct making *making, struct block *block, size_t *f
     struct recall_stay stay;
     while (err == OK && walk.cursor.left > 0) {
         *full = making->stays.size - walk.cursor.left;
-        err = schema_next(&stay, recall_stay_schema(), &walk) ? block_add(block, stay.encoded) : ERR_FORMAT;
+        err = schema_next(&stay, recall_stay_schema(), &walk) ? OK : ERR_FORMAT;
+        if (err == OK) err = block_add_noted(block, stay.encoded, rank_note(rank_of(&stay)));
     }
     buf_free(&notice);
     return err;
@@ -341,7 +353,11 @@ static enum err rest_put(struct making *making, struct publication *publication,
     struct pack_reader walk = pack_reader_of(rest);
     struct recall_stay stay;
     enum err err = OK;
+    if (rest.size == 0) return OK;
+    /* No RECALL leads from these blocks to the first one. */
+    const struct rank first = ranks_unstated(making->engine, making->engine->node_id, place->holder, NULL);
     while (err == OK && schema_next(&stay, recall_stay_schema(), &walk)) {
+        publication->rank = stay.seq != 0 ? rank_of(&stay) : first;
         uint64_t before = place->cursor + (place->own ? stay.index : place->map[stay.index - 1]);
         err = publisher_put(making->engine, publication, stay.encoded, making->body.carriage, before);
     }

@@ -107,18 +107,15 @@ void successors_restate(struct engine *engine, struct store_batch *batch, const 
     if (!current || !current->current) return;
     for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= oldest_ms;) {
         const struct held_version *own = &held.list[i];
-        const bool same_date = own->version.modified_ms == item->modified_ms;
-        if (memcmp(own->version.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !holders_own(engine, own)) continue;
-        if (own->version.modified_ms > item->modified_ms || own->form == current->form) continue;
-        if (same_date && !owed_is_copy(engine, own->cursor)) continue;
-        if (!same_date) oldest_ms = own->version.modified_ms;
+        if (memcmp(own->node_id, engine->node_id, NODE_ID_BYTES) != 0 || !holders_own(engine, own)) continue;
+        if (own->version.modified_ms >= item->modified_ms) continue;
+        oldest_ms = own->version.modified_ms;
         const uint64_t block = sealed_again(engine, own, current->version.written_ms);
-        for (size_t index = same_date; block != 0 && index < gossip_agency_count(engine->gossip); index++) {
+        for (size_t index = 0; block != 0 && index < gossip_agency_count(engine->gossip); index++) {
             const struct agency *agency = gossip_agency(engine->gossip, index);
             if (!sealed_to(engine, own->node_id, block, agency) || !went_to(engine, held, current, agency)) continue;
             const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
-            owed_add(engine, batch, agency->id, (same_date ? OWED_ANEW : 0) | named, bytes_of(NULL, 0),
-                     &(struct span){cursor, cursor + 1}, 1);
+            owed_add(engine, batch, agency->id, named, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
         }
     }
 }

@@ -9,7 +9,7 @@ struct successors {
     uint64_t newest; /* the cursor of the agency's newest version; 0: that is the item itself */
     /* The newest version takes something back: it is revoked, has other values, or has a stricter label or marks. */
     bool restricts;
-    bool same_date; /* it has the item's `modified`, so readers take whichever of the two arrives last */
+    bool same_date; /* it has the item's `modified`, so release 0.3.0 takes whichever of the two arrives last */
     uint64_t read;  /* the cursor of the newest later version that was sealed to the asked agency; 0: there is none */
 };
 
@@ -21,8 +21,7 @@ bool successors_restricts(const struct item *earlier, const struct item *later);
 struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency);
 
 /* Call for a sibling's stored item. This node may have sealed an earlier version again before it heard of the item and its readers.
-   A node that was added meanwhile then has only that, and readers take a copy with the item's date for the later one. So the item
-   is queued for the agencies that were sent both. */
+   A node that was added meanwhile then has only that. So the item is queued for the agencies that were sent both. */
 void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor);
 
 /* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could

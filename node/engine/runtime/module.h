@@ -5,6 +5,7 @@
 #define NODE_MODULE_H
 
 #include "crypto/bytes.h"
+#include "gossip/records/rank.h"
 
 struct client;
 struct engine;
@@ -96,6 +97,7 @@ struct modules {
     const struct module *list;
     const struct message_type *messages;
     statement_judge *judge;
+    struct rank (*rank)(struct engine *engine, const struct item *statement); /* of the object that it carries */
 };
 
 /* Assigns each module's state its index in struct states, and allocates the state, zeroed. */

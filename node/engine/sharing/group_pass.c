@@ -9,7 +9,7 @@
 #include "node/engine/policy/lifetime.h"
 #include "gossip/records/recall.h"
 #include "node/engine/objects/held.h"
-#include "node/engine/objects/recall_rows.h"
+#include "node/engine/objects/ranks.h"
 #include "node/store/read_failures.h"
 
 #include <stdlib.h>
@@ -80,8 +80,8 @@ static uint64_t written_by(const struct engine *engine, uint64_t written_ms) {
 /* Dates the object by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     const struct sharing *sharing = &passing->sharing;
-    const uint64_t cursor = view->cursor, block = recall_first_block(passing->engine, view->head.node_id, view->head.seq, NULL);
-    const uint64_t written_ms = object_written_ms(passing->engine, view->head.node_id, block, view->head.arrived_ms);
+    const struct rank rank = ranks_of_page(passing->engine, &view->head);
+    const uint64_t cursor = view->cursor, written_ms = rank.seq != 0 ? rank.written_ms : view->head.arrived_ms;
     const struct held_versions held = held_rivals(passing->engine, sharing->item.id);
     struct page_head head;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)

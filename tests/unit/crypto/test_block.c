@@ -228,6 +228,60 @@ static void test_too_big(void **state) {
     post_store_free(kept);
 }
 
+static struct block_note note_of(uint8_t number) { return (struct block_note){number % (BLOCK_NOTE_BYTES_MAX + 1), {number}}; }
+
+/* Each item begins with the number of its note. Items of zeros get padding between their frame and its note. */
+static void notes_fill(size_t item_bytes, bool noise, size_t run) {
+    struct block *block = block_new(codec), *reader = block_new(codec);
+    uint8_t *item = calloc(1, item_bytes);
+    struct buf payload = {0};
+    struct block_seal seal;
+    struct bytes each;
+    assert_non_null(item);
+    do {
+        if (noise) random_bytes(&stream, item, item_bytes);
+        item[0] = (uint8_t)(block_item_count(block) / run);
+    } while (block_add_noted(block, bytes_of(item, item_bytes), note_of(item[0])) == OK);
+    assert_true(block_item_count(block) > run);
+    assert_int_equal(block_close(block, &payload, &seal, epoch_secret, 7, &stream), OK);
+    assert_int_equal(block_open(reader, bytes_of_buf(&payload), &seal, epoch_secret, 7), OK);
+    assert_int_equal(block_item_count(reader), block_item_count(block));
+    for (size_t i = 0; i < block_frame_count(reader); i++) {
+        const struct block_note note = block_note_of(block_frame_at(reader, i).packed);
+        for (struct cursor walk = cursor_of(block_frame_plain(reader, i)); block_frame_next(&walk, &each);) {
+            assert_int_equal(note.size, note_of(each.data[0]).size);
+            if (note.size > 0) assert_int_equal(note.data[0], each.data[0]);
+        }
+    }
+    free(item);
+    buf_free(&payload);
+    block_free(block);
+    block_free(reader);
+}
+
+static void test_notes(void **state) {
+    (void)state;
+    for (size_t bytes = 20; bytes < 60; bytes++) notes_fill(bytes, true, 1);
+    notes_fill(600, true, 40);
+    notes_fill(20000, true, 2);
+    notes_fill(30000, false, 2);
+}
+
+static void test_largest_item_goes_without_its_note(void **state) {
+    (void)state;
+    struct block *block = block_new(codec);
+    uint8_t *noise = malloc(BLOCK_PAYLOAD_BYTES_MAX);
+    size_t size = BLOCK_PAYLOAD_BYTES_MAX;
+    assert_non_null(noise);
+    random_bytes(&stream, noise, size);
+    while (block_add(block, bytes_of(noise, size)) == ERR_TOO_BIG) size--;
+    block_reset(block);
+    assert_int_equal(block_add_noted(block, bytes_of(noise, size), note_of(30)), OK);
+    assert_int_equal(block_note_of(block_frame_at(block, 0).packed).size, 0);
+    free(noise);
+    block_free(block);
+}
+
 static void sealed_example(struct buf *payload, struct block_seal *seal) {
     struct block *block = block_new(codec);
     struct buf item = {0};
@@ -367,9 +421,17 @@ static void test_frames(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_one),    cmocka_unit_test(test_items_max),    cmocka_unit_test(test_mixes),
-        cmocka_unit_test(test_ratio),  cmocka_unit_test(test_too_big),      cmocka_unit_test(test_refusals),
-        cmocka_unit_test(test_leaves), cmocka_unit_test(test_size_classes), cmocka_unit_test(test_frames),
+        cmocka_unit_test(test_one),
+        cmocka_unit_test(test_items_max),
+        cmocka_unit_test(test_mixes),
+        cmocka_unit_test(test_ratio),
+        cmocka_unit_test(test_too_big),
+        cmocka_unit_test(test_refusals),
+        cmocka_unit_test(test_leaves),
+        cmocka_unit_test(test_size_classes),
+        cmocka_unit_test(test_frames),
+        cmocka_unit_test(test_notes),
+        cmocka_unit_test(test_largest_item_goes_without_its_note),
     };
     if (sodium_init() < 0 || (codec = block_codec_new()) == NULL) return 1;
     fixture_random(&stream, 1);

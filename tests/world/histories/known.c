@@ -493,7 +493,7 @@ const struct known known_histories[] = {
     {"a node copies the earlier label before it knows the readers of the later one",
      "publish a1 o0 green b plain; settle; cut a2 a1; publish a2 o0 red b tied; days 76", CURED},
     {"a node that was cut off for months copies the earlier label",
-     "publish a1 o0 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days 76", OPEN},
+     "publish a1 o0 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days 76", CURED},
     {"a replacement brings an added node a version whose correction is still on its way",
      "publish a1 o01 amber bc plain; settle; correct a2 o0; stop a2; add b2 empty; settle; recall a1 o1 id", CURED},
     {"a second-hand reader is first heard of after the recall was complete, and its last receipt was dropped",
@@ -512,7 +512,10 @@ const struct known known_histories[] = {
      "70000; unpin c1 a; pin c1 a", CURED},
     {"such a copy is recalled, and hides the later label",
      "publish a1 o01 amber bc plain; resend a2 o0 all newest; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish"
-     " a1 o0 red bc tied; withdraw a1 o0; days 76", OPEN},
+     " a1 o0 red bc tied; withdraw a1 o0; days 76", CURED},
+    {"a late copy keeps its rank when its neighbour is recalled",
+     "publish a1 o01 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days "
+     "76; settle; recall a1 o1 id; settle; stop b1; start b1", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

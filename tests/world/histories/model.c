@@ -131,9 +131,6 @@ void model_publish(struct model *model, unsigned slot, unsigned number, const st
     EACH_AGENCY (reader) /* a revocation that the policy refuses in the outbox becomes a recall */
         if (version->how == HOW_REVOKED && version->claims[reader].unsure == EXEMPT_BARRED)
             EACH_AGENCY (agency) version->claims[agency].may_end = EXEMPT_BARRED;
-    EACH_AGENCY (agency) /* a new pin makes the node of the earlier form send it once more */
-        if (version->how == HOW_TIED && version->label < version[-1].label && version[-1].slot != slot)
-            version->outranked |= !model_informed(model, BIT(version[-1].slot), TOPIC_PIN(object->author, agency), object->author);
     for (struct version *older = object->versions; older < version; older++)
         EACH_AGENCY (agency) {
             struct claim *claim = &older->claims[agency];

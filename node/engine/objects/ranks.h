@@ -1,0 +1,22 @@
+/* ranks: a version counts from the block in which its author first published it, however it came here: as a copy, in a replacement
+   or in a share. Whoever seals an item again states that block (gossip/records/rank.h). Release 0.3.0 and earlier do not: their
+   replacements are followed back in the log, and their copies count as new. */
+#ifndef NODE_RANKS_H
+#define NODE_RANKS_H
+
+#include "gossip/statements/share.h"
+#include "node/store/store.h"
+
+struct engine;
+
+/* What the page says of its item's rank. `share`: the item is this share; null: it came from its author. */
+struct rank ranks_stated(const struct page_head *head, const struct share_facts *share);
+/* The rank of an item for which none is stated; none if its block's entry cannot be read. `index` follows the item to its first
+   block, and may be null. */
+struct rank ranks_unstated(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t *index);
+/* The rank of the items of a page that came from their author. Reads no page. */
+struct rank ranks_of_page(struct engine *engine, const struct page_head *head);
+/* The rank to state with a statement: that of a copy which it passes on. Reads pages. */
+struct rank ranks_of_statement(struct engine *engine, const struct item *statement);
+
+#endif
