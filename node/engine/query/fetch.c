@@ -33,6 +33,31 @@ void fetch_end(struct client *client) {
     *take = (struct fetch_state){0};
 }
 
+/* The subscription that the fetch uses; null: none, or it was removed meanwhile. */
+static struct subscription *through(struct engine *engine, const struct fetch_state *take) {
+    struct subscription *found = take->name[0] ? subscription_find(engine, bytes_of_text(take->name)) : NULL;
+    return found && found->number == take->number ? found : NULL;
+}
+
+/* The stored position also changes when a consumer fetches, not only when it acknowledges. */
+static void place_keep(struct engine *engine, const struct subscription *subscription) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) {
+        engine_fail(engine, "out of memory for a position");
+        return;
+    }
+    subscription_put(batch, subscription);
+    store_commit(engine->store, batch, 0);
+}
+
+/* A consumer may keep what it never confirms, and has to hear of its withdrawal too. */
+static void given_keep(struct engine *engine, const struct fetch_state *take) {
+    struct subscription *subscription = through(engine, take);
+    if (!subscription || take->given <= subscription->high) return;
+    subscription->high = take->given;
+    place_keep(engine, subscription);
+}
+
 /* The ledger records fetches by session. A session begins only with the first object shown, because a waiting consumer polls
    constantly. */
 static void look(struct engine *engine, struct client *client) {
@@ -44,6 +69,7 @@ static void look(struct engine *engine, struct client *client) {
 
 static void out_send(struct engine *engine, struct client *client) {
     struct fetch_state *take = &fetch_client_of(client)->take;
+    given_keep(engine, take);
     look(engine, client);
     if (take->out.size > 0) server_answer(client, FRAME_ANSWER_PAGE, client->tag, bytes_of_buf(&take->out));
     buf_clear(&take->out);
@@ -176,7 +202,7 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
    version. */
 static void newer_tell(const struct sight *sight, struct client *client, const struct object_view *newest) {
     struct fetch_state *take = &fetch_client_of(client)->take;
-    struct walk walk = {.engine = sight->engine, .depth = WALK_OBJECTS, .before = take->began + 1, .backwards = true};
+    struct walk walk = {.engine = sight->engine, .depth = WALK_OBJECTS, .before = take->seen + 1, .backwards = true};
     struct object_view other;
     struct tombstone_row row = {.time_ms = newest->item.modified_ms, .cause = TOMBSTONE_NEWER, .tlp = newest->item.tlp};
     memcpy(row.author, newest->author, AGENCY_ID_BYTES);
@@ -209,6 +235,7 @@ static void object_put(struct verdict_reader *reader, struct client *client, str
         verdict_attach(reader, take->exit, view, NULL);
     const size_t reason_count = take->mirrors && view->verdict.own != VERDICT_UNREPORTED ? view->item.observable_count : 0;
     if (server_missed(client) != OK) return; /* the walk stops in front of it */
+    take->given = view->cursor;
     if (take->test || take->as_objects) {
         if (take->count >= take->limit) return;
         take->count++, take->bytes += view->encoded.size;
@@ -235,7 +262,7 @@ static void item_take(struct verdict_reader *reader, struct client *client, cons
     bool single;
     if (take->keeps && taking != TAKE_NO_MATCH && item_within(&view->item, take->selection.labels, &take->scope))
         fetch_until_object(&take->until_ms, &view->item, sight->facts.context.now_ms);
-    if (taking != TAKE_GIVE && (take->test || take->began == 0)) {
+    if (taking != TAKE_GIVE && (take->test || take->seen == 0)) {
         take->matched += taking == TAKE_REFUSED;
         take->refused += taking == TAKE_REFUSED;
         return;
@@ -280,12 +307,6 @@ static bool objects_take(struct verdict_reader *reader, struct client *client, u
 
 /* --- terms and start position --- */
 
-/* The subscription that the fetch uses; null: none, or it was removed meanwhile. */
-static struct subscription *through(struct engine *engine, const struct fetch_state *take) {
-    struct subscription *found = take->name[0] ? subscription_find(engine, bytes_of_text(take->name)) : NULL;
-    return found && found->number == take->number ? found : NULL;
-}
-
 /* True if the request's terms match the terms on disk; take->fence is then their fence. Otherwise a fence is set for the new terms
    first. */
 static bool terms_stand(struct engine *engine, struct fetch_state *take) {
@@ -317,17 +338,6 @@ static bool reaches(const struct engine *engine, const struct fetch_state *take)
             take->at.gone >= take->fence);
 }
 
-/* The stored position also changes when a consumer fetches, not only when it acknowledges. */
-static void place_keep(struct engine *engine, const struct subscription *subscription) {
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) {
-        engine_fail(engine, "out of memory for a position");
-        return;
-    }
-    subscription_put(batch, subscription);
-    store_commit(engine->store, batch, 0);
-}
-
 /* Finds the start position. No consumer has received anything from a new position; for a position restored from a backup, this is
    unknown. */
 static void place_find(struct engine *engine, struct fetch_state *take, struct subscription *subscription) {
@@ -342,7 +352,8 @@ static void place_find(struct engine *engine, struct fetch_state *take, struct s
         take->at = subscription->at;
     }
     take->seen = take->at.cursor;
-    if (take->stored && subscription->high > take->seen) take->seen = subscription->high;
+    const bool resumes = take->stored || (!fresh && (take->at.cursor > 0 || take->at.gone > 0));
+    if (subscription && resumes && subscription->high > take->seen) take->seen = subscription->high;
     if (fresh) take->at.gone = tombstones_of(engine)->last;
 }
 
@@ -379,7 +390,6 @@ static bool place_take(struct engine *engine, struct client *client) {
         return false;
     }
     if (take->seen == 0) take->at.gone = take->tombstone_last; /* the consumer has seen nothing that could be withdrawn */
-    take->began = take->at.cursor;
     if (take->stored) fetch_client_of(client)->tally = (struct fetch_tally){0};
     /* The consumer gets its start position before any object, because it stores the objects together with its position. */
     if (!take->holds && take->at.gone != asked) {

@@ -50,7 +50,8 @@ struct fetch_state {
     char who[TOKENS_NAME_BYTES_MAX + 1]; /* the consumer's name, for the ledger */
     struct fetch_position at;
     uint64_t seen;           /* the last cursor that the consumer may have seen; withdrawals of later objects are not sent */
-    uint64_t began;          /* the cursor at which this fetch began */
+    uint64_t began;          /* the cursor at which a filter test began */
+    uint64_t given;          /* the cursor of the last object of this reply */
     uint64_t tombstone_last; /* withdrawals up to this number in the withdrawal list are sent before any object */
     uint64_t limit, count, bytes;
     uint64_t looked, matched, refused;

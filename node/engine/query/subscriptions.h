@@ -39,7 +39,7 @@ struct subscription {
     /* A consumer has received objects from this position, or from an earlier subscription with the same name. If not, the position
        is unused, and its consumer has nothing to discard. */
     bool told;
-    uint64_t high; /* the highest cursor ever reached: the consumer may hold objects up to it, even after a rewind */
+    uint64_t high; /* the highest cursor ever sent: the consumer may hold objects up to it, even after a rewind */
     struct subscription_counts counts;
     char name[SUBSCRIPTION_NAME_BYTES_MAX + 1];
     char *filter; /* the filter's text; owned */

@@ -4,6 +4,7 @@
 #include "tests/world/histories/site.h"
 
 #include <assert.h>
+#include <stdlib.h>
 #include <string.h>
 
 static const unsigned ceilings[FOLLOWERS] = {GREEN, STRICT};
@@ -25,8 +26,9 @@ void exits_make(struct run *run, unsigned slot) {
     }
 }
 
-/* Returns the body, which is empty unless the answer is 200, and valid until the next call. */
-static const char *get(struct run *run, unsigned slot, unsigned level, const char *path, char position[64]) {
+/* Returns the body, which is empty unless the answer is 200, and valid until the next call. `position` may be null. */
+static const char *get(struct run *run, unsigned slot, unsigned level, const char *path, struct site_query query,
+                       char position[64]) {
     static struct site_answer answer;
     struct world_node *node = mesh_node(run, slot);
     struct buf token = {0};
@@ -36,7 +38,7 @@ static const char *get(struct run *run, unsigned slot, unsigned level, const cha
     buf_put_u8(&token, 0);
     buf_free(&answer.body);
     node->crash_at = 0; /* as in mesh_look */
-    site_get(node, (const char *)token.data, path, position ? "after" : NULL, position && position[0] ? position : "0.0", &answer);
+    site_get(node, (const char *)token.data, path, query, &answer);
     if (left) node->crash_at = node->writes + left;
     buf_free(&token);
     const char *body = answer.body.data ? (const char *)answer.body.data : "";
@@ -53,18 +55,54 @@ bool exits_admit(struct run *run, unsigned slot, const char *token_file) {
     enum err err = dir_read(&token, run->world->dir, token_file, 128);
     assert(err == OK);
     buf_put_u8(&token, 0);
-    site_get(mesh_node(run, slot), (const char *)token.data, "/lists/all.txt", NULL, NULL, &answer);
+    site_get(mesh_node(run, slot), (const char *)token.data, "/lists/all.txt", (struct site_query){0}, &answer);
     buf_free(&token);
     buf_free(&answer.body);
     return answer.status != 401;
 }
 
+static const char *page_of(struct run *run, unsigned slot, unsigned level, const char *path) {
+    return get(run, slot, level, path, (struct site_query){0}, NULL);
+}
+
+/* Fetches changes once, and again after a reset. So what it has fetched last is not confirmed. */
+static void changes_take(struct run *run, unsigned slot, unsigned level, const char *subscription, struct view *view,
+                         char position[64]) {
+    for (int page = 0; page < 3; page++) {
+        const struct site_query query = {position[0] ? position : subscription ? NULL : "0.0", subscription};
+        const char *lines = get(run, slot, level, "/feed.jsonl", query, position);
+        feed_apply(run, slot, view, lines);
+        if (!strstr(lines, "\"reset\"")) break;
+    }
+}
+
+static unsigned careless_level(unsigned slot) { return slot % FOLLOWERS; }
+
+/* In turn it has lost its position, has lost it and is cut off after one line, and knows it. */
+static void careless_poll(struct run *run, unsigned slot) {
+    struct careless *client = &run->places[slot].careless;
+    const unsigned turn = client->polls++ % 3, level = careless_level(slot);
+    char name[16];
+    (void)snprintf(name, sizeof name, "%s-%u", slot_names[slot], FOLLOWERS);
+    if (turn < 2) client->position[0] = '\0';
+    if (turn == 1) {
+        const char *lines = get(run, slot, level, "/feed.jsonl", (struct site_query){.subscription = name}, NULL);
+        char *first = strndup(lines, strcspn(lines, "\n"));
+        assert(first);
+        const char *position = strstr(first, "\"position\":");
+        if (position) (void)sscanf(position, "\"position\":\"%63[^\"]", client->position);
+        feed_apply(run, slot, &client->view, first);
+        free(first);
+    }
+    changes_take(run, slot, level, name, &client->view, client->position);
+}
+
 void exits_poll(struct run *run, unsigned slot) {
     struct place *place = &run->places[slot];
     char line[160];
-    for (unsigned level = 0; level < FOLLOWERS && !place->subscribed; level++) {
+    for (unsigned number = 0; number <= FOLLOWERS && !place->subscribed; number++) {
         (void)snprintf(line, sizeof line, "subscription add %s-%u --filter '' --tlp-max %s --exit live --from start",
-                       slot_names[slot], level, tlp_names[ceilings[level]]);
+                       slot_names[slot], number, tlp_names[ceilings[number < FOLLOWERS ? number : careless_level(slot)]]);
         (void)mesh_look(run, slot, line);
     }
     place->subscribed = true;
@@ -73,12 +111,9 @@ void exits_poll(struct run *run, unsigned slot) {
         (void)snprintf(line, sizeof line, "feed --subscription %s-%u --json", slot_names[slot], level);
         if (mesh_look(run, slot, line) == 1 && !mesh_said(run, "{")) place->subscribed = false; /* a restore may lose it */
         feed_apply(run, slot, &follower->subscription, world_said(run->world));
-        const char *lines;
-        for (int page = 0; page < 3 && (lines = get(run, slot, level, "/feed.jsonl", follower->position))[0]; page++) {
-            feed_apply(run, slot, &follower->feed, lines);
-            if (!strstr(lines, "\"reset\"")) break;
-        }
+        changes_take(run, slot, level, NULL, &follower->feed, follower->position);
     }
+    careless_poll(run, slot);
 }
 
 /* The version that a fresh reader with this label gets. */
@@ -118,12 +153,13 @@ static void values_check(struct run *run, unsigned slot, unsigned level, const c
 void exits_check(struct run *run, unsigned slot) {
     exits_poll(run, slot);
     if (!run->places[slot].subscribed) exits_poll(run, slot);
+    follower_check(run, slot, careless_level(slot), "a subscription over HTTP", &run->places[slot].careless.view);
     for (unsigned level = 0; level < FOLLOWERS; level++) {
         follower_check(run, slot, level, "a subscription", &run->places[slot].followers[level].subscription);
         follower_check(run, slot, level, "/feed.jsonl", &run->places[slot].followers[level].feed);
         (void)mesh_ask(run, slot, "export list --tlp-max %s", tlp_names[ceilings[level]]);
         values_check(run, slot, level, "export list", true, world_said(run->world));
-        values_check(run, slot, level, "/lists", true, get(run, slot, level, "/lists/all.txt", NULL));
-        values_check(run, slot, level, "TAXII", false, get(run, slot, level, "/taxii2/api/collections/all/objects/", NULL));
+        values_check(run, slot, level, "/lists", true, page_of(run, slot, level, "/lists/all.txt"));
+        values_check(run, slot, level, "TAXII", false, page_of(run, slot, level, "/taxii2/api/collections/all/objects/"));
     }
 }

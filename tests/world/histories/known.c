@@ -516,6 +516,12 @@ const struct known known_histories[] = {
     {"a late copy keeps its rank when its neighbour is recalled",
      "publish a1 o01 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days "
      "76; settle; recall a1 o1 id; settle; stop b1; start b1", CURED},
+    {"a subscriber keeps a recalled object that it had not confirmed",
+     "publish a1 o0 green all plain; settle; poll; recall a1 o0 id", CURED},
+    {"or one whose next version it may not see",
+     "publish a1 o0 green all plain; settle; poll; publish a1 o0 red bcd plain", CURED},
+    {"or the second of two, if it is cut off after the first withdrawal",
+     "publish a1 o012 green all plain; settle; poll; recall a1 o0 id; recall a1 o1 id", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

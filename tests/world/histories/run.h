@@ -39,6 +39,11 @@ struct place {
         struct view subscription, feed; /* `comity feed --subscription`, and /feed.jsonl */
         char position[64];
     } followers[FOLLOWERS];
+    struct careless { /* a client of /feed.jsonl?subscription= that is cut off, and loses its position */
+        struct view view;
+        char position[64];
+        unsigned polls;
+    } careless;
 };
 
 #define LISTS 3

@@ -15,7 +15,7 @@
 
 struct MHD_Connection {
     char authorization[160];
-    const char *name, *value;
+    struct site_query query;
     union MHD_ConnectionInfo guest;
     struct site_answer *answer;
 };
@@ -48,15 +48,17 @@ struct MHD_Daemon *MHD_start_daemon(unsigned flags, uint16_t port, MHD_AcceptPol
 void MHD_stop_daemon(struct MHD_Daemon *stopped) { stopped->handle = NULL; }
 
 const char *MHD_lookup_connection_value(struct MHD_Connection *connection, enum MHD_ValueKind kind, const char *key) {
-    if (kind == MHD_GET_ARGUMENT_KIND) return connection->name && strcmp(key, connection->name) == 0 ? connection->value : NULL;
+    if (kind == MHD_GET_ARGUMENT_KIND && strcmp(key, "after") == 0) return connection->query.after;
+    if (kind == MHD_GET_ARGUMENT_KIND) return strcmp(key, "subscription") == 0 ? connection->query.subscription : NULL;
     return strcmp(key, "Authorization") == 0 ? connection->authorization : strcmp(key, "Accept") == 0 ? "*/*" : NULL;
 }
 
 int MHD_get_connection_values(struct MHD_Connection *connection, enum MHD_ValueKind kind, MHD_KeyValueIterator visit,
                               void *context) {
-    if (kind != MHD_GET_ARGUMENT_KIND || !connection->name) return 0;
-    (void)visit(context, kind, connection->name, connection->value);
-    return 1;
+    const struct site_query query = kind == MHD_GET_ARGUMENT_KIND ? connection->query : (struct site_query){0};
+    if (query.after) (void)visit(context, kind, "after", query.after);
+    if (query.subscription) (void)visit(context, kind, "subscription", query.subscription);
+    return (query.after != NULL) + (query.subscription != NULL);
 }
 
 const union MHD_ConnectionInfo *MHD_get_connection_info(struct MHD_Connection *connection, enum MHD_ConnectionInfoType type, ...) {
@@ -132,9 +134,8 @@ static enum err watch_take(void *context, const struct frame *frame) {
     return OK;
 }
 
-void site_get(struct world_node *node, const char *token, const char *path, const char *name, const char *value,
-              struct site_answer *answer) {
-    struct MHD_Connection connection = {.name = name, .value = value, .answer = answer};
+void site_get(struct world_node *node, const char *token, const char *path, struct site_query query, struct site_answer *answer) {
+    struct MHD_Connection connection = {.query = query, .answer = answer};
     struct web *web = calloc(1, sizeof *web);
     void *request = NULL;
     char why[256];

@@ -11,8 +11,12 @@ struct site_answer {
     char position[64]; /* X-Comity-Position */
 };
 
-/* GET of a path, with at most one argument. Streams are not supported. */
-void site_get(struct world_node *node, const char *token, const char *path, const char *name, const char *value,
-              struct site_answer *answer);
+/* The arguments of a request; null: it has none of this name. */
+struct site_query {
+    const char *after, *subscription;
+};
+
+/* GET of a path. Streams are not supported. */
+void site_get(struct world_node *node, const char *token, const char *path, struct site_query query, struct site_answer *answer);
 
 #endif
