@@ -282,6 +282,18 @@ static void test_a_raised_label_outlasts_a_neighbours_recall(void **state) {
     world_close(world);
 }
 
+static void test_a_label_that_would_not_count_is_not_accepted(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    const char *text = indicator("2024-03-01", "");
+    publish(world, A, "--tlp amber --to b", text);
+    publish(world, A, "--tlp green --to c", text);
+    assert_non_null(strstr(publish(world, A, "--tlp amber --to c", text), REPLACED));
+    assert_true(has(world, C, STIX_ID, "TLP:GREEN"));
+    publish(world, A, "--tlp amber --to c --again " STIX_ID, text);
+    assert_true(has(world, C, STIX_ID, "TLP:AMBER"));
+    world_close(world);
+}
+
 static void test_again_sets_an_earlier_label(void **state) {
     struct world *world = *state = world_open(2, 22);
     publish(world, A, "--tlp amber --to b", indicator("2024-03-01", ""));
@@ -399,6 +411,7 @@ int main(int count, char **words) {
         world_test(test_an_added_node_knows_what_was_overruled),
         world_test(test_a_raised_label_outlasts_a_neighbours_recall),
         world_test(test_again_sets_an_earlier_label),
+        world_test(test_a_label_that_would_not_count_is_not_accepted),
         world_test(test_an_old_edition_does_not_empty_its_list),
         world_test(test_the_matter_of_an_old_share_ends_with_the_new_one),
         world_test(test_an_old_event_brings_nothing_back),

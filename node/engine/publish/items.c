@@ -62,6 +62,17 @@ static bool restates(struct engine *engine, const struct item *item, unsigned fl
            restated_same(held.text, item->text, true);
 }
 
+/* Do all partners that lack the item have a later form with its date? Then nothing would be sent (owed_send.c). */
+static bool all_have_later(struct engine *engine, const struct buf *lacks, const struct item *item) {
+    bool any = false;
+    for (const uint8_t *id = lacks->data; id && id < lacks->data + lacks->size; id += AGENCY_ID_BYTES) {
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        if (successors_of(engine, item, engine_agency(engine, id)).read == 0) return false;
+        any = true;
+    }
+    return any;
+}
+
 /* Passes over an old version, if a further agency would get it without the version that has replaced it. A value from a list is
    exempt: it has a version for each list, and each is meant for its own recipients. */
 static void successor_judge(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
@@ -71,6 +82,9 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     if (publisher_of(engine)->hit_count < 1u + stored || (flags & CONTROL_ITEM_GENERATED)) return;
     if (!stored && (verdict->err != OK || (flags & CONTROL_ITEM_AGAIN))) return;
     const struct successors newest = successors_of(engine, item, NULL);
+    if (stored && verdict->err == OK && newest.same_date && successors_stand_in(engine, item, newest) &&
+        all_have_later(engine, lacks, item))
+        *verdict = ITEMS_REPLACED;
     if (newest.newest == 0 || (newest.same_date && !newest.restricts)) return;
     if (!stored && (newest.same_date || restates(engine, item, flags, newest.newest))) return;
     publication->unmarked = false;
