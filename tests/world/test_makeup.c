@@ -410,6 +410,25 @@ static void test_a_sibling_serves_what_a_retired_node_published(void **state) {
     world_close(world);
 }
 
+static void test_a_restored_reader_names_the_node_that_has_not_answered(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 14);
+    const size_t second = sibling(world, A);
+    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    publish(world, A, VERSION("1", "coral.example"), "--tlp green --to b");
+    publish(world, second, VERSION("2", "shoal.example"), "--tlp amber --to b");
+    world_stop(world, second);
+    const size_t node = b_restore(world);
+    assert_non_null(strstr(world_must(world, node, "matter list --json"), "delivery-unanswered"));
+    assert_non_null(strstr(world_must(world, node, "verify --with a"), "has not answered"));
+    world_start(world, second);
+    world_run(world, 3 * MINUTE);
+    assert_true(world_finds(world, node, "shoal.example"));
+    assert_null(strstr(world_must(world, node, "matter list --json"), "delivery-unanswered"));
+    assert_null(strstr(world_must(world, node, "verify --with a"), "has not answered"));
+    world_close(world);
+}
+
 static void test_a_late_restore_gets_objects_whose_payloads_have_expired(void **state) {
     (void)state;
     struct world *world = world_open(3, 22);
@@ -534,6 +553,7 @@ int main(void) {
         world_test(test_an_admin_that_is_pinned_again_learns_who_has_left),
         world_test(test_a_removed_member_keeps_what_was_passed_on_until_it_is_replaced),
         world_test(test_an_admin_passes_on_what_an_unpinned_member_has_missed),
+        world_test(test_a_restored_reader_names_the_node_that_has_not_answered),
         world_test(test_a_late_restore_gets_objects_whose_payloads_have_expired),
         world_test(test_an_object_that_crosses_the_removal_stays_with_its_author),
         world_test(test_history_waits_until_the_new_member_is_pinned),

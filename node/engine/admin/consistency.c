@@ -104,7 +104,13 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
 /* The payloads of a retired node may all be here, and sealed to the node from whose backup this one was restored. */
 static void gap_reason(struct engine *engine, struct reasons *reasons, const char *peer, const uint8_t *node_id) {
     struct gossip_log_view log;
-    const enum gap gap = gossip_log_find(engine->gossip, node_id, &log) ? gaps_with(engine, log.agency_id) : GAP_NONE;
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    const enum gap gap = agency ? gaps_with(engine, agency->id) : GAP_NONE;
+    if (agency && gaps_silent(engine, agency)) {
+        reason(reasons, "%s was restored, and may lack objects from a node of %s that has not answered since", engine->own_name,
+               peer);
+        reasons->notes++;
+    }
     if (gap == GAP_NONE) return;
     reason(reasons, "%s %s objects that a retired node of %s sent since the backup from which it was restored", engine->own_name,
            gap == GAP_CERTAIN ? "lacks" : "may lack", peer);

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/ingest/successors.h"
+#include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
@@ -12,6 +13,7 @@
 #include <sys/param.h>
 
 #define LOOK_MS      20000
+#define SILENT_MS    60000 /* after a start, in which a missing answer is no matter */
 #define PAUSE_MAX_MS (24ull * 3600 * 1000)
 
 static bool rows_sound(const void *record) { return ((const struct gaps_told *)record)->rows.size % GAP_TOLD_BYTES == 0; }
@@ -35,7 +37,10 @@ enum err gaps_load(struct engine *engine) {
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
-void gaps_free(struct engine *engine) { buf_free(&gaps_of(engine)->rows); }
+void gaps_free(struct engine *engine) {
+    buf_free(&gaps_of(engine)->rows);
+    buf_free(&gaps_of(engine)->silent);
+}
 
 /* With a null batch it is committed at once. */
 static void keep(struct engine *engine, struct store_batch *batch) {
@@ -113,26 +118,37 @@ enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static A
 
 /* --- asking --- */
 
-/* Is the node revoked, and may it have sealed something to the lost node since the backup? */
-static bool leaves_gap(struct engine *engine, const struct agency_node *node) {
+/* May the node have sealed something to the lost node since the backup? */
+static bool wrote_meanwhile(struct engine *engine, const struct agency_node *node) {
+    const struct gaps *gaps = gaps_of(engine);
     struct gossip_log_view log;
-    struct entry entry;
-    bool verified;
-    if (!node->revoked || !gossip_log_find(engine->gossip, node->id, &log)) return false;
-    buf_clear(&engine->scratch_entry);
-    return store_entry(engine->store, node->id, MIN(log.head_durable, node->revoked_seq), &engine->scratch_entry, &verified) ==
-               OK &&
-           entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && entry.time_ms >= gaps_of(engine)->heir.since_ms;
+    if (!gossip_log_find(engine->gossip, node->id, &log)) return false;
+    const uint64_t last = node->revoked ? MIN(log.head_durable, node->revoked_seq) : log.head_durable;
+    return last > 0 && object_written_ms(engine, node->id, last, 0) >= MAX(gaps->heir.since_ms, 1) &&
+           (node->revoked || object_written_ms(engine, node->id, 1, 0) <= gaps->restored_ms);
+}
+
+/* A node of 0.3.0 or earlier answers only if it has something to send. */
+static bool answers(struct engine *engine, const struct agency_node *node) {
+    uint32_t features;
+    return !node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_RETIRED);
+}
+
+const struct agency_node *gaps_silent(struct engine *engine, const struct agency *agency) {
+    const struct gaps *gaps = gaps_of(engine);
+    if (gaps->restored_ms == 0 || gaps->over || agency == gossip_agency(engine->gossip, 0)) return NULL;
+    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
+        if (!row_of(gaps, node->id) && answers(engine, node) && wrote_meanwhile(engine, node)) return node;
+    return NULL;
 }
 
 /* Asks the linked nodes that have not answered for themselves, or for their retired siblings. True if there are any. */
 static bool agency_ask(struct engine *engine, const struct agency *agency) {
     const bool open = gaps_with(engine, agency->id) != GAP_NONE;
     struct gossip_log_view log;
-    uint32_t features;
     bool asked = false;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        if (node->revoked || !announced_find(announced_of(engine), node->id, &features) || !(features & FEATURE_RETIRED)) continue;
+        if (!answers(engine, node)) continue;
         if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked)
             continue;
         asked |= successors_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
@@ -147,10 +163,14 @@ void gaps_work(struct engine *engine) {
     if (gaps->restored_ms == 0 || now_ms < gaps->look_ms) return;
     gaps->look_ms = now_ms + LOOK_MS;
     gaps->over = clock_erase_ms(engine) > gaps->restored_ms + PUBLISHER_EXPIRE_MS;
+    buf_clear(&gaps->silent);
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && !gaps->over; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
+        const struct agency_node *silent = now_ms >= engine->started_monotonic_ms + SILENT_MS ? gaps_silent(engine, agency) : NULL;
+        if (silent) buf_put_raw(&gaps->silent, silent->id, NODE_ID_BYTES);
         for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
-            if (!row_of(gaps, node->id) && leaves_gap(engine, node)) news |= row_raise(gaps, node->id, GAP_UNANSWERED);
+            if (node->revoked && !row_of(gaps, node->id) && wrote_meanwhile(engine, node))
+                news |= row_raise(gaps, node->id, GAP_UNANSWERED);
     }
     if (news) {
         keep(engine, NULL);
@@ -166,8 +186,26 @@ void gaps_work(struct engine *engine) {
     gaps->ask_ms = now_ms + gaps->pause_ms;
 }
 
+static void silent_tell(struct engine *engine, const struct matter_visitor *visitor, const uint8_t *node_id) {
+    struct matter matter = {.source = secrecy_of_agency(), .since_ms = gaps_of(engine)->restored_ms};
+    struct gossip_log_view log;
+    char hex[17];
+    if (row_of(gaps_of(engine), node_id) || !gossip_log_find(engine->gossip, node_id, &log)) return;
+    const char *name = engine_agency_name(engine, log.agency_id);
+    hex_encode(hex, bytes_of(node_id, 8));
+    memcpy(matter.agency_id, log.agency_id, AGENCY_ID_BYTES);
+    matter_id(&matter, MATTER_DELIVERY, "unanswered-%s", hex);
+    matter_cause(
+        &matter, "restored.unanswered",
+        "this restored node may lack objects and newer versions from %s, until its node %s runs and has confirmed this one", name,
+        hex);
+    matter_command(&matter, "comity verify --with %s", name);
+    visitor->visit(visitor->context, &matter);
+}
+
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct gaps *gaps = gaps_of(engine);
+    for (size_t at = 0; at < gaps->silent.size; at += NODE_ID_BYTES) silent_tell(engine, visitor, gaps->silent.data + at);
     for (size_t i = 1; gaps->restored_ms != 0 && i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
         const enum gap gap = gaps_with(engine, id);

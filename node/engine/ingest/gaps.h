@@ -38,6 +38,7 @@ struct gaps {
     bool over; /* the blocks of that time have expired: no gap is reported, and only nodes that never answered are asked */
     struct heir heir;
     struct buf rows;
+    struct buf silent;                  /* the ids that gaps_silent gave at the last look */
     uint64_t look_ms, ask_ms, pause_ms; /* monotonic times, and the pause before the next request */
     uint64_t patient_ms;                /* monotonic time until which a missing answer is no matter */
 };
@@ -54,6 +55,8 @@ void gaps_granted(struct engine *engine, struct store_batch *batch, const uint8_
 statement_handler gaps_take;
 /* The worst that is known of an agency's retired nodes. */
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* A node of a partner that may have sent something since the backup, is not retired, and has not answered; null: there is none. */
+const struct agency_node *gaps_silent(struct engine *engine, const struct agency *agency);
 
 /* --- gaps_serve.c: at a partner --- */
 /* Queues for the agency of `heir` what this agency's retired nodes have sealed to the lost node since `since_ms`. Then answers. */

@@ -289,12 +289,15 @@ static bool all_forgotten(const struct run *run, unsigned slot, unsigned whom, c
     return true;
 }
 
+/* At rest every node runs, so a restored one has all its answers. */
+static bool verifies(struct run *run, unsigned slot, unsigned whom) {
+    return mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0 && !mesh_said(run, "has not answered");
+}
+
 static void check_verify(struct run *run, unsigned slot, unsigned whom) {
-    if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) ||
-        mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0)
-        return;
+    if (whom == agency_of(slot) || HAS(run->ignored, FAULT_VERIFY) || verifies(run, slot, whom)) return;
     world_run(run->world, SECOND); /* a checkpoint may have been on its way */
-    if (mesh_ask(run, slot, "verify --with %c --json", 'a' + whom) == 0) return;
+    if (verifies(run, slot, whom)) return;
     const char *reasons = strstr(world_said(run->world), "\"reasons\"");
     if ((run->forgetful || run->world->now_ms > PAYLOAD_MS) && all_forgotten(run, slot, whom, reasons)) {
         run->outcome->exempt[EXEMPT_ONLY_NODE]++;

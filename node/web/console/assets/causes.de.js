@@ -185,6 +185,9 @@ export const sentences = {
   "restored.may-lack":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung " +
     "gesendet hat. Kein anderer Knoten dieser Stelle hat dazu bisher Auskunft gegeben",
+  "restored.unanswered":
+    "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte und neuere Versionen von {1}, bis deren Knoten {2} läuft und " +
+    "diesen Knoten bestätigt hat",
   "sealing.no-ml-kem":
     "ML-KEM schützt nicht, was diese Behörde veröffentlicht, weil der Schlüssel von {1} fehlt: Aktualisieren und starten Sie " +
     "den Knoten, oder widerrufen Sie ihn",
