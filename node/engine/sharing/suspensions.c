@@ -274,13 +274,15 @@ static bool file_exists(const struct engine *engine, const char *name) {
     return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
 }
 
-/* A restored node reads its siblings' logs in any order. So another node may tell it that a suspension has ended before the maker's
-   statement does, which alone counts. It shows and sends nothing until it has read them all. */
+/* A restored node reads its siblings' logs in any order. So it may hear that a suspension has ended, or that its grant is back, before
+   the maker's statement comes, which alone counts. It shows and sends nothing until it has read them all. */
 static bool confirmation_may_follow(const struct engine *engine, const struct origin_row *row) {
     uint8_t key[SUSPENSION_KEY_BYTES];
     struct access_line line;
     key_of(key, row);
-    return engine->replaying && access_said(engine, ACCESS_SUSPENDED, bytes_of(key, sizeof key), &line) && line.text.size == 0;
+    if (!engine->replaying) return false;
+    if (access_said(engine, ACCESS_SUSPENDED, bytes_of(key, sizeof key), &line) && line.text.size == 0) return true;
+    return access_said(engine, row->change.kind, row->change.key, &line) && line.generation > row->change.generation;
 }
 
 /* Suspends the grants that were made by the stolen node `node_id`. *found is set if there was one. False: a grant is left. */
