@@ -3,8 +3,10 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/principals.h"
+#include "node/engine/recall/narrow.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/table/generate.h"
+#include "node/store/read_failures.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -65,11 +67,15 @@ static enum err claims_gather(struct weighing *weighing, struct recalled_publica
     return OK;
 }
 
-static enum err shown_gather(struct weighing *weighing, struct held_versions held, const struct principal *principal) {
+static enum err shown_gather(struct weighing *weighing, struct bytes id, const struct principal *principal) {
     struct engine *engine = weighing->engine;
+    const struct read_mark reads = store_read_mark(engine->store);
+    const uint64_t oldest_ms = narrow_oldest_kept(engine, id);
+    const struct held_versions held = held_versions(engine, id);
     struct buf copy = {0};
     size_t current = 0;
     enum err err = (weighing->shown = calloc(held.count + 1, sizeof *weighing->shown)) ? held.err : ERR_MEMORY;
+    if (err == OK) err = store_read_since(engine->store, reads);
     for (size_t i = held.count; i-- > 0 && err == OK;) {
         struct page_head head;
         struct item item;
@@ -78,6 +84,7 @@ static enum err shown_gather(struct weighing *weighing, struct held_versions hel
         if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
         if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
+        if (item.modified_ms < oldest_ms) continue;
         const uint32_t version = part_version(&item);
         while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
         if (held.list[i].current) current = same;
@@ -266,7 +273,7 @@ enum err staying_find(struct staying *out, struct engine *engine, struct recalle
     struct weighing weighing = {.engine = engine, .out = out};
     stays_clear(out);
     enum err err = claims_gather(&weighing, recalled, id);
-    if (err == OK) err = shown_gather(&weighing, held_versions(engine, id), principal);
+    if (err == OK) err = shown_gather(&weighing, id, principal);
     if (err == OK && weighing.shown_count > 0) err = claims_sift(&weighing, id);
     if (err == OK && weighing.shown_count > 0) {
         for (size_t i = 0; i < weighing.claim_count; i++) out->claimed |= !weighing.claims[i].recalled && !recalled.erasure;

@@ -156,15 +156,28 @@ static void judging_end(struct judging *judging, struct store_batch *batch, stru
     if (judging->ends) older_end(judging->engine, batch, id, judging->ends_ms);
 }
 
+/* Judges the versions from `from_ms` on. Those after `until_ms` were judged before, and only meet an older one that came late. */
+static void versions_judge(struct judging *judging, uint64_t from_ms, uint64_t until_ms) {
+    for (size_t i = 1; i < judging->held.count; i++) {
+        const uint64_t modified_ms = judging->held.list[i].version.modified_ms;
+        if (modified_ms < from_ms || modified_ms == judging->held.list[i - 1].version.modified_ms) continue;
+        later_judge(judging, i);
+        if (modified_ms > until_ms && covers_older(&judging->later)) break;
+    }
+}
+
+uint64_t narrow_oldest_kept(struct engine *engine, struct bytes id) {
+    struct judging judging = {.engine = engine, .held = held_rivals(engine, id)};
+    versions_judge(&judging, 0, UINT64_MAX);
+    holders_free(&judging.older);
+    holders_free(&judging.later);
+    return judging.ends ? judging.ends_ms + 1 : 0;
+}
+
 bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item) {
     const struct read_mark reads = store_read_mark(engine->store);
     struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id)};
-    for (size_t i = 1; i < judging.held.count; i++) {
-        const uint64_t modified_ms = judging.held.list[i].version.modified_ms;
-        if (modified_ms < item->modified_ms || modified_ms == judging.held.list[i - 1].version.modified_ms) continue;
-        later_judge(&judging, i);
-        if (modified_ms > item->modified_ms && covers_older(&judging.later)) break;
-    }
+    versions_judge(&judging, item->modified_ms, item->modified_ms);
     if (store_read_since(engine->store, reads) != OK) judging.ends = false; /* the review comes back to it */
     judging_end(&judging, batch, item->id);
     return !judging.awaited;

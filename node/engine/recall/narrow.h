@@ -22,5 +22,7 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
 bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item);
 /* The version was meant for this agency, and may not go to it any more. Ends the older ones that it has. */
 void narrow_refused(struct engine *engine, const struct item *item, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* The versions with an earlier `modified` than this will end when they are judged, which may not have happened yet. */
+uint64_t narrow_oldest_kept(struct engine *engine, struct bytes id);
 
 #endif

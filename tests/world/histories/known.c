@@ -522,6 +522,9 @@ const struct known known_histories[] = {
      "publish a1 o0 green all plain; settle; poll; publish a1 o0 red bcd plain", CURED},
     {"or the second of two, if it is cut off after the first withdrawal",
      "publish a1 o012 green all plain; settle; poll; recall a1 o0 id; recall a1 o1 id", CURED},
+    {"a publication is recalled before the narrowing of its part has been judged",
+     "publish c1 o0 green ad value; resend c1 o0 bd newest; publish c1 o0 amber+strict ab value; withdraw c1 o0; "
+     "unreadable c1 some; publish c1 o0 amber bd plain; mend c1; withdraw c1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
