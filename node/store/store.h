@@ -103,7 +103,8 @@ struct page_head {
                           rises: no two items have the same. 0 when written: arrived_ms */
     uint64_t expires_ms;
     uint32_t bucket; /* retention bucket: set by the store from expires_ms */
-    struct rank rank; /* if its items were published before. It is sealed with them, so store_page_head does not give it */
+    /* if its items were published before. It is sealed with them, so store_page_head does not give it */
+    struct rank rank;
 };
 
 /* Adds a page: seals `packed` (a block frame, not compressed again). Its items' terms follow through store_batch_terms, in the same

@@ -383,8 +383,8 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
-    /* Of two versions with one date, release 0.3.0 takes the copy that is sealed last. And a member that is removed while its history is
-       on the way might get the older one alone. */
+    /* Of two versions with one date, release 0.3.0 takes the copy that is sealed last. And a member that is removed while its
+       history is on the way might get the older one alone. */
     const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || successors_stand_in(engine, &item, later));
     const bool one_only = replaced || (later.newest != 0 && (sending->flags & (OWED_HISTORY | OWED_EARLIER)));
     const bool outranked =

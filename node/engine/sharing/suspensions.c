@@ -274,8 +274,8 @@ static bool file_exists(const struct engine *engine, const char *name) {
     return dir_path(path, engine->settings.dir, name) == OK && stat(path, &facts) == 0;
 }
 
-/* A restored node reads its siblings' logs in any order. So it may hear that a suspension has ended, or that its grant is back, before
-   the maker's statement comes, which alone counts. It shows and sends nothing until it has read them all. */
+/* A restored node reads its siblings' logs in any order. So it may hear that a suspension has ended, or that its grant is back,
+   before the maker's statement comes, which alone counts. It shows and sends nothing until it has read them all. */
 static bool confirmation_may_follow(const struct engine *engine, const struct origin_row *row) {
     uint8_t key[SUSPENSION_KEY_BYTES];
     struct access_line line;
