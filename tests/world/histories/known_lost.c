@@ -331,8 +331,8 @@ const struct known lost_histories[] = {
      " backup a2; settle; publish a1 o3 red group plain; lose a1; restore a1; lose a2; file c1 o1 green ab plain; restore"
      " a2; erase-file b1 o1; lose a2; recall b1 o0 id; resend b1 o0 all again", CURED},
     {"or reads that a confirmed token is back before it reads of its suspension",
-     "publish b1 o0 green ac plain; plant b1; backup b1; lose b1; restore b1; settle; add b2 copy; settle; backup b1; "
-     "settle; lose b1; restore b1; settle; lose b1; restore b1", CURED},
+     "publish b1 o0 green ac plain; plant b1; backup b1; lose b1; restore b1; settle; add b2 copy; settle; settle; lose "
+     "b1; restore b1; settle; lose b1; restore b1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
