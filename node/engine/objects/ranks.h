@@ -1,6 +1,6 @@
 /* ranks: a version counts from the block in which its author first published it, however it came here: as a copy, in a replacement
-   or in a share. Whoever seals an item again states that block (gossip/records/rank.h). Release 0.3.0 and earlier do not: their
-   replacements are followed back in the log, and their copies count as new. */
+   or in a share. A copy states that block (gossip/records/rank.h), and so does a share or replacement of a copy. Any other
+   replacement is followed back in the log. Release 0.3.0 and earlier state nothing, so their copies count as new. */
 #ifndef NODE_RANKS_H
 #define NODE_RANKS_H
 

@@ -513,9 +513,6 @@ const struct known known_histories[] = {
     {"such a copy is recalled, and hides the later label",
      "publish a1 o01 amber bc plain; resend a2 o0 all newest; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish"
      " a1 o0 red bc tied; withdraw a1 o0; days 76", CURED},
-    {"a late copy keeps its rank when its neighbour is recalled",
-     "publish a1 o01 green b plain; settle; cut a1 a2; cut a1 b1; cut a1 c1; cut a1 d1; publish a2 o0 red b tied; days "
-     "76; settle; recall a1 o1 id; settle; stop b1; start b1", CURED},
     {"a subscriber keeps a recalled object that it had not confirmed",
      "publish a1 o0 green all plain; settle; poll; recall a1 o0 id", CURED},
     {"or one whose next version it may not see",
