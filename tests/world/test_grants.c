@@ -4,6 +4,7 @@
 #include "node/base/dir.h"
 #include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/origins.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/shared_pins.h"
 #include "tests/world/parts.h"
@@ -151,6 +152,56 @@ static void test_stolen_access(void **state) {
     assert_string_equal(grant(world, A, "spare", "state"), "suspended");
     world_must(world, A, "user remove desk");
     world_refused(world, A, "grant discard", "grant confirm %s", grant(world, A, "desk", "id"));
+    world_close(world);
+}
+
+/* Hands the node A's statements about its tokens at once: payloads may overtake each other. */
+static void tokens_overtake(struct world *world, size_t node) {
+    struct engine *engine = world->nodes[node].engine;
+    const struct origin origin = origin_here(world->nodes[A].engine, ACCESS_TOKENS);
+    struct store_batch *batch = store_batch_new(engine->store);
+    struct access_line line;
+    for (size_t i = 0; access_each(world->nodes[A].engine, ACCESS_TOKENS, &i, &line); i++) {
+        struct buf value = {0};
+        assert_int_equal(access_line_write(&value, &line), OK);
+        assert_int_equal(access_take(engine, batch, bytes_of_buf(&value), &origin), OK);
+        buf_free(&value);
+    }
+    store_commit(engine->store, batch, 0);
+}
+
+/* The restored node hears that the token is back before it hears of its suspension, so it sees no change. */
+static void test_confirmed_since_the_backup(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 18);
+    char dir[WORLD_DIR_BYTES], id[2 * NODE_ID_BYTES + 1];
+    const size_t stolen = sibling(world), lost = sibling(world);
+    world_must(world, stolen, "token add spare");
+    world_must(world, stolen, "token add backdoor");
+    world_run(world, 10 * SECOND);
+    world_must(world, lost, "backup %s/../a.backup", world_dir(world, A));
+    revoke_at_a(world, stolen, "--stolen");
+    world_run(world, 10 * SECOND);
+    world_must(world, A, "grant confirm %s", grant(world, A, "spare", "id"));
+    world_must(world, A, "grant discard %s", grant(world, A, "backdoor", "id"));
+    world_run(world, MINUTE);
+    world_crash(world, lost);
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    const size_t node = world_add(world, dir);
+    world_must(world, node,
+               "restore %s/../a.backup --card %s --key %s/root.key --listen tcp://192.0.2.9:7000 "
+               "--advertise tcp://192.0.2.9:7000",
+               world_dir(world, A), world_file(world, "a.card", world_must(world, A, "card")), world_dir(world, A));
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    tokens_overtake(world, node);
+    world_run(world, 5 * MINUTE);
+    assert_string_equal(grant(world, node, "spare", "state"), "active");
+    assert_string_equal(grant(world, node, "backdoor", "state"), "absent");
+    id_of(id, world, A);
+    world_stop(world, A);
+    world_must(world, node, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
+    assert_string_equal(grant(world, node, "spare", "state"), "suspended");
     world_close(world);
 }
 
@@ -524,6 +575,7 @@ static void test_erasure_by_one_person_waits(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_origins),
                                        world_test(test_stolen_access),
+                                       world_test(test_confirmed_since_the_backup),
                                        world_test(test_late_suspension_undoes_no_removal),
                                        world_test(test_suspended_partner),
                                        world_test(test_suspended_partner_introduces_nobody),

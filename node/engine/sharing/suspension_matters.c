@@ -32,11 +32,13 @@ static void grants_tell(const struct engine *engine, const struct matter_visitor
         hex_encode(node, bytes_of(suspension.origin.node_id, 4));
         origin_grant_name(name, engine, suspension.kind, suspension.key);
         matter_id(&matter, MATTER_TRUST, "suspended-%s", id);
-        matter_cause(&matter, "theft.suspended",
-                     "%s %s: what the stolen node %s granted is suspended. Check it in `comity grant list`. %s%s` refuses it",
-                     origin_kind_name(suspension.kind), name, node,
-                     suspension.kind == ACCESS_PIN ? "`comity trust remove " : "`comity grant discard ",
-                     suspension.kind == ACCESS_PIN ? name : id);
+        matter_cause(
+            &matter, "theft.suspended",
+            "%s %s: what the stolen node %s granted is suspended. Check it in `comity grant list`. Refuse it with %s%s`, or "
+            "confirm it",
+            origin_kind_name(suspension.kind), name, node,
+            suspension.kind == ACCESS_PIN ? "`comity trust remove " : "`comity grant discard ",
+            suspension.kind == ACCESS_PIN ? name : id);
         matter_command(&matter, "comity grant confirm %s", id);
         visitor->visit(visitor->context, &matter);
     }

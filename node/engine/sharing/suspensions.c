@@ -87,6 +87,40 @@ static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
     return node && node->revoked;
 }
 
+static enum err state_read(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key) {
+    struct access_line line;
+    struct pin pin;
+    if (kind == ACCESS_POLICY) return policy_here(out, engine);
+    if (kind == ACCESS_LISTING) buf_put(out, listing_grant_state(engine, key));
+    if (kind == ACCESS_PIN && pin_find(engine, key.data, &pin) != SIZE_MAX && pin.pinned) buf_put(out, pin_state(true));
+    if (kind != ACCESS_PIN && access_said(engine, kind, key, &line)) buf_put(out, line.text);
+    return buf_result(out);
+}
+
+/* A node that has missed the suspension sees no change when the grant is confirmed. The stolen node's row then becomes that of the
+   confirming node. Every other row is deleted: the grant was discarded, or its return has a row of its own. */
+static enum err row_settle(struct engine *engine, struct store_batch *batch, size_t at, struct origin_row *row,
+                           const struct origin *decider) {
+    const struct grant_change *change = &row->change;
+    struct buf state = {0}, narrowed = {0};
+    struct origin_row other;
+    bool adopted = !row->reviewed && change->kind != ACCESS_PIN;
+    for (size_t i = 0; adopted && (i = origin_next(engine, i, change->kind, change->key, &other)) != SIZE_MAX; i++)
+        adopted =
+            memcmp(other.origin.node_id, decider->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(other.change.after, change->after);
+    if (adopted && state_read(&state, engine, change->kind, change->key) == OK) {
+        origin_take_back(&narrowed, change, bytes_of_buf(&state));
+        adopted = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), bytes_of_buf(&state));
+    }
+    buf_free(&state);
+    buf_free(&narrowed);
+    row->origin = *decider;
+    row->inherited = false;
+    if (adopted) return records_keep(&origins_of(engine)->rows, batch, at, origin_row_schema(), row, NULL);
+    records_drop(&origins_of(engine)->rows, batch, at);
+    return OK;
+}
+
 enum err suspension_note(struct engine *engine, struct store_batch *batch, struct bytes before, const struct access_line *line,
                          const struct origin *origin) {
     char name[ORIGIN_NAME_BYTES], node[9], about[ORIGIN_NAME_BYTES + 64];
@@ -94,15 +128,16 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     struct suspension suspension;
     struct origin_row row;
     struct pin pin;
+    enum err err = OK;
     origins_of(engine)->changed = true;
-    /* When a person ends a grant's suspension, delete the records of the stolen node's changes that caused the suspension. Do so
+    /* When a person ends a grant's suspension, settle the records of the stolen node's changes that caused the suspension. Do so
        only if the ending is reported by the node at which the person decided, and the changes came from a different, revoked node.
        Thus no node can delete the records of its own changes. */
-    for (size_t i = origins_of(engine)->rows.count; ends && origin && origin->maker && i-- > 0;)
+    for (size_t i = origins_of(engine)->rows.count; err == OK && ends && origin && origin->maker && i-- > 0;)
         if (origin_at(engine, i, &row) && has_key(&row, line->key) && is_revoked(engine, row.origin.node_id) &&
             memcmp(row.origin.node_id, origin->node_id, NODE_ID_BYTES) != 0)
-            records_drop(&origins_of(engine)->rows, batch, i);
-    if (!origin || ends == (before.size == 0) || !entry_read(&suspension, ends ? before : line->text)) return OK;
+            err = row_settle(engine, batch, i, &row, origin);
+    if (err != OK || !origin || ends == (before.size == 0) || !entry_read(&suspension, ends ? before : line->text)) return err;
     origin_grant_name(name, engine, suspension.kind, suspension.key);
     hex_encode(node, bytes_of(suspension.origin.node_id, 4));
     snprintf(about, sizeof about, "%s %s, from stolen node %s", origin_kind_name(suspension.kind), name, node);
@@ -114,17 +149,7 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
     return origin_note(engine, batch, &change, origin);
 }
 
-/* --- the state of a grant --- */
-
-static enum err state_read(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key) {
-    struct access_line line;
-    struct pin pin;
-    if (kind == ACCESS_POLICY) return policy_here(out, engine);
-    if (kind == ACCESS_LISTING) buf_put(out, listing_grant_state(engine, key));
-    if (kind == ACCESS_PIN && pin_find(engine, key.data, &pin) != SIZE_MAX && pin.pinned) buf_put(out, pin_state(true));
-    if (kind != ACCESS_PIN && access_said(engine, kind, key, &line)) buf_put(out, line.text);
-    return buf_result(out);
-}
+/* --- changing a grant --- */
 
 /* Sets a grant to `state`. `by`: the person who confirmed the grant; null: it is being suspended. */
 static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {

@@ -255,8 +255,8 @@ export const sentences = {
     "Der gestohlene Knoten {1} hat vielleicht das Client-Geheimnis für Single Sign-on. Ersetzen Sie es beim Anbieter und in " +
     "der Datei, die sso.yaml nennt, und starten Sie diesen Knoten neu",
   "theft.suspended":
-    "{1} {2}: Was der gestohlene Knoten {3} gewährte, ist ausgesetzt. Prüfen Sie es mit `comity grant list`. {4}{5}` lehnt es" +
-    " ab",
+    "{1} {2}: Was der gestohlene Knoten {3} gewährte, ist ausgesetzt. Prüfen Sie es mit `comity grant list`. Lehnen Sie es" +
+    " mit {4}{5}` ab, oder bestätigen Sie es",
   "theft.used":
     "{1} hatte Rechte vom gestohlenen Knoten {2} und hat an diesem Knoten `{3}` benutzt. Das ist NICHT zurückgenommen: Prüfen" +
     " Sie es im Protokoll",
