@@ -420,12 +420,13 @@ static void test_a_restored_reader_names_the_node_that_has_not_answered(void **s
     world_stop(world, second);
     const size_t node = b_restore(world);
     assert_non_null(strstr(world_must(world, node, "matter list --json"), "delivery-unanswered"));
-    assert_non_null(strstr(world_must(world, node, "verify --with a"), "has not answered"));
+    assert_int_equal(world_ask(world, node, "verify --with a"), 1);
+    assert_non_null(strstr(world_said(world), "has not answered"));
     world_start(world, second);
     world_run(world, 3 * MINUTE);
     assert_true(world_finds(world, node, "shoal.example"));
     assert_null(strstr(world_must(world, node, "matter list --json"), "delivery-unanswered"));
-    assert_null(strstr(world_must(world, node, "verify --with a"), "has not answered"));
+    world_must(world, node, "verify --with a");
     world_close(world);
 }
 

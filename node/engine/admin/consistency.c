@@ -106,11 +106,9 @@ static void gap_reason(struct engine *engine, struct reasons *reasons, const cha
     struct gossip_log_view log;
     const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
     const enum gap gap = agency ? gaps_with(engine, agency->id) : GAP_NONE;
-    if (agency && gaps_silent(engine, agency)) {
+    if (agency && gaps_silent(engine, agency))
         reason(reasons, "%s was restored, and may lack objects from a node of %s that has not answered since", engine->own_name,
                peer);
-        reasons->notes++;
-    }
     if (gap == GAP_NONE) return;
     reason(reasons, "%s %s objects that a retired node of %s sent since the backup from which it was restored", engine->own_name,
            gap == GAP_CERTAIN ? "lacks" : "may lack", peer);
