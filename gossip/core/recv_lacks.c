@@ -161,13 +161,13 @@ void lacks_tick(struct gossip *gossip) {
 
 /* --- receiving reports --- */
 
-/* Counts the payloads of our own agency that the peer lacks. */
+/* Counts the payloads of our own agency that the peer refuses or cannot read. What it has removed is its own affair. */
 static uint64_t own_lacking(struct gossip *gossip, struct link *link) {
     uint64_t sums[LACK_KINDS + 1], count = 0;
     for (size_t i = 0; link->lacks_count > 0 && i < link->log_count; i++) {
         if (gossip->peers.list[i]->member != 0) continue;
         (void)lacks_heard(gossip, link, i, sums);
-        for (size_t why = 0; why <= LACK_KINDS; why++) count += sums[why];
+        for (size_t why = 0; why <= LACK_KINDS; why++) count += why == LACK_ENDED ? 0 : sums[why];
     }
     return count;
 }

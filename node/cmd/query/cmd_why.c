@@ -13,10 +13,13 @@ static void put_safe(struct buf *out, struct bytes text) {
 }
 
 /* Whether it went there, which the policy's word does not say. */
-static void sent_put(struct buf *out, struct bytes sent, struct bytes to, bool allow) {
+static void sent_put(struct buf *out, struct bytes decision, struct bytes to, bool allow) {
+    const struct bytes sent = document_string(decision, "sent"), label = document_string(decision, "sent_label");
     if (sent.size == 0) return;
     buf_put_text(out, bytes_equal_text(sent, "no") ? "Not published to " : "Published to ");
     put_safe(out, to);
+    if (label.size > 0) buf_put_text(out, ", but only as ");
+    put_safe(out, label);
     if (bytes_equal_text(sent, "waits"))
         buf_put_text(out, allow ? ", which is offline: it receives this when it is back"
                                 : ", but not sent yet: it goes there only if the policy allows that by then");
@@ -56,7 +59,7 @@ static void decision_put(void *context, struct bytes decision) {
     put_safe(out, document_string(decision, "reason"));
     buf_put_text(out, "\n  inputs\n");
     document_each(decision, "inputs", input_put, context);
-    sent_put(out, document_string(decision, "sent"), telling->to, allow);
+    sent_put(out, decision, telling->to, allow);
     if (document_string(decision, "sent_known_at").size == 0) return;
     buf_put_text(out, "This node does not know whether it was sent there: ask this agency's node ");
     put_safe(out, document_string(decision, "sent_known_at"));

@@ -315,8 +315,20 @@ static void sighters_note(struct answers *answers, const struct object_view *vie
     buf_free(&sighters);
 }
 
+/* Notes how far the readers of the part's recalled versions have come: a later version may have left them out. */
+static enum err earlier_note(struct answers *answers, const struct object_view *view) {
+    struct object_recall recall = {0};
+    uint8_t id[ITEM_ID_BYTES_MAX];
+    const struct bytes name = bytes_of(memcpy(id, view->item.id.data, view->item.id.size), view->item.id.size);
+    enum err err = object_recall_get(answers->engine, name, &recall);
+    for (size_t i = 0; (err == OK || err == ERR_NOT_FOUND) && i < recall.count; i++)
+        err = recall_readers(answers->engine, recall.blocks[i].block, answer_note, answers);
+    object_recall_free(&recall);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
 /* An agency has received a publication once it has the newest part, and has seen it once it reports a sighting of any. */
-static void progress_note(struct answers *answers, const struct sorting *sorting) {
+static enum err progress_note(struct answers *answers, const struct sorting *sorting) {
     struct engine *engine = answers->engine;
     const struct member *members = (const void *)sorting->members.data;
     struct object_view view;
@@ -326,6 +338,7 @@ static void progress_note(struct answers *answers, const struct sorting *sorting
         if (members[i].cursor > newest) newest = members[i].cursor;
         if (i < SIGHTED_PARTS_MAX && object_view_at(engine, &view, members[i].cursor) == OK) sighters_note(answers, &view);
     }
+    const enum err err = newest != 0 && object_view_at(engine, &view, newest) == OK ? earlier_note(answers, &view) : OK;
     for (size_t i = 0; newest != 0 && i < engine->name_count && object_view_at(engine, &view, newest) == OK; i++) {
         const uint8_t *agency_id = engine->names[i].agency_id;
         const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
@@ -333,13 +346,15 @@ static void progress_note(struct answers *answers, const struct sorting *sorting
         answers->by_name[i].received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
         answers->by_name[i].sent = sent.state;
     }
+    return err;
 }
 
 /* Of a publication that stands. A part may also wait at a sibling. */
 static const char *state_of(const struct answer_of *answer, bool waits) {
     if (waits || (answer->sent && strcmp(answer->sent, "waits") == 0)) return "waits";
     if (!answer->sent || !answer->sent[0]) return "unknown";
-    return strcmp(answer->sent, "yes") == 0 ? "sent" : "unsent";
+    if (strcmp(answer->sent, "yes") == 0) return "sent";
+    return answer->state ? answer->state : "unsent";
 }
 
 static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,
@@ -350,7 +365,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
     struct buf readers = {0};
     const bool recalled = row->id != 0 && register_find(engine, row->id, NULL)->recalled_ms != 0;
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
-    if (err == OK && !recalled) progress_note(&answers, sorting);
+    if (err == OK && !recalled) err = progress_note(&answers, sorting);
     if (err == OK && !recalled && row->id != 0 && row->parts < register_find(engine, row->id, NULL)->parts)
         err = outbox_take_back(engine, NULL, queued_note, &answers, &(uint64_t){0});
     later_find(engine, row, &later);
@@ -359,7 +374,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
         const uint8_t *agency_id = engine->names[i].agency_id;
         const enum publication_reach reach =
             publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
-        const char *state = answers.by_name[i].state;
+        const char *state = recalled ? answers.by_name[i].state : NULL;
         if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
         if (!state && recalled) state = "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));

@@ -120,7 +120,13 @@ struct found_sent {
     enum sent_state best;
     bool waits;
     unsigned strength;
+    unsigned labels; /* a bit for each label under which it was sent */
 };
+
+static void sent_add(struct found_sent *found, enum sent_state state, enum tlp tlp) {
+    found->best = MAX(found->best, state);
+    if (state == SENT_YES) found->labels |= 1u << tlp;
+}
 
 /* Otherwise a sibling has worked off its queue: what it has not sent was refused. */
 static bool is_hindered(struct engine *engine, const uint8_t *agency_id) {
@@ -128,28 +134,33 @@ static bool is_hindered(struct engine *engine, const uint8_t *agency_id) {
            memory_lagging(engine, MEMORY_UNLINKED, NULL) > 0;
 }
 
+static void copies_add(struct engine *engine, const uint8_t *agency_id, struct held_versions held,
+                       const struct held_version *version, struct found_sent *found) {
+    struct buf places = {0};
+    struct item_place place;
+    if (holders_copies(engine, held, version, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
+    for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        struct page_head head = {.seq = place.seq};
+        memcpy(head.node_id, place.node_id, NODE_ID_BYTES);
+        sent_add(found, sent_block(engine, place.node_id, place.seq, agency_id), version->version.tlp);
+        found->strength &= strength_of(engine, &head);
+    }
+    buf_free(&places);
+}
+
 /* Adds what the agency's other nodes have copied or queued, which is not stored here. */
 static void siblings_add(struct engine *engine, const uint8_t *agency_id, struct bytes id, uint64_t modified_ms, bool any_date,
                          struct found_sent *found) {
     const struct held_versions held = held_versions(engine, id);
     struct holders holders = {0};
-    struct buf places = {0};
-    struct item_place place;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         if (!holders_own(engine, each) || (!any_date && each->version.modified_ms != modified_ms)) continue;
-        if (holders_copies(engine, held, each, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
+        copies_add(engine, agency_id, held, each, found);
         holders_of(engine, held, each->version.modified_ms, NULL, &holders);
         if (memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) != 0 && !address_retired(engine, each->node_id))
             found->waits |= holders_agency(&holders, agency_id) && is_hindered(engine, agency_id);
     }
-    for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
-        memcpy(&place, places.data + at, sizeof place);
-        struct page_head head = {.seq = place.seq};
-        memcpy(head.node_id, place.node_id, NODE_ID_BYTES);
-        found->best = MAX(found->best, sent_block(engine, place.node_id, place.seq, agency_id));
-        found->strength &= strength_of(engine, &head);
-    }
-    buf_free(&places);
     holders_free(&holders);
 }
 
@@ -167,9 +178,10 @@ static enum sent_state block_sent(struct engine *engine, const struct page_head 
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view) {
     const uint64_t modified_ms = view->item.modified_ms;
+    const unsigned shown = 1u << view->item.tlp;
     const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
-    struct found_sent found = {SENT_NO, false, STRENGTH_ALL};
+    struct found_sent found = {SENT_NO, false, STRENGTH_ALL, 0};
     uint64_t *cursors = NULL;
     size_t count = 0;
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
@@ -185,17 +197,19 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
         const bool here = memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) == 0;
         found.waits = found.waits || owed_has(engine, agency_id, cursors[i]);
         found.strength &= strength_of(engine, &head);
-        if (state > found.best) found.best = state;
+        sent_add(&found, state, item.tlp);
         if (state == SENT_UNKNOWN) hex_encode(sent.ask, bytes_of(head.node_id, 4));
         if (state == SENT_YES && here && sent.block == 0) sent.block = head.seq;
     }
     free(cursors);
-    if (found.best != SENT_YES) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
+    if (!(found.labels & shown)) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
     if (found.best == SENT_UNKNOWN) {
         sent.sealed_with = "not known here: another node of this agency sealed it";
         return sent;
     }
     sent.ask[0] = 0;
+    for (unsigned tlp = TLP_CLEAR; tlp <= TLP_RED && !(found.labels & shown); tlp++)
+        if (found.labels & 1u << tlp) sent.other_label = (enum tlp)tlp;
     sent.state = found.best == SENT_YES ? "yes" : found.waits ? "waits" : "no";
     sent.sealed_with = strength_name(found.best == SENT_YES ? found.strength : found.strength & sealing_agency(engine, agency_id));
     return sent;
@@ -251,13 +265,14 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
     if (exit == POLICY_BLOCKING) verdict_put(view, &verdict);
-    pack_write_map(out, sent->ask[0] ? 9 : 8);
+    pack_write_map(out, sent->ask[0] || sent->other_label != TLP_NONE ? 9 : 8);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(item->tlp)),
                   KEY("exit", policy_exit_name(exit) ? policy_exit_name(exit) : "unknown"), KEY("allow", verdict.allow),
                   KEY("rule", verdict.rule), KEY("reason", verdict.reason));
     put_inputs(out, &verdict, &object, &facts, sent, bytes_of_buf(&stopped), stopped_count);
     document_put_text(out, "sent", sent->state);
     if (sent->ask[0]) document_put_text(out, "sent_known_at", sent->ask);
+    if (sent->other_label != TLP_NONE) document_put_text(out, "sent_label", tlp_name(sent->other_label));
     buf_free(&stopped);
 }
 

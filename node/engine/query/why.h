@@ -16,6 +16,8 @@ struct sent {
     const char *sealed_with;
     uint64_t block; /* the first block of this node's log that carries it to the agency; 0: none */
     char ask[9];    /* if this node cannot tell: the first digits of the node that can */
+    /* it was sent there only under other labels than it has now: the strictest of them */
+    enum tlp other_label;
 };
 /* Tells whether the object was sent to this agency. Reads other pages, which invalidates `view`; so `id` must not point into it. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
