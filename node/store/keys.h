@@ -118,6 +118,7 @@
 /* per node id: a flag that the node replaces a lost one and still awaits its epoch secrets */
 #define META_HEIR              "heir/"
 #define META_UNFETCHED "unfetched" /* for each log, up to where no payload was missed */
+#define META_ABSENT "absent" /* 1: no sibling was heard since a long absence */
 #define META_GAPS              "gaps"                     /* what this restored node may lack from partners' retired nodes */
 #define META_LOST_EPOCHS       "lost-epochs"              /* the time at which this node was restored from a backup */
 #define META_LOST_EPOCHS_ASK   "lost-ask/"                /* per node id: that node's request for the epoch secrets that it lost */

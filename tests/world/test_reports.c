@@ -1,5 +1,6 @@
-/* What a node reports of a reader stays true when the object changes, or when the reader erases it. */
-#include "tests/world/world.h"
+/* What a node reports of a reader stays true when the object changes, when the reader erases it, and after a long absence. */
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -76,9 +77,32 @@ static void test_an_erasure_at_a_reader_is_no_refusal(void **state) {
     world_close(world);
 }
 
+static void test_a_node_that_was_long_off_says_whom_its_copies_wait_for(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 4);
+    char id[2 * NODE_ID_BYTES + 1];
+    const size_t lost = sibling(world), second = sibling(world);
+    publish(world, lost, VERSION("1"), "--tlp green --to b");
+    hex_encode(id, bytes_of(world->nodes[lost].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, lost);
+    world_must(world, A, "node revoke %s --key %s/root.key", id, world_dir(world, A));
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_stop(world, second);
+    world_sleep(world, 76 * DAY);
+    world_start(world, A);
+    world_run(world, 5 * MINUTE);
+    assert_has(world_must(world, A, "matter list --json"), "was off for months");
+    world_start(world, second);
+    world_run(world, 5 * MINUTE);
+    assert_lacks(world_must(world, A, "matter list --json"), "wait for b");
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_why_names_the_label_that_was_sent),
                                        world_test(test_a_reader_that_a_later_version_left_out_was_sent_the_publication),
-                                       world_test(test_an_erasure_at_a_reader_is_no_refusal)};
+                                       world_test(test_an_erasure_at_a_reader_is_no_refusal),
+                                       world_test(test_a_node_that_was_long_off_says_whom_its_copies_wait_for)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

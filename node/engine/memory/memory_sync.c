@@ -3,8 +3,11 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/say.h"
+#include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -76,6 +79,27 @@ bool memory_awaited(const struct engine *engine) {
         if ((lags & (MEMORY_UNHEARD | MEMORY_OLDER)) == MEMORY_UNHEARD && engine_monotonic_ms(engine) < until_ms) return true;
     }
     return false;
+}
+
+bool memory_outdated(const struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    for (size_t i = 0; memory_sync_of(engine)->absent && i < own->node_count; i++)
+        if (own->nodes[i].revoked) return true;
+    return false;
+}
+
+/* A running node makes a prekey every day, so the age of its last one tells how long it was off. */
+static void absence_note(struct engine *engine) {
+    struct memory_sync *sync = memory_sync_of(engine);
+    const struct prekey *prekey = gossip_prekey(engine->gossip, engine->node_id);
+    if (!sync->absent && (!prekey || publisher_fetchable(engine, prekey->created_ms + PUBLISHER_EXPIRE_MS))) return;
+    bool absent = memory_lagging(engine, MEMORY_UNHEARD, NULL) > memory_lagging(engine, MEMORY_OLDER, NULL);
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) absent &= !sibling_at(engine, i) || sync->siblings[i].heard == 0;
+    struct store_batch *batch = absent != sync->absent ? store_batch_new(engine->store) : NULL;
+    if (!batch) return;
+    sync->absent = absent;
+    meta_numbers_put(batch, META_ABSENT, &(uint64_t){absent}, 1);
+    store_commit(engine->store, batch, 0);
 }
 
 /* --- sending --- */
@@ -163,7 +187,7 @@ static void sibling_work(struct engine *engine, size_t index, const uint8_t *nod
     sibling->linked = linked;
     if (sibling_lacks(engine, node_id, FEATURE_MEMORY)) return;
     if (!linked) {
-        if (behind || engine->unbriefed) sibling_dial(engine, node_id, &sibling->dial_ms);
+        if (behind || engine->unbriefed || memory_outdated(engine)) sibling_dial(engine, node_id, &sibling->dial_ms);
         return;
     }
     if (fresh.size > 0) fresh_say(engine, index, fresh);
@@ -179,6 +203,7 @@ static void sibling_work(struct engine *engine, size_t index, const uint8_t *nod
 void memory_sync_work(struct engine *engine) {
     struct buf fresh = memory_of(engine)->fresh;
     memory_of(engine)->fresh = (struct buf){0};
+    absence_note(engine);
     for (size_t i = 0; i < gossip_agency(engine->gossip, 0)->node_count; i++) {
         const uint8_t *node_id = sibling_at(engine, i);
         if (node_id) sibling_work(engine, i, node_id, fresh.failed ? bytes_of(NULL, 0) : bytes_of_buf(&fresh));
@@ -314,6 +339,9 @@ enum err memory_sync_load(struct engine *engine) {
     put_be64(clocks + 8, engine_monotonic_ns(engine));
     hash_of(hash, "comity-memory-mark", bytes_of(clocks, sizeof clocks), bytes_of(engine->node_id, NODE_ID_BYTES));
     memory_sync_of(engine)->first_mark = 1 + (get_be64(hash) >> 2);
+    uint64_t absent = 0;
+    const enum err err = meta_numbers(engine->store, META_ABSENT, &absent, 1);
+    memory_sync_of(engine)->absent = err == OK ? absent != 0 : err != ERR_NOT_FOUND;
     return OK;
 }
 

@@ -34,6 +34,9 @@ enum memory_lag {
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]);
 /* For a restored node: is a sibling that can be reached still unheard? */
 bool memory_awaited(const struct engine *engine);
+/* May a revoked node's objects have been recalled unknown to this node? Such recalls travel in payloads. So that is possible if
+   this node was off until those had expired, and has heard no sibling since. */
+bool memory_outdated(const struct engine *engine);
 
 struct memory_news {
     bool asks;          /* the recipient answers with news of its own */
@@ -79,6 +82,7 @@ struct memory_sync {
     struct memory_sibling siblings[AGENCY_NODES_MAX]; /* in the order of the agency's nodes */
     uint8_t former[NODE_ID_BYTES];                    /* who used this store before this start, or before the restore */
     uint64_t first_mark;                              /* differs with each start, so that the marks of another run do not fit */
+    bool absent;                                      /* it was off for as long as payloads last, and has heard no sibling since */
 };
 MODULE_STATE(memory_sync);
 

@@ -5,6 +5,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/control/metrics.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/outbox.h"
@@ -62,6 +63,9 @@ const char *owed_hindrance(struct engine *engine, const struct owed_list *list) 
         why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
     if (!why && list->history && sealing_awaits_key(engine, list->agency_id))
         why = "a key that the policy file requires is missing";
+    if (!why && memory_outdated(engine))
+        why = "this node was off for months, and must first hear from another node of this agency what was recalled. Start one, "
+              "or revoke them if they are lost";
     return why;
 }
 

@@ -222,8 +222,10 @@ static void changes_look(struct engine *engine) {
     makeup_retired(engine);
 }
 
-/* A node that was off first hears its linked siblings: they may have ended what it is about to copy. */
+/* A node that was off first hears its linked siblings: they may have ended what it is about to copy. After a long absence it waits
+   for one that is off, too. */
 static bool siblings_awaited(const struct engine *engine) {
+    if (memory_outdated(engine)) return true;
     return engine_monotonic_ms(engine) < engine->started_monotonic_ms + HEARING_MS &&
            memory_lagging(engine, MEMORY_ARRIVING, NULL) > 0;
 }

@@ -333,6 +333,9 @@ const struct known lost_histories[] = {
     {"or reads that a confirmed token is back before it reads of its suspension",
      "publish b1 o0 green ac plain; plant b1; backup b1; lose b1; restore b1; settle; add b2 copy; settle; settle; lose "
      "b1; restore b1; settle; lose b1; restore b1", CURED},
+    {"a node that was long off copies nothing that its sibling has recalled for a lost node",
+     "group a1 history; admit a1 c; backup a2; publish a2 o3 green all plain; lose a2; restore-alone a2; settle; stop a2;"
+     " publish a1 o3 green group value; wait 35; stop a1; days 76; start a2; settle; stop a2; start a2; settle", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
