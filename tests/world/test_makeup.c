@@ -410,11 +410,11 @@ static void test_a_sibling_serves_what_a_retired_node_published(void **state) {
     world_close(world);
 }
 
-static void test_a_restored_reader_names_the_node_that_has_not_answered(void **state) {
-    (void)state;
+static void unanswered_check(bool known_to_backup) {
     struct world *world = world_open(3, 14);
+    if (!known_to_backup) world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
     const size_t second = sibling(world, A);
-    world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
+    if (known_to_backup) world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
     publish(world, A, VERSION("1", "coral.example"), "--tlp green --to b");
     publish(world, second, VERSION("2", "shoal.example"), "--tlp amber --to b");
     world_stop(world, second);
@@ -428,6 +428,12 @@ static void test_a_restored_reader_names_the_node_that_has_not_answered(void **s
     assert_null(strstr(world_must(world, node, "matter list --json"), "delivery-unanswered"));
     world_must(world, node, "verify --with a");
     world_close(world);
+}
+
+static void test_a_restored_reader_names_the_node_that_has_not_answered(void **state) {
+    (void)state;
+    unanswered_check(true);
+    unanswered_check(false);
 }
 
 static void test_a_late_restore_gets_objects_whose_payloads_have_expired(void **state) {

@@ -128,10 +128,10 @@ static bool wrote_meanwhile(struct engine *engine, const struct agency_node *nod
            (node->revoked || object_written_ms(engine, node->id, 1, 0) <= gaps->restored_ms);
 }
 
-/* A node of 0.3.0 or earlier answers only if it has something to send. */
+/* A node of 0.3.0 or earlier answers only if it has something to send. One that the backup had not met may run any release. */
 static bool answers(struct engine *engine, const struct agency_node *node) {
     uint32_t features;
-    return !node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_RETIRED);
+    return !node->revoked && (!announced_find(announced_of(engine), node->id, &features) || (features & FEATURE_RETIRED));
 }
 
 const struct agency_node *gaps_silent(struct engine *engine, const struct agency *agency) {
