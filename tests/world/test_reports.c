@@ -46,6 +46,25 @@ static void test_why_names_the_label_that_was_sent(void **state) {
     world_close(world);
 }
 
+static void test_a_node_that_was_added_later_does_not_deny_an_earlier_disclosure(void **state) {
+    (void)state;
+    struct world *world = world_open(4, 5);
+    publish(world, A, VERSION("1"), "--tlp green --to c");
+    world_run(world, 10 * MINUTE);
+    const size_t second = sibling(world);
+    publish(world, A, VERSION("1"), "--tlp amber --to b");
+    assert_has(world_must(world, A, "why " ID " c"), "Published to c, but only as TLP:GREEN.");
+    assert_has(world_must(world, second, "why " ID " b"), "Published to b.");
+    assert_has(world_must(world, second, "why " ID " c --json"), "\"sent_known_at\"");
+    assert_lacks(world_said(world), "\"sent\":\"no\"");
+    world_run(world, MINUTE);
+    world_must(world, A, "correct " ID " --set name=reef --reason wrong");
+    world_run(world, MINUTE);
+    assert_lacks(world_must(world, second, "why " ID " d --json"), "sent_known_at"); /* this version is newer than the node */
+    assert_has(world_said(world), "\"sent\":\"no\"");
+    world_close(world);
+}
+
 static void test_a_reader_that_a_later_version_left_out_was_sent_the_publication(void **state) {
     (void)state;
     struct world *world = world_open(3, 2);
@@ -60,8 +79,9 @@ static void test_a_reader_that_a_later_version_left_out_was_sent_the_publication
     for (size_t node = A; node <= second; node += second) {
         const char *of_c = strstr(world_must(world, node, "publication show %s --json", first), "{\"agency\":\"c\"");
         assert_non_null(of_c);
-        assert_has(of_c, "\"state\":\"erased\"");
-        assert_has(world_said(world), "\"state\":\"sent\"");
+        assert_has(of_c, "\"state\":\"sent\"");
+        assert_lacks(world_said(world), "unsent");
+        assert_has(world_must(world, node, "recall status " ID " --json"), "\"state\":\"erased\"");
     }
     world_close(world);
 }
@@ -101,6 +121,7 @@ static void test_a_node_that_was_long_off_says_whom_its_copies_wait_for(void **s
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_why_names_the_label_that_was_sent),
+                                       world_test(test_a_node_that_was_added_later_does_not_deny_an_earlier_disclosure),
                                        world_test(test_a_reader_that_a_later_version_left_out_was_sent_the_publication),
                                        world_test(test_an_erasure_at_a_reader_is_no_refusal),
                                        world_test(test_a_node_that_was_long_off_says_whom_its_copies_wait_for)};

@@ -315,7 +315,7 @@ static void sighters_note(struct answers *answers, const struct object_view *vie
     buf_free(&sighters);
 }
 
-/* Notes how far the readers of the part's recalled versions have come: a later version may have left them out. */
+/* Notes the readers of the part's recalled versions: a later version may have left them out. */
 static enum err earlier_note(struct answers *answers, const struct object_view *view) {
     struct object_recall recall = {0};
     uint8_t id[ITEM_ID_BYTES_MAX];
@@ -352,9 +352,9 @@ static enum err progress_note(struct answers *answers, const struct sorting *sor
 /* Of a publication that stands. A part may also wait at a sibling. */
 static const char *state_of(const struct answer_of *answer, bool waits) {
     if (waits || (answer->sent && strcmp(answer->sent, "waits") == 0)) return "waits";
+    if (answer->state) return "sent"; /* an earlier version of a part was recalled from it; it may have the other parts */
     if (!answer->sent || !answer->sent[0]) return "unknown";
-    if (strcmp(answer->sent, "yes") == 0) return "sent";
-    return answer->state ? answer->state : "unsent";
+    return strcmp(answer->sent, "yes") == 0 ? "sent" : "unsent";
 }
 
 static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,

@@ -13,6 +13,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/history.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
@@ -182,6 +183,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
     struct found_sent found = {SENT_NO, false, STRENGTH_ALL, 0};
+    const uint8_t *holder;
     uint64_t *cursors = NULL;
     size_t count = 0;
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
@@ -203,6 +205,11 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     }
     free(cursors);
     if (!(found.labels & shown)) siblings_add(engine, agency_id, id, modified_ms, listed, &found);
+    /* A node that was added later lacks the earlier publications of an object that is older than it. */
+    if (found.best == SENT_NO && !found.waits && history_lacks(engine, &holder) > (listed ? 0 : modified_ms)) {
+        found.best = SENT_UNKNOWN;
+        hex_encode(sent.ask, bytes_of(holder, 4));
+    }
     if (found.best == SENT_UNKNOWN) {
         sent.sealed_with = "not known here: another node of this agency sealed it";
         return sent;
