@@ -205,6 +205,9 @@ const struct known allowed_histories[] = {
     {"`only-node`: a forgotten narrowing lets a reader that was long away get the version again",
      "backup b1; publish b1 o0 green all plain; settle; publish b1 o0 amber cd value; settle; lose b1; restore b1; "
      "backup-anew b1; publish b1 o0 amber a plain; lose b1; stop c1; days 76", CURED},
+    {"`late-node`: an added node gets a correction only through the group, under the label that it has there",
+     "group a1 hidden; admit a1 c; settle; publish c1 o0 amber+strict group plain; publish c1 o0 amber bd tied; settle; "
+     "admit a1 b; correct c1 o0; add b2 empty", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

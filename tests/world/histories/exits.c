@@ -120,7 +120,7 @@ void exits_poll(struct run *run, unsigned slot) {
 static int current_of(const struct run *run, unsigned slot, unsigned level, unsigned object) {
     int current = newest_in(&run->places[slot].shown, object);
     if (current == NOTHING) return NOTHING;
-    const unsigned labels = model_labels(&run->model.objects[object].versions[current], agency_of(slot));
+    const unsigned labels = model_labels(&run->model.objects[object].versions[current], slot);
     const unsigned below = labels & (BIT(ceilings[level] + 1) - 1);
     /* If the model leaves the label open, the exits still have to agree. */
     if (below && below != labels) return run->places[slot].followers[level].feed.versions[object] ? current : NOTHING;

@@ -43,7 +43,7 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
     if (!claim->ways && !claim->earlier) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
     unsigned shown = 0;
     while (shown < TLPS && !is_label(label, shown)) shown++;
-    if (!HAS(model_labels(version, agency_of(slot)), shown))
+    if (!HAS(model_labels(version, slot), shown))
         run_fault(run, FAULT_LABEL, "%s has o%uv%u as %.12s", slot_names[slot], object, index, label);
 }
 

@@ -546,12 +546,15 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms) {
 
 /* --- the answer --- */
 
-unsigned model_labels(const struct version *version, unsigned agency) {
+unsigned model_labels(const struct version *version, unsigned slot) {
+    const unsigned agency = agency_of(slot);
     const struct version *tie = version->corrects ? tie_of(version) : NULL;
     if (!tie) return BIT(version->label);
     const struct claim *claim = &tie->claims[agency];
     const unsigned ways = version->claims[agency].ways;
-    if (claim->owed && version->claims[agency].owed && !(ways & WAY_SHARE)) return BIT(tie->label);
+    /* An added node may get the group's form alone. */
+    const bool late = !HAS(version->claims[agency].slots, slot) && (tie[-1].claims[agency_of(tie->slot)].ways & WAY_GROUP);
+    if (claim->owed && version->claims[agency].owed && !(ways & WAY_SHARE) && !late) return BIT(tie->label);
     return BIT(tie[-1].label) | (claim->ways || ways != WAY_NAMED ? BIT(tie->label) : 0);
 }
 
