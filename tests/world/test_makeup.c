@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/exchange.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -472,20 +473,25 @@ static void test_values_since_the_backup_leave_their_lists(void **state) {
     world_close(world);
 }
 
-/* What a retired node has shared is not shared again. */
-static void test_a_restored_node_says_what_it_lacks(void **state) {
+/* The object of d cannot be shared again while d is not pinned, so the restored node goes on asking. */
+static void test_a_restored_node_gets_a_retired_nodes_shares_or_says_so(void **state) {
     (void)state;
-    struct world *world = world_open(3, 14);
+    struct world *world = world_open(4, 14);
     const size_t second = sibling(world, A);
     world_must(world, B, "backup %s/../b.backup", world_dir(world, A));
     publish(world, C, VERSION("1", "sand.example"), "--tlp green --to a");
+    publish(world, D, "shoal.example\n", "--format list --tlp green --to a");
+    world_must(world, second, "share %s --to b", world_id(world, A, "shoal.example"));
     must(world, second, "share " ID " --to b");
     retire(world, A, second);
+    must(world, A, "trust remove d");
     const size_t node = b_restore(world);
     world_crash(world, node);
     world_start(world, node);
-    world_run(world, MINUTE);
-    assert_false(world_finds(world, node, "sand.example"));
+    world_run(world, 30 * MINUTE);
+    assert_true(world_finds(world, node, "sand.example"));
+    assert_int_equal(share_rows_of(world->nodes[A].engine)->count, 3);
+    assert_false(world_finds(world, node, "shoal.example"));
     assert_non_null(strstr(world_must(world, node, "matter list"), "lacks objects that a retired node of a"));
     assert_int_equal(world_ask(world, node, "verify --with a"), 1);
     world_close(world);
@@ -577,7 +583,7 @@ int main(void) {
         world_test(test_a_reader_gets_what_was_sealed_to_it_just_after_it_left),
         world_test(test_a_sibling_serves_what_a_retired_node_published),
         world_test(test_values_since_the_backup_leave_their_lists),
-        world_test(test_a_restored_node_says_what_it_lacks),
+        world_test(test_a_restored_node_gets_a_retired_nodes_shares_or_says_so),
         world_test(test_what_is_acknowledged_waits_for_an_unconfirmed_group),
         world_test(test_what_waits_in_the_outbox_has_no_score),
         world_test(test_the_history_of_a_retired_node_is_not_lost),

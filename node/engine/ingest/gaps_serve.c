@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/makeup.h"
+#include "node/engine/sharing/reshare.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/recall/recalls.h"
@@ -85,7 +86,9 @@ static void block_serve(void *context, const struct entry *entry, const struct b
     if (!known) serving->gap = GAP_UNKNOWN;
     if (reads && content == CONTENT_OBJECTS)
         recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
-    if (reads && content != CONTENT_OBJECTS && serving->uncopied == 0) serving->uncopied = seq;
+    if (!reads || content != CONTENT_SHARES) return;
+    const enum err err = reshare_again(engine, serving->batch, &serving->place, serving->agency->id, serving->heir);
+    if (err != OK && serving->uncopied == 0) serving->uncopied = seq;
 }
 
 /* Queues the items from where this node has them: the original of a partner's copy, or its own copy of an original. */

@@ -371,7 +371,8 @@ static void missed_owe(void *context, const struct entry *entry, const struct bl
     /* A node that was left out of a replacement or a copy may be a reader of the first block, which is gone. */
     const bool anew = sealed || copy || !returned->place.own;
     recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_ANEW : 0);
-    if (!own && reshare_again(engine, returned->batch, &returned->place, returned->agency_id) != OK) returned->failed = true;
+    const enum err err = own ? OK : reshare_again(engine, returned->batch, &returned->place, returned->agency_id, NULL);
+    returned->failed |= err != OK && err != ERR_DENIED;
 }
 
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,

@@ -1,6 +1,5 @@
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
-#include "node/control/requests_sharing.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
@@ -9,12 +8,10 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/sharing/topic.h"
-#include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/held.h"
@@ -22,7 +19,6 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/passed_on.h"
 #include "node/engine/memory/address.h"
-#include "node/formats/stix/file_object.h"
 #include "node/store/read_failures.h"
 
 #include <stdlib.h>
@@ -30,8 +26,6 @@
 
 /* Shares: another agency's object, passed on with its author's proof and permission. Each share has a record, so that it is not
    sent twice, and is recalled when the author recalls the object. */
-
-#define READERS_MAX 64
 
 /* An object that this node passed on. */
 struct share_row {
@@ -349,13 +343,17 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     buf_free(&agencies);
 }
 
+static bool is_copy(const struct held_version *held, const uint8_t *author, const struct item *item) {
+    return held->version.modified_ms == item->modified_ms && held->version.tlp == item->tlp &&
+           memcmp(held->author, author, AGENCY_ID_BYTES) == 0;
+}
+
 /* A copy of this version that this agency has sent, or has received; null: there is none besides that at `except`. */
 static const struct held_version *copy_of(struct engine *engine, const uint8_t *author, const struct item *item, bool sent,
                                           uint64_t except) {
     const struct held_versions held = held_versions(engine, item->id);
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
-        if (each->cursor != except && each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp &&
-            memcmp(each->author, author, AGENCY_ID_BYTES) == 0 &&
+        if (each->cursor != except && is_copy(each, author, item) &&
             sent == (agency_node_find(gossip_agency(engine->gossip, 0), each->node_id) != NULL))
             return each;
     return NULL;
@@ -450,11 +448,8 @@ enum err sharing_say(const struct sharing *sharing, struct engine *engine, struc
     return err;
 }
 
-/* --- shares that an operator requests --- */
-
-/* Shares with one reader, with the author's permission if required. ERR_EXISTS: already shared; ERR_DENIED: the policy refuses. */
-static enum err share_one(struct sharing *sharing, struct engine *engine, struct store_batch *batch,
-                          const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
+enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct proof_facts *facts,
+                    uint32_t index, const uint8_t *reader) {
     const uint8_t *author = facts->entry.agency_id;
     struct buf proof = {0};
     if (!engine_agency(engine, reader)) return ERR_UNKNOWN_AUTHOR;
@@ -482,7 +477,7 @@ static enum err view_share(struct engine *engine, struct store_batch *batch, con
         return ERR_DENIED;
     enum err err = sharing_begin(&sharing, engine, view);
     if (err == OK && reshare_object_proof(engine, view, &sharing.proof, &facts, &index) != OK) err = ERR_CORRUPT;
-    if (err == OK) err = share_one(&sharing, engine, batch, &facts, index, reader);
+    if (err == OK) err = sharing_to(&sharing, engine, batch, &facts, index, reader);
     sharing_free(&sharing);
     return err;
 }
@@ -492,90 +487,52 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
     return view_share(engine, batch, view, reader, false);
 }
 
+/* --- sending again --- */
+
+/* Has an own node that still runs passed this version on to the restored node? */
+static bool heir_has(struct engine *engine, const uint8_t *author, const struct item *item, const uint8_t *heir) {
+    const struct held_versions held = held_versions(engine, item->id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), each->node_id);
+        if (node && !node->revoked && is_copy(each, author, item) &&
+            sent_to_node(&address_of(engine, each->node_id, each->seq)->readers, heir))
+            return true;
+    }
+    return false;
+}
+
+static enum err share_again(struct engine *engine, struct store_batch *batch, struct bytes share, const uint8_t *reader,
+                            const uint8_t *heir) {
+    struct share_facts facts;
+    struct object_view view;
+    struct item original;
+    if (share_read(&facts, &original, share) != OK) return ERR_FORMAT;
+    if (heir && heir_has(engine, facts.object.entry.agency_id, &original, heir)) return OK;
+    const struct held_version *source = copy_of(engine, facts.object.entry.agency_id, &original, false, 0);
+    if (source && source->grouped && !facts.permitted) /* it is left to group_pass_missed */
+        return group_pass_has(engine, share) ? OK : ERR_DENIED;
+    if (!source || object_view_at(engine, &view, source->cursor) != OK) return ERR_NOT_FOUND;
+    return view_share(engine, batch, &view, reader, true);
+}
+
 enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                       const uint8_t reader[static AGENCY_ID_BYTES]) {
+                       const uint8_t reader[static AGENCY_ID_BYTES], const uint8_t *heir) {
     const struct read_mark reads = store_read_mark(engine->store);
+    enum err all = OK;
     for (uint64_t cursor = place->cursor; cursor < place->cursor + place->items; cursor++) {
-        struct share_facts facts;
-        struct object_view view;
         struct page_head head;
-        struct item item, original;
+        struct item item;
         struct bytes encoded;
+        struct buf share = {0};
         if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) continue;
         if (!statement_is(item.type)) break; /* a block of objects has no share */
-        if (!bytes_equal_text(item.type, SHARE_TYPE) || share_read(&facts, &original, item.text) != OK) continue;
-        const struct held_version *source = copy_of(engine, facts.object.entry.agency_id, &original, false, 0);
-        if (!source || (source->grouped && !facts.permitted)) continue; /* the latter is left to group_pass_missed */
-        const enum err err =
-            object_view_at(engine, &view, source->cursor) == OK ? view_share(engine, batch, &view, reader, true) : OK;
+        if (!bytes_equal_text(item.type, SHARE_TYPE)) continue;
+        buf_put(&share, item.text);
+        const enum err err = share.failed ? ERR_MEMORY : share_again(engine, batch, bytes_of_buf(&share), reader, heir);
+        buf_free(&share);
         if (err == ERR_FULL || err == ERR_MEMORY) return err;
+        if (err != OK) all = ERR_DENIED;
     }
-    return store_read_since(engine->store, reads);
-}
-
-static enum err refuse(const struct sharing *sharing, struct client *client, const char *name, enum err err) {
-    const char *why = err == ERR_UNKNOWN_AUTHOR ? "that agency is not pinned here, so that nothing can be sealed to it"
-                      : err == ERR_NOT_FOUND    ? "its author has given no permission: ask with `comity permission ask`"
-                      : err == ERR_EXPIRED      ? "its author's permission has ended"
-                      : err == ERR_TOO_BIG      ? "the object is too large to be passed on with its proofs"
-                                                : err_text(err);
-    const bool denied = err == ERR_UNKNOWN_AUTHOR || err == ERR_NOT_FOUND || err == ERR_EXPIRED;
-    if (err == ERR_DENIED)
-        return server_refuse(client, err, "to %s: %s [%s]; nothing was passed on. `comity permission ask` asks its author", name,
-                             sharing->verdict.reason, sharing->verdict.rule);
-    return server_refuse(client, denied ? ERR_DENIED : err, "to %s: %s; nothing was passed on", name, why);
-}
-
-static enum err share_all(struct sharing *sharing, struct engine *engine, struct client *client, const struct frame *frame,
-                          const struct proof_facts *facts, uint32_t index) {
-    const struct ask_share *ask = frame->record;
-    uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
-    size_t count = 0, at = 0;
-    struct document_rows rows = {0};
-    enum err err = exchange_agencies(engine, client, &ask->readers, ERR_DENIED, readers, READERS_MAX, &count);
-    if (err != OK) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (!batch) err = ERR_MEMORY;
-    for (const struct ledger_basis of_item = sharing->cause; err == OK && at < count; at++) {
-        sharing->cause = of_item;
-        err = share_one(sharing, engine, batch, facts, index, readers[at]);
-        const bool known = err == ERR_EXISTS;
-        document_row(&rows, KEY("reader", AGENCY(engine, readers[at])), KEY("state", known ? "known" : "shared"));
-        if (known) err = OK;
-    }
-    err = topic_commit(engine, batch, err);
-    struct buf parts = {0};
-    const bool has_parts = file_object_parts(&parts, &sharing->item) > 0;
-    buf_free(&parts);
-    if (err == OK)
-        reply(client, frame, KEY("author", AGENCY(engine, sharing->author)), KEY("object", ask->object), KEY("shares", &rows),
-              KEY_IF(has_parts,
-                     KEY("warning",
-                         "the file's content is not passed on with it: share the artifacts that it lists, or ask its author")));
-    buf_free(&rows.values);
-    return err == OK ? OK : refuse(sharing, client, engine_agency_name(engine, readers[at > 0 ? at - 1 : 0]), err);
-}
-
-enum err reshare_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct object_view view;
-    struct sharing sharing;
-    const struct ask_share *ask = frame->record;
-    struct proof_facts facts;
-    uint32_t index;
-    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was passed on");
-    if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
-    engine_settle(engine); /* finish pending writes, so that every listed permission is on disk and can be proved */
-    enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
-    if (err != OK) return err;
-    if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it instead");
-    if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine)))
-        return server_refuse(client, ERR_NOT_FOUND, "the object's retention time here has passed: nobody may have it any more");
-    sharing = (struct sharing){0};
-    err = sharing_begin(&sharing, engine, &view);
-    if (err == OK) err = reshare_object_proof(engine, &view, &sharing.proof, &facts, &index);
-    err = err == OK ? share_all(&sharing, engine, client, frame, &facts, index)
-                    : server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));
-    sharing_free(&sharing);
-    return err;
+    const enum err err = store_read_since(engine->store, reads);
+    return err != OK ? err : all;
 }

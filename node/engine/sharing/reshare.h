@@ -1,4 +1,4 @@
-/* reshare: passes another agency's object on, with its author's proof. Used when an operator shares an object (reshare.c), and when
+/* reshare: passes another agency's object on, with its author's proof. Used when an operator shares an object (share_ask.c), and when
    an admin of a hidden group forwards objects to the members (group_pass.c). PROTOCOL.md 5.10 */
 #ifndef NODE_RESHARE_H
 #define NODE_RESHARE_H
@@ -30,15 +30,19 @@ void sharing_free(struct sharing *sharing);
 /* Sends these readers a share: the object with its proof, and the proof of the permission if there is one. */
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) MUST_USE;
+/* Shares with one reader, with the author's permission if required. ERR_EXISTS: already shared; ERR_DENIED: the policy refuses. */
+enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct proof_facts *facts,
+                    uint32_t index, const uint8_t *reader) MUST_USE;
 
 /* Passes an object on to one reader, with the checks of `comity share`. With a null batch, only tells whether it could. ERR_EXISTS:
    the reader has this version. ERR_NOT_FOUND, ERR_EXPIRED: the author's permission is missing. ERR_DENIED: the policy refuses. */
 enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
                     const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
-/* Passes on once more the current objects of the shares in an own block, which the reader can no longer fetch. Permission and
-   policy are checked again. Views end. */
+/* Passes on once more the current objects of the shares in an own block, which the reader can no longer fetch or open.
+   Permission and policy are checked again. `heir`: null, or a restored node that needs none that an unrevoked own node has sent it.
+   ERR_DENIED: some cannot be passed on from here; the others are. Views end. */
 enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                       const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+                       const uint8_t reader[static AGENCY_ID_BYTES], const uint8_t *heir) MUST_USE;
 /* When this version of the author's object arrived here; 0: it is not stored. Views end. */
 uint64_t reshare_arrived_ms(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item);
 /* May this agency have passed on an object with this id? Reads no page. */
