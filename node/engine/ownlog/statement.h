@@ -111,7 +111,7 @@ enum err statement_take_back(struct engine *engine, struct store_batch *batch, s
 enum err statement_load(struct engine *engine) MUST_USE;
 void statement_free(struct engine *engine);
 void statement_drain(struct engine *engine); /* continues to pack the queued statements into blocks of this node's log */
-void statement_again(struct engine *engine); /* call when trust changes: resolves the queued messages' recipients again */
+void statement_again(struct engine *engine); /* call when trust or keys change: resolves the queued messages' recipients again */
 
 /* The queue of statements that wait to be packed into a block of this node's log. */
 struct statements {

@@ -191,6 +191,7 @@ static void readers_compare(struct engine *engine) {
         terms += reader.terms + reader.lapsed.size + get_be64(reader.agency_id);
     }
     if (terms == makeup->terms) return;
+    statement_again(engine); /* some may have waited for a key */
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return;
     enum err err = unpinned_note(engine, batch);

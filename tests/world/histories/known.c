@@ -522,6 +522,8 @@ const struct known known_histories[] = {
     {"a publication is recalled before the narrowing of its part has been judged",
      "publish c1 o0 green ad value; resend c1 o0 bd newest; publish c1 o0 amber+strict ab value; withdraw c1 o0; "
      "unreadable c1 some; publish c1 o0 amber bd plain; mend c1; withdraw c1 o0", CURED},
+    {"a request that waited for a reader's key goes when that reader is back, not a minute later",
+     "publish b1 o1 amber all plain; stop d1; days 76; start d1; request b1 o1 d; settle; erase d1 o1 first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
