@@ -86,6 +86,9 @@ void gaps_begin(struct engine *engine, const struct heir *heir) {
 }
 
 void gaps_granted(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
+    uint32_t features;
+    /* Secrets come for other reasons too. A node that can answer the claim does so itself. */
+    if (announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_RETIRED)) return;
     if (gaps_of(engine)->restored_ms != 0 && row_raise(gaps_of(engine), node_id, GAP_NONE)) keep(engine, batch);
 }
 

@@ -50,7 +50,7 @@ void gaps_free(struct engine *engine);
 void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);
 void gaps_begin(struct engine *engine, const struct heir *heir);
-/* Call when a node has sent the secrets of its own epochs. */
+/* Call when a node has sent the secrets of its own epochs: the only answer that one of 0.3.0 or earlier gives. */
 void gaps_granted(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
 statement_handler gaps_take;
 /* The worst that is known of an agency's retired nodes. */

@@ -175,7 +175,7 @@ const struct known allowed_histories[] = {
     {"`only-node`: a group gets the recall of what went to it since the backup, and not the correction",
      "group a1 plain; admit a1 c; admit a1 b; backup b1; settle; publish b1 o2 amber group value; lose b1; restore b1; "
      "resend b1 o2 a first; correct b1 o2", CURED},
-    {"`passed-on`: `verify` says that a restored reader misses the share of a file",
+    {"`passed-on`: a restored reader gets a retired node's share of a file, or `verify` says that it misses it",
      "file a1 o0 green cd plain; settle; share-file d1 o0 c; backup c1; backup d1; lose d1; restore d1; lose c1", CURED},
     {"a copied node suspends a partner while it catches up, and its sibling resumes that partner once it has heard",
      "wait 1500; add a3 copy; suspend a3 c; settle; resume a2 c; settle; publish a3 o4 green bcd value", CURED},

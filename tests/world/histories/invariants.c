@@ -257,7 +257,7 @@ static void check_evidence(struct run *run, unsigned slot, unsigned number) {
         run_fault(run, FAULT_EVIDENCE, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
 }
 
-/* What a retired node has passed on cannot be copied for a restored one, except for a present member of a hidden group. */
+/* What a retired node has passed on reaches a restored one only if another node can still pass it on. */
 static bool passed_on(const struct run *run, unsigned slot) {
     for (const struct object *object = run->model.objects; object < run->model.objects + OBJECTS; object++)
         for (unsigned index = 0; index < object->count; index++)
