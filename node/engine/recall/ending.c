@@ -178,7 +178,7 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     }
     /* That lifts every undated end. So this one has a date, and bars the content alone. */
     if (again_ms != 0) end = (struct end){END_RECALLED, 0, 0, again_ms + 1, ends_said(engine, batch, object->item)};
-    ends_add(engine, batch, name, &end);
+    inherited_end(engine, batch, head->node_id, name.id, &end);
     if (list_set(list)) inherited_bar(engine, batch, head->node_id, list, name.id);
 }
 

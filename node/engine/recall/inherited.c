@@ -39,12 +39,21 @@ static bool is_by_person(const struct recall_notice *notice) {
     return notice->cause != RECALL_BY_EXPIRY && !bytes_equal_text(reason, RECALL_REASON_LEFT) && !closed;
 }
 
+void inherited_end(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct bytes id,
+                   const struct end *end) {
+    const struct object_name name = {engine->agency_id, id};
+    if (has_witness(engine, lost))
+        ends_add(engine, batch, name, end);
+    else
+        ends_share(engine, batch, name, end, bytes_of(NULL, 0));
+}
+
 void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct list_id list,
                    struct bytes id) {
     const struct end bar = {.kind = END_RECALLED, .at_ms = END_UNDATED, .said = END_SAID_NOTHING};
     char text[ITEM_ID_BYTES_MAX + 1];
     if (list_kept(list) || has_witness(engine, lost)) return;
-    ends_add(engine, batch, (struct object_name){engine->agency_id, relatives_turn(text, id, list)}, &bar);
+    inherited_end(engine, batch, lost, relatives_turn(text, id, list), &bar);
 }
 
 static void values_bar(struct engine *engine, struct store_batch *batch, const uint8_t *lost, const struct recall_notice *notice) {

@@ -6,8 +6,14 @@
 #include "gossip/records/list_id.h"
 #include "node/engine/recall/recalled.h"
 
+struct end;
+
 /* Is this another node of the agency, whose facts may never come? */
 bool inherited_from(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Records an end of an own object that is concluded from the lost node's log. If another node may have the true one, it holds here
+   alone. Otherwise it is all that the agency knows, and the nodes that are added later get it too. */
+void inherited_end(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct bytes id,
+                   const struct end *end);
 /* Keeps a value that a person has recalled from a lost node's block out of the next edition, and out of the other lists if its own
    is known. */
 void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct list_id list,
