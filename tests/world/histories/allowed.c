@@ -208,6 +208,9 @@ const struct known allowed_histories[] = {
     {"`late-node`: an added node gets a correction only through the group, under the label that it has there",
      "group a1 hidden; admit a1 c; settle; publish c1 o0 amber+strict group plain; publish c1 o0 amber bd tied; settle; "
      "admit a1 b; correct c1 o0; add b2 empty", CURED},
+    {"a direct payload that cannot pass a cut line takes some seconds through a sibling",
+     "group a1 plain; admit a1 b; settle; publish a2 o0 green group plain; add a3 empty; settle; publish a1 o0 amber c "
+     "plain; wait 35; cut a2 a3; publish a2 o3 red group plain; settle; settle; recall a3 o3 filter", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -171,6 +171,19 @@ static bool outbox_replaying(struct run *run) {
     return false;
 }
 
+/* A direct payload that cannot pass a cut line comes through a sibling of its author, once the reader asks there again. */
+static bool direct_detour(const struct run *run) {
+    const unsigned running = mesh_running(run);
+    uint64_t forgotten;
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(running, slot) || !(mesh_links(run, slot) & slots_of(agency_of(slot)))) continue;
+        if (gossip_direct_count(mesh_node(run, slot)->engine->gossip, &forgotten) == 0) continue;
+        for (unsigned other = 0; other < SLOTS; other++)
+            if (HAS(running, other) && run->world->cut[run->places[slot].node][run->places[other].node]) return true;
+    }
+    return false;
+}
+
 /* Waits for the links that can be, and then for some exchanges over them. Only links that lasted that long count. */
 void mesh_settle(struct run *run) {
     unsigned links[SLOTS];
@@ -183,6 +196,7 @@ void mesh_settle(struct run *run) {
     }
     for (int i = 0; i < 40 && facts_arriving(run); i++) world_run(run->world, SECOND);
     for (int i = 0; i < 90 && outbox_replaying(run); i++) world_run(run->world, SECOND);
+    for (int i = 0; i < 20 && direct_detour(run); i++) world_run(run->world, SECOND);
     world_run(run->world, 6 * SECOND + 30 * slowest_ms);
     for (unsigned slot = 0; slot < SLOTS; slot++) {
         links[slot] &= disk_harmed(run, slot) ? 0 : mesh_links(run, slot);
