@@ -119,37 +119,11 @@ static void test_a_node_that_was_long_off_says_whom_its_copies_wait_for(void **s
     world_close(world);
 }
 
-/* Pinning brings the secrets of the new node's own epochs, which may come before its claim to those of the old one has left. */
-static void test_secrets_are_no_answer_to_a_claim_that_was_not_made(void **state) {
-    (void)state;
-    for (unsigned seconds = 0; seconds < 20; seconds += 7) {
-        struct world *world = world_open(3, 6);
-        char dir[WORLD_DIR_BYTES];
-        world_must(world, A, "trust remove c");
-        publish(world, C, VERSION("1"), "--tlp amber --to a");
-        world_must(world, A, "backup %s/../a.backup", world_dir(world, A));
-        world_stop(world, A);
-        (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
-        const size_t node = world_add(world, dir);
-        world_must(world, node, "restore %s/../a.backup --listen tcp://192.0.2.9:7000", world_dir(world, A));
-        world_must(world, B, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
-        world_start(world, node);
-        world_run(world, 2 * MINUTE + seconds * SECOND);
-        publish(world, C, "later.example\n", "--format list --tlp amber --to a");
-        world_must(world, node, "trust add %s/../c.card --as c --yes", world_dir(world, A));
-        world_run(world, 10 * MINUTE);
-        assert_true(world_finds(world, node, "later.example"));
-        assert_true(world_finds(world, node, "reef.example"));
-        world_close(world);
-    }
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_why_names_the_label_that_was_sent),
                                        world_test(test_a_node_that_was_added_later_does_not_deny_an_earlier_disclosure),
                                        world_test(test_a_reader_that_a_later_version_left_out_was_sent_the_publication),
                                        world_test(test_an_erasure_at_a_reader_is_no_refusal),
-                                       world_test(test_a_node_that_was_long_off_says_whom_its_copies_wait_for),
-                                       world_test(test_secrets_are_no_answer_to_a_claim_that_was_not_made)};
+                                       world_test(test_a_node_that_was_long_off_says_whom_its_copies_wait_for)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

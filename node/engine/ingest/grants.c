@@ -57,7 +57,8 @@ static void times_owe(struct engine *engine, struct store_batch *batch, const ui
     for (size_t i = RESTORED; i < TIMES; i++)
         if (more[i] != 0 && (times[i] == 0 || more[i] < times[i])) times[i] = more[i];
     meta_numbers_put(batch, name, times, TIMES);
-    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + SOON_MS;
+    /* A restored node is served at once: from now on this agency's other nodes count on it, also if this one is lost. */
+    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + (more[RESTORED] != 0 ? 1 : SOON_MS);
 }
 
 void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
