@@ -1,5 +1,5 @@
-/* reshare: passes another agency's object on, with its author's proof. Used when an operator shares an object (share_ask.c), and when
-   an admin of a hidden group forwards objects to the members (group_pass.c). PROTOCOL.md 5.10 */
+/* reshare: passes another agency's object on, with its author's proof. Used when an operator shares an object (share_ask.c), and
+   when an admin of a hidden group forwards objects to the members (group_pass.c). PROTOCOL.md 5.10 */
 #ifndef NODE_RESHARE_H
 #define NODE_RESHARE_H
 
