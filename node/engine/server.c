@@ -160,7 +160,7 @@ static enum err request_good(struct engine *engine, struct client *client, struc
         buf_free(&body);
         return err;
     }
-    bool shut = engine->replaying && (request->flags & REQUEST_SHOWS);
+    bool shut = engine->replaying && !client->recalling && (request->flags & REQUEST_SHOWS);
     return shut ? server_refuse(client, ERR_BUSY, "%s", RECOVERY_REASON) : OK;
 }
 

@@ -5,6 +5,7 @@
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
+#include <string.h>
 
 #include <cmocka.h>
 
@@ -87,9 +88,51 @@ static void test_an_added_node_knows_the_recalls_that_a_restored_one_has_read(vo
     world_close(world);
 }
 
+static void test_a_recall_waits_for_what_was_published_since_the_backup(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 9);
+    backup(world);
+    reef_publish(world, A, "b");
+    const size_t node = restore(world);
+    const struct engine *engine = world->nodes[node].engine;
+    for (unsigned i = 0; i < 6000 && gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY; i++) world_run(world, 10);
+    assert_true(engine->replaying);
+    world_must(world, node, "recall --filter 'value = reef.example' --reason mistake --dry-run");
+    assert_non_null(strstr(world_blamed(world), "waiting up to a minute"));
+    assert_null(strstr(world_blamed(world), "may miss"));
+    world_close(world);
+}
+
+static void test_a_restored_node_that_is_alone_recalls_but_shows_nothing(void **state) {
+    (void)state;
+    static const char *const names[] = {"reef.example", "7d2e41b8", "--filter 'type = indicator'"};
+    for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
+        struct world *world = world_open(2, 10);
+        reef_publish(world, A, "b");
+        backup(world);
+        char lost[2 * NODE_ID_BYTES + 1];
+        hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+        const size_t node = restore(world);
+        world_stop(world, B);
+        world_must(world, node, "node revoke %s --key %s/root.key", lost, world_dir(world, A));
+        world->give_up_ms = world->now_ms + 10 * SECOND;
+        (void)world_ask(world, node, "recall %s --reason mistake", names[i]);
+        world->give_up_ms = 0;
+        assert_non_null(strstr(world_blamed(world), "may miss objects"));
+        assert_int_not_equal(world_ask(world, node, "search reef.example"), 0);
+        assert_non_null(strstr(world_blamed(world), "restored from a backup"));
+        world_start(world, B);
+        world_run(world, 5 * MINUTE);
+        assert_false(world_finds(world, B, "reef.example"));
+        world_close(world);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_secrets_are_no_answer_to_a_claim_that_was_not_made),
                                        world_test(test_a_claim_is_served_at_once),
-                                       world_test(test_an_added_node_knows_the_recalls_that_a_restored_one_has_read)};
+                                       world_test(test_an_added_node_knows_the_recalls_that_a_restored_one_has_read),
+                                       world_test(test_a_recall_waits_for_what_was_published_since_the_backup),
+                                       world_test(test_a_restored_node_that_is_alone_recalls_but_shows_nothing)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -43,6 +43,12 @@ static bool command_is(const struct invocation *invocation, const char *name) {
     return strcmp(invocation->command->name, name) == 0;
 }
 
+static bool command_recalls(const struct invocation *invocation) {
+    const char *verb = invocation->argument_count > 0 ? invocation->arguments[0] : "";
+    if (command_is(invocation, "recall")) return strcmp(verb, "status") != 0;
+    return command_is(invocation, "publication") && strcmp(verb, "recall") == 0;
+}
+
 /* True if the command applies only to this agency's own objects: only the author recalls an object, or gives permission to share
    it. */
 static bool only_own(const struct invocation *invocation) {
@@ -243,6 +249,7 @@ static enum outcome candidates_find(struct candidates *found) {
         return OUTCOME_SUCCESS;
     if ((!matter && !found->wanted.object) || !node_answers(found->invocation)) return OUTCOME_SUCCESS;
     enum outcome outcome = client_open(&client, found->invocation);
+    if (outcome == OUTCOME_SUCCESS && command_recalls(found->invocation)) client_recalling(&client);
     if (outcome == OUTCOME_SUCCESS && matter) outcome = matters_look(&client, found);
     if (outcome == OUTCOME_SUCCESS && found->count == 0 && found->wanted.object) outcome = objects_look(&client, found);
     client_close(&client);

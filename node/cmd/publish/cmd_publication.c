@@ -107,7 +107,7 @@ static enum outcome recall_run(const struct invocation *invocation) {
     struct buf document = {0};
     enum outcome outcome = recalling_reason(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    outcome = client_open(&client, invocation);
+    outcome = recalling_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS && !ask.dry_run) recalling_wait_tell(&client);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION_OF(WHOLE_RECALL, ask_whole_recall, &ask), &document);

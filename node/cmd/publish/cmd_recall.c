@@ -146,6 +146,14 @@ static void sums_tell(const uint64_t *sums, bool dry, struct bytes id) {
     buf_free(&out);
 }
 
+enum outcome recalling_open(struct client *client, const struct invocation *invocation) {
+    const enum outcome outcome = client_open(client, invocation);
+    if (outcome != OUTCOME_SUCCESS || client_recalling(client)) return outcome;
+    return command_fail(invocation, OUTCOME_SUCCESS,
+                        "note: this restored node has not caught up, so the recall may miss objects and versions that were "
+                        "published after the backup. Repeat it when `comity status` no longer says \"restored from a backup\"");
+}
+
 void recalling_wait_tell(struct client *client) {
     struct buf status = {0};
     if (client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
@@ -305,7 +313,7 @@ static enum outcome run(const struct invocation *invocation) {
         return command_usage(invocation, "this is not an object id");
     struct recalling *recalling = calloc(1, sizeof *recalling);
     if (!recalling) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    enum outcome outcome = client_open(&recalling->client, invocation);
+    enum outcome outcome = recalling_open(&recalling->client, invocation);
     if (outcome == OUTCOME_SUCCESS && filter) outcome = query(recalling, filter);
     if (outcome == OUTCOME_SUCCESS && !filter)
         id_add(recalling, bytes_of_text(object_id((char[REQUEST_ID_BYTES]){0}, invocation->arguments[0])));

@@ -197,7 +197,7 @@ bool step_recall_file(struct run *run, const struct step *step) {
     if (stored || code > 3 || run->repeated) {
         file_end(run, step->slot, file, TO_ALL - 1, END_RECALLED, stored ? EXEMPT_NONE : EXEMPT_UNANSWERED);
         file->recalled |= stored && !file->doubled;
-    } else if (surely_has(run, step->slot, file) && !file->doubled && !strstr(blamed, "restored from a backup")) {
+    } else if (surely_has(run, step->slot, file) && !file->doubled) {
         run_fault(run, FAULT_RECALL_REFUSED, "%s f%u: %s", slot_names[step->slot], number_of(run, file), blamed);
     }
     return true;

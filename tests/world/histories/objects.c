@@ -245,7 +245,6 @@ bool step_recall(struct run *run, const struct step *step) {
                    : mesh_ask(run, slot, "recall %s --reason mistake", by_id ? run->ids[number] : value);
     const bool stored = code == 0 || strstr(world_blamed(run->world), "the recall is stored");
     bool refused = !stored && code <= 3 && !run->repeated;
-    has &= !strstr(world_blamed(run->world), "restored from a backup"); /* it says why, and for how long */
     if (refused && has && (by_id || last->how != HOW_REVOKED))
         run_fault(run, FAULT_RECALL_REFUSED, "%s o%u: %s", slot_names[slot], number, world_blamed(run->world));
     if (!refused) model_recall(&run->model, slot, number, stored);
