@@ -10,6 +10,7 @@
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
 #include "node/cmd/agency/ownchain.h"
+#include "node/base/dir.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/token_key.h"
 #include "node/control/requests_node.h"
@@ -22,6 +23,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
 
 #define PREFIX_CHARS_MIN 4
 
@@ -218,6 +220,11 @@ static enum outcome renew(const struct invocation *invocation) {
 
 /* --- revoke --- */
 
+static bool is_catching_up(const struct invocation *invocation) {
+    char path[DIR_PATH_MAX];
+    return dir_path(path, invocation->dir, DIR_RESTORED) == OK && access(path, F_OK) == 0;
+}
+
 /* --after SEQ; without it the last entry that is held here. */
 static enum outcome cut_find(const struct invocation *invocation, const struct agency_node *node, struct told_entry *out) {
     const char *after = command_value(invocation, "after");
@@ -229,6 +236,12 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
     *out = (struct told_entry){0};
     if (after && seq == 0) return OUTCOME_SUCCESS; /* nothing it ever wrote is good */
     enum outcome outcome = lastentry_find(invocation, node->id, !after, seq, out);
+    if (outcome == OUTCOME_SUCCESS && !after && !command_has(invocation, "stolen") && out->seq > 0 && is_catching_up(invocation))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "this restored node has not caught up, so partners would hide all that the old node has published "
+                            "and recalled since the backup. Repeat this when `comity status` no longer says \"restored from a "
+                            "backup\", or give --after %" PRIu64 " to end its log there",
+                            out->seq);
     if (outcome != OUTCOME_SUCCESS || out->seq > 0) return outcome;
     /* A new node that has not heard of that log yet would end all of it, everywhere and for ever. */
     return command_fail(invocation, OUTCOME_REFUSED,
@@ -258,7 +271,7 @@ static enum outcome stolen_later(const struct invocation *invocation, const stru
     return outcome;
 }
 
-static enum outcome revoke(const struct invocation *invocation) {
+static enum outcome revoke_run(const struct invocation *invocation) {
     struct card_file own;
     struct request request;
     struct told_entry cut = {0};
@@ -295,7 +308,7 @@ static enum outcome revoke(const struct invocation *invocation) {
 
 static const struct command_verb verbs[] = {{"list", "[...]", list}, /* the released version passed over what follows */
                                             {"renew", "[NODE]", renew},
-                                            {"revoke", "NODE|self", revoke},
+                                            {"revoke", "NODE|self", revoke_run},
                                             {"add", "", node_add},
                                             {"clock", "", node_clock},
                                             {"passphrase", "", node_passphrase},

@@ -5,7 +5,6 @@
 #include "node/engine/admin/briefing.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/memory/memory_sync.h"
-#include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
@@ -22,8 +21,7 @@
 #define REPLAY_PASSING_MS 10000 /* a new block's payload is here within this time */
 
 /* A linked sibling usually briefs the node within this time, and commands that disclose then work as soon as objects are shown. */
-#define BRIEFING_MS     20000
-#define RECALLS_WAIT_MS 60000
+#define BRIEFING_MS 20000
 
 /* If the file cannot be checked, it counts as present. */
 static bool is_marked(const struct engine *engine, const char *name) {
@@ -157,23 +155,4 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
                      "objects are shown again, although recalls in logs that wait for an allowance may be missing");
     else
         engine_event(engine, LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
-}
-
-/* A recall ends the versions that the node has, so it gives those since the backup a little time to arrive. */
-static enum err recalling_go_on(struct engine *engine, struct client *client) {
-    struct recovery *recovery = recovery_of(engine);
-    const uint64_t now_ms = engine_monotonic_ms(engine);
-    const uint64_t behind = engine->replaying;
-    if (behind && recovery->recalls_ms == 0 && links_open(engine)) recovery->recalls_ms = now_ms + RECALLS_WAIT_MS;
-    if (!behind || now_ms >= recovery->recalls_ms) return server_counts(client, client->tag, &behind, 1);
-    engine_wake_at(engine, recovery->recalls_ms);
-    return OK;
-}
-
-enum err recovery_ask_recalling(struct engine *engine, struct client *client, const struct frame *frame) {
-    client->recalling = true;
-    server_later(client, frame->tag, recalling_go_on);
-    const enum err err = recalling_go_on(engine, client);
-    if (client->later) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of(NULL, 0));
-    return err;
 }

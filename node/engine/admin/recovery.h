@@ -16,7 +16,6 @@ struct recovery {
     uint64_t seen_ms;    /* when that number was last seen */
     uint64_t settled_ms; /* since when this node has all that its peers have reported; 0: some is missing */
     uint64_t asked_ms;   /* since when only the briefing is missing */
-    uint64_t recalls_ms; /* until when recalls wait for the recovery; 0: none has waited */
 };
 MODULE_STATE(recovery);
 
