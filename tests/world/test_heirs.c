@@ -9,10 +9,20 @@
 
 #include <cmocka.h>
 
-#define OBJECT                                                                                                                     \
+#define VERSION(day, value)                                                                                                        \
     "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--7d2e41b8-0c6a-4f53-9a17-e58b3c90d264\","                 \
-    "\"created\":\"2025-03-01T00:00:00.000Z\",\"modified\":\"2025-03-01T00:00:00.000Z\",\"pattern_type\":\"stix\","                \
-    "\"valid_from\":\"2025-03-01T00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'reef.example']\"}\n"
+    "\"created\":\"2025-03-01T00:00:00.000Z\",\"modified\":\"2025-03-" day "T00:00:00.000Z\",\"pattern_type\":\"stix\","           \
+    "\"valid_from\":\"2025-03-01T00:00:00.000Z\",\"pattern\":\"[domain-name:value = '" value "']\"}\n"
+#define OBJECT VERSION("01", "reef.example")
+
+/* With a secret that no backup has. */
+static void version_publish(struct world *world, const char *text, const char *to) {
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    world_must(world, A, "publish %s --tlp amber --to %s", world_file(world, "input", text), to);
+    world_run(world, MINUTE);
+}
 
 static void reef_publish(struct world *world, size_t node, const char *to) {
     (void)world_ask(world, node, "publish %s --tlp amber --to %s", world_file(world, "input", OBJECT), to);
@@ -88,51 +98,69 @@ static void test_an_added_node_knows_the_recalls_that_a_restored_one_has_read(vo
     world_close(world);
 }
 
-static void test_a_recall_waits_for_what_was_published_since_the_backup(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 9);
-    backup(world);
-    reef_publish(world, A, "b");
-    const size_t node = restore(world);
-    const struct engine *engine = world->nodes[node].engine;
-    for (unsigned i = 0; i < 6000 && gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY; i++) world_run(world, 10);
-    assert_true(engine->replaying);
-    world_must(world, node, "recall --filter 'value = reef.example' --reason mistake --dry-run");
-    assert_non_null(strstr(world_blamed(world), "waiting up to a minute"));
-    assert_null(strstr(world_blamed(world), "may miss"));
-    world_close(world);
+static void lost_revoke(struct world *world, size_t node, const char *lost, int code) {
+    assert_int_equal(world_ask(world, node, "node revoke %s --key %s/root.key", lost, world_dir(world, A)), code);
 }
 
-static void test_a_restored_node_that_is_alone_recalls_but_shows_nothing(void **state) {
+static void test_a_restored_node_that_is_alone_recalls_also_the_versions_that_it_lacks(void **state) {
     (void)state;
     static const char *const names[] = {"reef.example", "7d2e41b8", "--filter 'type = indicator'"};
     for (size_t i = 0; i < sizeof names / sizeof *names; i++) {
         struct world *world = world_open(2, 10);
-        reef_publish(world, A, "b");
-        backup(world);
         char lost[2 * NODE_ID_BYTES + 1];
         hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+        reef_publish(world, A, "b");
+        backup(world);
+        version_publish(world, VERSION("02", "atoll.example"), "b");
         const size_t node = restore(world);
         world_stop(world, B);
-        world_must(world, node, "node revoke %s --key %s/root.key", lost, world_dir(world, A));
-        world->give_up_ms = world->now_ms + 10 * SECOND;
-        (void)world_ask(world, node, "recall %s --reason mistake", names[i]);
-        world->give_up_ms = 0;
-        assert_non_null(strstr(world_blamed(world), "may miss objects"));
-        assert_int_not_equal(world_ask(world, node, "search reef.example"), 0);
-        assert_non_null(strstr(world_blamed(world), "restored from a backup"));
+        world_must(world, node, "recall %s --reason mistake", names[i]);
+        assert_non_null(strstr(world_blamed(world), "may still lack objects"));
+        assert_int_equal(world_ask(world, node, "search reef.example"), 3);
+        lost_revoke(world, node, lost, 3);
         world_start(world, B);
         world_run(world, 5 * MINUTE);
-        assert_false(world_finds(world, B, "reef.example"));
+        lost_revoke(world, node, lost, 0);
+        world_run(world, 5 * MINUTE);
+        assert_false(world_holds(world, B, "reef.example") || world_holds(world, B, "atoll.example"));
+        (void)world_ask(world, node, "publish %s --tlp amber --to b", world_file(world, "input", VERSION("02", "atoll.example")));
+        world_run(world, MINUTE);
+        assert_false(world_finds(world, B, "atoll.example"));
+        world_must(world, node, "publish %s --tlp amber --to b", world_file(world, "input", VERSION("03", "lagoon.example")));
+        world_run(world, MINUTE);
+        assert_true(world_finds(world, B, "lagoon.example"));
         world_close(world);
     }
+}
+
+static void test_a_recall_covers_a_version_whose_only_reader_is_off(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 9);
+    char lost[2 * NODE_ID_BYTES + 1];
+    hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+    reef_publish(world, A, "c");
+    backup(world);
+    version_publish(world, VERSION("02", "atoll.example"), "c");
+    world_stop(world, C);
+    const size_t node = restore(world);
+    world_run(world, 5 * MINUTE);
+    lost_revoke(world, node, lost, 0);
+    world_must(world, node, "recall 7d2e41b8 --reason mistake");
+    assert_non_null(strstr(world_blamed(world), "may still lack objects"));
+    world_start(world, C);
+    world_run(world, 30 * MINUTE);
+    assert_false(world_holds(world, C, "reef.example") || world_holds(world, C, "atoll.example"));
+    world_publish(world, node, "other.example", "amber", "c");
+    world_must(world, node, "recall other.example --reason mistake");
+    assert_null(strstr(world_blamed(world), "may still lack objects"));
+    world_close(world);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_secrets_are_no_answer_to_a_claim_that_was_not_made),
                                        world_test(test_a_claim_is_served_at_once),
                                        world_test(test_an_added_node_knows_the_recalls_that_a_restored_one_has_read),
-                                       world_test(test_a_recall_waits_for_what_was_published_since_the_backup),
-                                       world_test(test_a_restored_node_that_is_alone_recalls_but_shows_nothing)};
+                                       world_test(test_a_recall_covers_a_version_whose_only_reader_is_off),
+                                       world_test(test_a_restored_node_that_is_alone_recalls_also_the_versions_that_it_lacks)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -140,16 +140,9 @@ enum outcome client_counts(struct client *client, const struct link_question *qu
                                                                                              : outcome;
 }
 
-static enum err catching_up_tell(void *context, const struct frame *frame) {
-    const struct client *client = context;
-    (void)frame;
-    command_fail(client->invocation, OUTCOME_SUCCESS, "note: waiting up to a minute for this restored node to catch up");
-    return OK;
-}
-
 /* A node of an earlier release refuses the request. If the connection fails, the next request reports that. */
 bool client_recalling(struct client *client) {
-    struct link_question question = {.type = FRAME_ASK_RECALLING, .part = catching_up_tell, .context = client};
+    const struct link_question question = {.type = FRAME_ASK_RECALLING};
     struct link_end end = {0};
     uint64_t behind = 0;
     const bool told = link_ask(&client->link, &question, &end) == OK && end.err == OK && told_counts_read(&behind, 1, end.done);

@@ -65,7 +65,7 @@ enum outcome client_outcome(const struct client *client, enum outcome outcome);
 /* Behind what the node's policy decided: notes on standard error that policy.yaml says something else by now, if it does. */
 void client_policy_note(const struct invocation *invocation);
 
-/* Call before a recall looks for its objects (ASK_RECALLING). False: the node was restored, and has not caught up in time. */
+/* Call before a recall looks for its objects (ASK_RECALLING). False: the node was restored, and may still lack some. */
 bool client_recalling(struct client *client);
 
 /* The node reads the card pinned as NAME again if it runs; *running tells. Says nothing when it does not run. */

@@ -150,8 +150,8 @@ enum outcome recalling_open(struct client *client, const struct invocation *invo
     const enum outcome outcome = client_open(client, invocation);
     if (outcome != OUTCOME_SUCCESS || client_recalling(client)) return outcome;
     return command_fail(invocation, OUTCOME_SUCCESS,
-                        "note: this restored node has not caught up, so the recall may miss objects and versions that were "
-                        "published after the backup. Repeat it when `comity status` no longer says \"restored from a backup\"");
+                        "note: this restored node may still lack objects that were published after the backup, and does not find "
+                        "those. Repeat the command once their readers have linked: `comity peers` shows the links");
 }
 
 void recalling_wait_tell(struct client *client) {

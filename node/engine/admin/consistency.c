@@ -87,6 +87,13 @@ static void lacks_reasons(struct reasons *reasons, const char *who, const char *
     reasons->notes += lacks[LACK_ENDED] > 0; /* that node's own decision, and nothing is missing */
 }
 
+static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
+    struct gossip_log_view log;
+    const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
+    const struct agency_node *node = agency ? agency_node_find(agency, node_id) : NULL;
+    return node && node->revoked;
+}
+
 static void log_reasons(struct engine *engine, struct reasons *reasons, const char *peer, const struct verified_row *row) {
     struct gossip_log_view log;
     const char *author = gossip_log_find(engine->gossip, row->node_id, &log) ? engine_agency_name(engine, log.agency_id) : "";
@@ -96,7 +103,8 @@ static void log_reasons(struct engine *engine, struct reasons *reasons, const ch
         reason(reasons, "the log of %s ends at %llu here and at %llu there", author, (unsigned long long)row->ours,
                (unsigned long long)row->theirs);
     if (asked > 0)
-        reason(reasons, "%s: %llu payloads of %s are still in transit", engine->own_name, (unsigned long long)asked, author);
+        reason(reasons, "%s: %llu payloads of %s are still in transit%s", engine->own_name, (unsigned long long)asked, author,
+               is_revoked(engine, row->node_id) ? ", or were lost with its revoked node" : "");
     lacks_reasons(reasons, engine->own_name, author, row->lacks, false);
     lacks_reasons(reasons, peer, author, row->lacks_there, true);
 }

@@ -110,19 +110,32 @@ static void lost_look(struct engine *engine, uint64_t now_ms) {
     buf_free(&text);
 }
 
+static bool secrets_lacking(struct engine *engine) {
+    struct buf logs = {0};
+    uint64_t last = 0;
+    logs_look(engine, &logs, &last);
+    const bool lacking = logs.size > 0;
+    buf_free(&logs);
+    return lacking;
+}
+
+bool lost_epochs_lacking(struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct gossip_log_view log;
+    if (grants_of(engine)->lost.due_ms == 0) return false;
+    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
+        if (gossip_log_find(engine->gossip, node->id, &log) && log.missing > 0 && !log.linked) return true;
+    return secrets_lacking(engine);
+}
+
 bool lost_epochs_awaited(struct engine *engine) {
     struct lost_epochs *lost = &grants_of(engine)->lost;
-    struct buf logs = {0};
-    uint64_t now_ms = engine_monotonic_ms(engine), last = 0;
+    const uint64_t now_ms = engine_monotonic_ms(engine);
     if (lost->until_ms == 0) {
         lost->until_ms = now_ms + ANSWER_MS;
         lost_look(engine, now_ms);
     }
-    if (now_ms >= lost->until_ms) return false;
-    logs_look(engine, &logs, &last);
-    bool lacking = logs.size > 0;
-    buf_free(&logs);
-    return lacking;
+    return now_ms < lost->until_ms && secrets_lacking(engine);
 }
 
 void lost_epochs_begin(struct engine *engine) {
@@ -216,18 +229,13 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
    epochs. */
 static bool left_alone(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    struct buf logs = {0};
-    uint64_t last = 0;
     for (size_t i = 0; i < own->node_count; i++) {
         const struct agency_node *node = &own->nodes[i];
         if ((!node->revoked || node->suspended) && memcmp(node->id, engine->node_id, NODE_ID_BYTES) != 0) return false;
     }
     if (!own->chartered || own->node_count < 2) return false;
     store_wait(engine->store);
-    logs_look(engine, &logs, &last);
-    bool lacking = logs.size > 0;
-    buf_free(&logs);
-    return lacking;
+    return secrets_lacking(engine);
 }
 
 void lost_epochs_work(struct engine *engine) {

@@ -56,6 +56,9 @@ struct lost_epochs {
    reply. */
 bool lost_epochs_awaited(struct engine *engine);
 
+/* After a restore: are secrets or payloads of the agency's other nodes still missing? */
+bool lost_epochs_lacking(struct engine *engine);
+
 void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch secrets; call when a restored node has caught up */
 enum err lost_epochs_load(struct engine *engine) MUST_USE;
 void lost_epochs_work(struct engine *engine);

@@ -23,7 +23,7 @@ static bool reaches(const struct end *end, uint64_t modified_ms, uint64_t writte
 static bool bars(const struct end *end) { return end->kind != END_DROPPED && end->kind != END_IMPLIED && end->kind != END_LEFT; }
 
 static bool covers(struct ends ends, const struct end *end, const struct version *version, bool by_author) {
-    if (is_lift(end) || !reaches(end, version->modified_ms, version->written_ms)) return false;
+    if (is_lift(end) || end->kind == END_UNSEEN || !reaches(end, version->modified_ms, version->written_ms)) return false;
     if (end->at_ms == END_UNDATED && version->written_ms != END_ALL) return false;
     /* Only the author itself can bring back what an expired version had replaced. */
     const bool stale = version->passed_on && end->kind == END_EXPIRED && version->modified_ms < end->modified_ms;
@@ -49,6 +49,17 @@ const struct end *standing_removal(struct ends ends, const struct version *versi
         if (end->kind != END_IMPLIED && covers(ends, end, version, by_author) && (!found || precedence(end) < precedence(found)))
             found = end;
     return found;
+}
+
+enum end_kind standing_due(struct ends ends, const struct version *version) {
+    bool meant = false, erased = false;
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++) {
+        if (!standing_in_force(ends, end) || version->written_ms >= end->at_ms) continue;
+        meant |= end->kind == END_UNSEEN;
+        erased |= end->kind == END_ERASED;
+    }
+    if (!meant || version->passed_on || standing_removal(ends, version, false)) return 0;
+    return erased ? END_ERASED : END_RECALLED;
 }
 
 bool standing_includes(const struct end *end, const struct end *other) {

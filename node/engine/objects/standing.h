@@ -28,7 +28,9 @@ enum end_kind {
     END_IMPLIED = 5,
     END_AGAIN = 6, /* no end: the author published on purpose what had ended */
     END_ALONE = 7, /* no end: the author removed the later version alone */
-    END_LEFT = 8   /* they have left their list, and may return. Readers are told without a recall (recall/left.h) */
+    END_LEFT = 8,  /* they have left their list, and may return. Readers are told without a recall (recall/left.h) */
+    /* No end: this node recalled the object while it lacked some versions. Each gets its end when it arrives. Never shared. */
+    END_UNSEEN = 9
 };
 
 #define END_ALL UINT64_MAX
@@ -63,6 +65,9 @@ bool standing_ended(struct ends ends, const struct version *version);
 /* The end for which the version must leave the store, an erasure before any other; null: none. `by_author`: asked at the node that
    wrote the version or is about to. That node must not let stand even what it writes after the end. */
 const struct end *standing_removal(struct ends ends, const struct version *version, bool by_author);
+
+/* The kind of end that the version has yet to get, because a recall meant it without having it; 0: none. */
+enum end_kind standing_due(struct ends ends, const struct version *version);
 
 /* The index of the version that counts; SIZE_MAX: none. It has the latest `modified` of those that have not ended. Among equals the
    one that was published later counts, then the stricter. One that was passed on must be both later and stricter to beat the

@@ -297,8 +297,30 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
     const struct end *end = standing_removal(ends, &version, true);
     if (passed_on) version = object_version(engine, head, object->cursor, item, &facts);
     const bool orphan = (passed_on || ends.count > 0) && ending_orphaned(engine, head->node_id, head->seq, ends, &version);
-    if (end || orphan || ends.err != OK)
+    if (end || orphan || ends.err != OK || standing_due(ends, &version))
         ending_again(engine, batch, name, end ? end->kind : END_RECALLED, reason_of("its author has withdrawn it"));
+}
+
+enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct object_name name) {
+    if (!standing_due(ends_of(engine, name), &(struct version){.modified_ms = END_ALL})) return OK;
+    const struct held_versions held = held_versions(engine, name.id);
+    for (size_t i = held.count; i-- > 0;) {
+        const struct held_version *each = &held.list[i];
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0 || revocation_hides(engine, each->node_id, each->seq)) continue;
+        const enum end_kind kind = standing_due(ends_of(engine, name), &each->version);
+        if (kind == 0 || memcmp(each->version.node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
+        const enum err err = store_item(engine->store, each->cursor, &head, &item, &encoded);
+        if (err != OK) return err;
+        const uint64_t said = ends_said(engine, batch, &item);
+        struct end end = ending_upto(engine, name, kind, item.modified_ms);
+        end.said = said;
+        ending_put(engine, batch, name, &end, reason_of("its author has withdrawn it"));
+        break;
+    }
+    return held.err;
 }
 
 void ending_search(struct engine *engine, struct store_batch *batch) {

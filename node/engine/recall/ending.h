@@ -84,6 +84,8 @@ void ending_notice(struct engine *engine, struct store_batch *batch, const struc
    this node removes it. `node_id` and `seq` name its block. */
 bool ending_orphaned(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, struct ends ends,
                      const struct version *version);
+/* Ends the stored versions that an END_UNSEEN meant. Views end. */
+enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct object_name name) MUST_USE;
 /* Compares all stored items with the ends, in the background. */
 void ending_search(struct engine *engine, struct store_batch *batch);
 /* Call for an item that may have to go although its object got no new end: it has just come, or something else has changed. */

@@ -195,7 +195,10 @@ static bool others_find(void *context, const char *key, struct bytes value) {
     bool own = false;
     if (!ending_job_read(&job, value)) return true;
     if (!step_takes(step, job_number(key), &job)) return false;
-    struct held_versions held = is_repeat(step, &job) ? (struct held_versions){0} : held_versions(step->engine, job.id);
+    const bool repeat = is_repeat(step, &job);
+    const enum err unseen = repeat ? OK : ending_unseen(step->engine, step->batch, (struct object_name){job.author, job.id});
+    struct held_versions held = repeat ? (struct held_versions){0} : held_versions(step->engine, job.id);
+    if (unseen != OK) held.err = unseen;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         const enum fate fate = fate_of(step->engine, &job, each, &held);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);

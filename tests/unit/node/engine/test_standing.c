@@ -123,6 +123,20 @@ static void test_author_removes_more(void **state) {
     assert_null(standing_removal((struct ends){&(struct end){END_IMPLIED, 10, END_ALL, 500, 0}, 1, OK}, &late, true));
 }
 
+static void test_an_unseen_version_is_due_its_end(void **state) {
+    (void)state;
+    const struct version unseen = VERSION(1, 20, 200, 2, 7, GREEN), later = VERSION(1, 30, 300, 2, 8, GREEN);
+    struct end list[] = {{END_RECALLED, 10, END_ALL, 300, 0}, {END_UNSEEN, 0, 0, 300, 0}, {END_RECALLED, 20, END_ALL, 400, 0}};
+    assert_int_equal(standing_due((struct ends){list, 1, OK}, &unseen), 0);
+    assert_int_equal(standing_due((struct ends){list, 2, OK}, &unseen), END_RECALLED);
+    assert_int_equal(standing_due((struct ends){list, 2, OK}, &later), 0);
+    assert_int_equal(standing_due((struct ends){list, 3, OK}, &unseen), 0);
+    list[0].kind = END_ERASED;
+    assert_int_equal(standing_due((struct ends){list, 2, OK}, &unseen), END_ERASED);
+    list[2] = (struct end){END_AGAIN, 0, 400, 400, 0};
+    assert_int_equal(standing_due((struct ends){list, 3, OK}, &unseen), 0);
+}
+
 static struct end end_number(unsigned number) {
     const enum end_kind kind = END_RECALLED + number % 7;
     const unsigned rest = number / 7;
@@ -149,6 +163,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_every_order),
         cmocka_unit_test(test_author_removes_more),
+        cmocka_unit_test(test_an_unseen_version_is_due_its_end),
         cmocka_unit_test(test_included_ends_are_idle),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
