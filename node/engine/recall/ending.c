@@ -168,7 +168,9 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     const struct list_id list = list_of_block(engine, head->node_id, head->seq);
     if (!meant && list_set(list)) return;
     const struct object_name name = {engine->agency_id, object->item->id};
-    struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, END_SAID_NOTHING};
+    /* What no person has recalled may return with a later date, as the values of a list that is not known yet do. */
+    const bool expired = ending_of(engine)->recall_for_lost && !meant;
+    struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, expired ? 0 : END_SAID_NOTHING};
     const uint64_t written_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
     const struct ends ends = ends_of(engine, name);
     const uint64_t again_ms = brought_back_ms(ends, written_ms);

@@ -336,6 +336,9 @@ const struct known lost_histories[] = {
     {"a node that was long off copies nothing that its sibling has recalled for a lost node",
      "group a1 history; admit a1 c; backup a2; publish a2 o3 green all plain; lose a2; restore-alone a2; settle; stop a2;"
      " publish a1 o3 green group value; wait 35; stop a1; days 76; start a2; settle; stop a2; start a2; settle", CURED},
+    {"a restored node bars a value that had left a list which it does not know yet",
+     "crash a2 9; backup a1; edition a1 o234 bd newest; unpin b1 c; wait 35; lose a1; restore a1; edition a1 o23 cd "
+     "newest; edition a1 o1345 c newest; wait 250; unpin b1 d; lose a1; restore-alone a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
