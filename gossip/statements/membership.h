@@ -28,7 +28,7 @@ bool membership_begun(const struct membership *membership);
 
 /* Takes what an agency told. It is believed once as many admins of the standing believed have told the same bytes as its threshold says;
    across a gap in the versions, also as many of its own admins as its own threshold says. Of one admin LIMIT_GROUP_TOLD wait: a further one
-   takes the last place. membership->standing.version tells whether another one is believed now. As standing_follows; ERR_MEMORY. */
+   takes the last place. standing_replaces tells whether another one is believed now. As standing_follows; ERR_MEMORY. */
 enum err membership_take(struct membership *membership, const uint8_t author[static AGENCY_ID_BYTES],
                          const struct standing *next) MUST_USE;
 

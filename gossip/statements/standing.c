@@ -40,13 +40,18 @@ static bool same_for_ever(const struct standing *before, const struct standing *
            strcmp(before->purpose, next->purpose) == 0 && before->ceiling == next->ceiling && before->starts_ms == next->starts_ms;
 }
 
+bool standing_replaces(const struct standing *before, const struct standing *next) {
+    if (before->closed || next->version < 2) return false;
+    return next->closed || next->version > before->version ||
+           (next->version == before->version && next->removed && !before->removed);
+}
+
 enum err standing_follows(const struct standing *before, const struct standing *next,
                           const uint8_t author[static AGENCY_ID_BYTES]) {
     if (!same_for_ever(before, next)) return ERR_CHAIN;
     if (!standing_admin(before, author)) return ERR_DENIED;
-    if (next->version <= before->version) return ERR_EXISTS;
-    if (before->closed) return ERR_CHAIN;
-    return next->version - before->version > VERSIONS_LEAP ? ERR_RANGE : OK;
+    if (!standing_replaces(before, next)) return next->version <= before->version ? ERR_EXISTS : ERR_CHAIN;
+    return next->version > before->version && next->version - before->version > VERSIONS_LEAP ? ERR_RANGE : OK;
 }
 
 enum roster_phase standing_phase(const struct standing *standing, uint64_t now_ms) {

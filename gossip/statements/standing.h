@@ -25,7 +25,11 @@ SCHEMA_CODEC_FOR(standing);
 
 bool standing_admin(const struct standing *standing, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
-/* Does an agency's word count towards replacing what is known? Only an admin's, of the same group, of a newer version, and of none so far
+/* Is `next` the later one? As with rosters, a version that competes with the known one can only shut out: it closes the group, or
+   removes the reader. */
+bool standing_replaces(const struct standing *before, const struct standing *next);
+
+/* Does an agency's word count towards replacing what is known? Only an admin's, of the same group, that replaces it, and of none so far
    ahead that nobody could follow. Whether it is enough is decided in membership.h. ERR_DENIED, ERR_CHAIN, ERR_EXISTS, ERR_RANGE. */
 enum err standing_follows(const struct standing *before, const struct standing *next,
                           const uint8_t author[static AGENCY_ID_BYTES]) MUST_USE;

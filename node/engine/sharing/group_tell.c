@@ -479,10 +479,10 @@ static enum err standing_hear(struct engine *engine, struct store_batch *batch, 
     memcpy(known->id, id, HASH_BYTES);
     if (fresh) err = membership_open(membership, first); /* the first version names the admins */
     const enum roster_place before = group_standing(engine, known, engine->agency_id);
-    const uint64_t version = membership->standing.version;
+    const struct standing believed = membership->standing;
     if (err == OK) err = membership_take(membership, seen->agency_id, &standing);
     if (err == OK) err = fresh ? keep_new(engine, batch, known) : group_keep(batch, known);
-    if (err == OK && membership->standing.version != version) standing_changed(engine, known, before);
+    if (err == OK && standing_replaces(&believed, &membership->standing)) standing_changed(engine, known, before);
     if (err != OK && fresh) group_known_free(known);
     return err == ERR_EXISTS ? OK : err;
 }
@@ -539,7 +539,7 @@ static enum err standing_copy(struct engine *engine, struct store_batch *batch, 
     struct group_known *known = err == OK ? groups_find(engine, told->id) : NULL;
     if (err == OK && !known && (err = keep_new(engine, batch, told)) == OK) return OK;
     const struct standing *theirs = &told->membership.standing, *ours = known ? &known->membership.standing : theirs;
-    if (err == OK && (known->group ? theirs->closed && !ours->closed : theirs->version > ours->version)) {
+    if (err == OK && (known->group ? theirs->closed && !ours->closed : standing_replaces(ours, theirs))) {
         enum roster_place before = group_standing(engine, known, engine->agency_id);
         known->membership = told->membership;
         standing_changed(engine, known, before);

@@ -75,6 +75,26 @@ static void test_one_of_two_closes(void **state) {
     assert_int_equal(membership_take(&member, ids[1], &again), ERR_CHAIN);
 }
 
+static void test_a_competing_version_only_shuts_out(void **state) {
+    (void)state;
+    opened(1, 1);
+    struct standing next = later(5), removed = later(5), closed = later(4);
+    tell(&next, 1);
+    removed.removed = true;
+    tell(&removed, 1);
+    assert_int_equal(membership_take(&member, ids[1], &next), ERR_EXISTS);
+    assert_true(member.standing.removed);
+    next.version = 6;
+    tell(&next, 1);
+    assert_int_equal(membership_take(&member, ids[1], &removed), ERR_EXISTS);
+    assert_false(member.standing.removed);
+    closed.closed = true;
+    assert_int_equal(membership_take(&member, ids[2], &closed), ERR_DENIED);
+    tell(&closed, 1);
+    assert_int_equal(membership_take(&member, ids[1], &next), ERR_CHAIN);
+    assert_true(member.standing.closed);
+}
+
 static void test_one_cannot_lower_or_leap(void **state) {
     (void)state;
     opened(3, 2);
@@ -171,8 +191,11 @@ static void test_one_after_the_other(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_one_of_two_closes),   cmocka_unit_test(test_one_cannot_lower_or_leap),
-        cmocka_unit_test(test_false_first),         cmocka_unit_test(test_gap),
+        cmocka_unit_test(test_one_of_two_closes),
+        cmocka_unit_test(test_one_cannot_lower_or_leap),
+        cmocka_unit_test(test_a_competing_version_only_shuts_out),
+        cmocka_unit_test(test_false_first),
+        cmocka_unit_test(test_gap),
         cmocka_unit_test(test_one_after_the_other),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

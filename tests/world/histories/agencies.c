@@ -25,9 +25,13 @@ bool step_group(struct run *run, const struct step *step) {
     return true;
 }
 
-/* The roster is changed at a node that knows all of it. */
+static bool may_lead(const struct run *run, unsigned slot) {
+    return run->model.group.made && !model_is(&run->model, TOPIC_CLOSED) && HAS(mesh_running(run), slot);
+}
+
+/* Members are changed at a node that knows the whole roster. */
 static bool knows_roster(const struct run *run, unsigned slot) {
-    if (!run->model.group.made || model_is(&run->model, TOPIC_CLOSED) || !HAS(mesh_running(run), slot)) return false;
+    if (!may_lead(run, slot)) return false;
     for (unsigned agency = 0; agency < AGENCIES; agency++)
         for (unsigned by = 0; by < AGENCIES; by++)
             if (!model_informed(&run->model, BIT(slot), TOPIC_MEMBER(agency), by)) return false;
@@ -46,8 +50,11 @@ bool step_member(struct run *run, const struct step *step) {
     return true;
 }
 
+/* A closing may cross a sibling's change of the roster. */
 bool step_close(struct run *run, const struct step *step) {
-    if (!knows_roster(run, step->slot) || agency_of(step->slot) != run->model.group.admin) return false;
+    const unsigned admin = run->model.group.admin;
+    if (!may_lead(run, step->slot) || agency_of(step->slot) != admin) return false;
+    if (!model_informed(&run->model, BIT(step->slot), TOPIC_MEMBER(admin), admin)) return false;
     if (!mesh_ready(run, step->slot) || !done(run, guarded_ask(run, step->slot, "group close ring"))) return true;
     if (strstr(world_blamed(run->world), "ask for the action again")) (void)guarded_ask(run, step->slot, "group close ring");
     model_close(&run->model, step->slot);

@@ -524,6 +524,9 @@ const struct known known_histories[] = {
      "unreadable c1 some; publish c1 o0 amber bd plain; mend c1; withdraw c1 o0", CURED},
     {"a request that waited for a reader's key goes when that reader is back, not a minute later",
      "publish b1 o1 amber all plain; stop d1; days 76; start d1; request b1 o1 d; settle; erase d1 o1 first", CURED},
+    {"a hidden group is closed while a sibling removes a member",
+     "group a1 hidden; admit a1 b; admit a1 d; settle; publish b1 o0 amber group plain; settle; wait 1; remove a1 d; "
+     "close a2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
