@@ -313,7 +313,7 @@ bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID
 bool publisher_fetchable(const struct engine *engine, uint64_t expires_ms);
 /* Call when stored blocks have gained readers. */
 void publisher_readers_forget(struct engine *engine);
-/* The same as publisher_reads for any node of the agency. */
+/* May any node of the agency have one of those items? Unlike publisher_reads, this counts blocks that were replaced since. */
 bool publisher_agency_reads(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* --- own_row.c: ledger rows for this node's blocks --- */

@@ -169,17 +169,23 @@ static bool is_fresh_copy(struct engine *engine, uint64_t cursor) {
            publisher_fetchable(engine, head.expires_ms);
 }
 
-bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies) {
+/* `ever`: also by a block that was replaced. */
+static bool was_sent(struct engine *engine, const uint8_t *node_id, bool copies, bool ever) {
     const struct publisher *publisher = publisher_of(engine);
     for (size_t at = publisher->same.size; at > 0; at -= 16) {
         if (copies && !is_fresh_copy(engine, get_be64(publisher->same.data + at - 16))) continue;
         size_t place = readers_of(engine, get_be64(publisher->same.data + at - 8));
         if (place == SIZE_MAX) continue;
         const struct buf *ids = &publisher->readers[place].node_ids;
-        const size_t gone = copies ? publisher->readers[place].replaced : 0; /* nobody can fetch a replaced block */
+        const size_t gone = ever ? 0 : publisher->readers[place].replaced;
         if (gone < ids->size && ids_have_node(bytes_of(ids->data + gone, ids->size - gone), node_id)) return true;
     }
     return false;
+}
+
+/* A reader that was left out of a block's replacement may never have fetched the block, and no longer can. */
+bool publisher_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], bool copies) {
+    return was_sent(engine, node_id, copies, false);
 }
 
 /* Is an identical stored copy of the item being published already queued for sending to this agency? With the id OWED_EVERYBODY: is
@@ -201,7 +207,7 @@ static void lacks_add(const struct engine *engine, struct publication *publicati
 bool publisher_agency_reads(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++)
-        if (publisher_reads(engine, agency->nodes[i].id, false)) return true;
+        if (was_sent(engine, agency->nodes[i].id, false, true)) return true;
     return false;
 }
 

@@ -527,6 +527,12 @@ const struct known known_histories[] = {
     {"a hidden group is closed while a sibling removes a member",
      "group a1 hidden; admit a1 b; admit a1 d; settle; publish b1 o0 amber group plain; settle; wait 1; remove a1 d; "
      "close a2", CURED},
+    {"a member returns that was out while part of a block was recalled",
+     "group a1 history; admit a1 b; admit a1 c; settle; publish a2 o01 amber group plain; remove a2 b; recall a2 o1 id; "
+     "settle; admit a1 b", CURED},
+    {"a member that was off and out during a recall returns to another member's objects",
+     "group a1 history; admit a1 b; admit a1 c; settle; stop b1; publish c1 o01 amber group plain; settle; remove a1 b; "
+     "settle; recall c1 o1 id; settle; start b1; settle; admit a1 b", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

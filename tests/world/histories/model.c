@@ -267,6 +267,8 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
         if (version->how == HOW_TIED && !all_know) exemption = EXEMPT_RACE;
         if (model_may_bar(model, version, whom, way)) exemption = EXEMPT_BARRED;
         send(model, fact, &version->claims[whom], way, doubt ? doubt : exemption);
+        if (way == WAY_GROUP && !doubt && !exemption)
+            version->claims[whom].slots |= version->claims[whom].crossed & model->facts[fact].audience;
         if (version->claims[whom].ended == END_NARROWED) reopen(&version->claims[whom], EXEMPT_RACE);
     }
 }
@@ -364,6 +366,7 @@ static void cross(const struct model *model, struct object *object, unsigned rem
             struct claim *claim = &version->claims[agency];
             if (!(claim->ways & WAY_GROUP) || agency == object->author || (agency != removed && object->author != removed))
                 continue;
+            claim->crossed |= claim->slots & ~model->facts[claim->sent].seen;
             claim->slots &= model->facts[claim->sent].seen;
             claim->unsure = EXEMPT_REMOVAL;
         }

@@ -72,6 +72,7 @@ struct claim {
     enum exemption unsure, may_end;
     enum end ended;
     size_t sent, erased; /* facts */
+    unsigned crossed;    /* the slots that a removal from the group took out of `slots`; its history brings them back */
 };
 
 struct version {
