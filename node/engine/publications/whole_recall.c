@@ -18,6 +18,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/history.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/correction.h"
 #include "node/store/keys.h"
 
 #include <inttypes.h>
@@ -142,7 +143,9 @@ static enum err part_end(struct step *step, struct bytes id) {
     if (step->job->unclaimed && (staying->claimed || staying->fate != FATE_ENDS)) return OK;
     for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
     if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
-    if (err != OK || (step->job->unclaimed && !register_has_version(engine, &item, UINT64_MAX))) return err;
+    if (err != OK) return err;
+    /* A correction is in no publication, but stands in for a version that was. */
+    if (step->job->unclaimed && !correction_is(item.text) && !register_has_version(engine, &item, UINT64_MAX)) return OK;
     if (staying->fate == FATE_NARROWS || staying->claimed)
         end_put(step, id, staying->modified_ms, END_DROPPED, 0);
     else

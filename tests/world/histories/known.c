@@ -533,6 +533,9 @@ const struct known known_histories[] = {
     {"a member that was off and out during a recall returns to another member's objects",
      "group a1 history; admit a1 b; admit a1 c; settle; stop b1; publish c1 o01 amber group plain; settle; remove a1 b; "
      "settle; recall c1 o1 id; settle; start b1; settle; admit a1 b", CURED},
+    {"two nodes each recall one of a corrected object's two publications",
+     "publish a2 o2 green all plain; settle; resend a1 o2 b newest; correct a1 o2; settle; stop a2; withdraw a1 o2; start"
+     " a2; withdraw a2 o2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
