@@ -32,8 +32,9 @@ REQUEST(167, ASK_EDITION_END, "edition end", TABLE(ask_nothing), BY_LOGIN | BY_F
 REQUEST(90, ASK_HISTORY, "history", TABLE(ask_name), BY_LOGIN, DISCLOSES | OWN_ROW, owed_ask)
 
 /* Says that this connection looks at objects only to recall them. A restored node then answers its SHOWS requests, also before it
-   has caught up. Reply: [1 if it may lack objects of this agency since its restore, or else 0]. */
-REQUEST(242, ASK_RECALLING, "recalling", TABLE(ask_nothing), BY_LOGIN, 0, recall_ask_recalling)
+   has caught up. Reply: [1 if it may lack objects of this agency since its restore, or else 0]. After a 1 the connection's recalls
+   also cover the versions that arrive later. */
+REQUEST(242, ASK_RECALLING, "recalling", TABLE(ask_nothing), BY_LOGIN, 0, recovery_ask_recalling)
 /* Recalls objects. Reply: a document, once the RECALL entries are stored and this node no longer shows the objects. */
 REQUEST(94, ASK_RECALL, "recall", TABLE(ask_recall), BY_LOGIN | BY_TOKEN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW | CORRECTS,
         recall_ask)

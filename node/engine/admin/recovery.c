@@ -5,6 +5,7 @@
 #include "node/engine/admin/briefing.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/recall/recalls.h"
@@ -155,4 +156,10 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
                      "objects are shown again, although recalls in logs that wait for an allowance may be missing");
     else
         engine_event(engine, LOG_NODE_REPLAYED, NULL, "objects recalled since the backup are withdrawn; objects are shown again");
+}
+
+enum err recovery_ask_recalling(struct engine *engine, struct client *client, const struct frame *frame) {
+    client->recalling = true;
+    client->unseen = lost_epochs_lacking(engine);
+    return server_counts(client, frame->tag, &(uint64_t){client->unseen}, 1);
 }

@@ -122,7 +122,7 @@ static bool secrets_lacking(struct engine *engine) {
 bool lost_epochs_lacking(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct gossip_log_view log;
-    if (grants_of(engine)->lost.due_ms == 0) return false;
+    if (engine->replaying || grants_of(engine)->lost.due_ms == 0) return engine->replaying;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
         if (gossip_log_find(engine->gossip, node->id, &log) && log.missing > 0 && !log.linked) return true;
     return secrets_lacking(engine);

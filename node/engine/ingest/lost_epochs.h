@@ -56,7 +56,7 @@ struct lost_epochs {
    reply. */
 bool lost_epochs_awaited(struct engine *engine);
 
-/* After a restore: are secrets or payloads of the agency's other nodes still missing? */
+/* Was this node restored, and may it still lack objects that its agency has published since the backup? */
 bool lost_epochs_lacking(struct engine *engine);
 
 void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch secrets; call when a restored node has caught up */

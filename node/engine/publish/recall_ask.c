@@ -9,7 +9,6 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
-#include "node/engine/recall/inherited.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
@@ -47,7 +46,6 @@ struct recalling {
     struct buf ids;
     struct parts parts, staying; /* of the versions that end, and of those that do not */
     bool part;                   /* the object at hand is one: the cursors of the request do not choose among its versions */
-    bool unseen;                 /* it also means versions that have not arrived here */
     struct store_batch *batch;   /* null in a dry run */
     struct buf targets;          /* struct target */
     struct buf blocks;
@@ -355,7 +353,8 @@ static void target_end(struct recalling *recalling, const struct target *target)
     if (!target->alone) {
         relatives_bar(engine, recalling->batch, name, &end);
         ending_put(engine, recalling->batch, name, &end, reason);
-        if (recalling->unseen) ends_add(engine, recalling->batch, name, &(struct end){.kind = END_UNSEEN, .at_ms = end.at_ms});
+        if (recalling->client->unseen && is_general(recalling->ask))
+            ends_add(engine, recalling->batch, name, &(struct end){.kind = END_UNSEEN, .at_ms = end.at_ms});
         return;
     }
     end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */
@@ -404,9 +403,6 @@ static void targets_end(struct recalling *recalling) {
     const struct recall_asked counted = *asked;
     struct target target;
     bool waits = false;
-    /* Only a login may recall a version whatever its label. */
-    recalling->unseen =
-        recalling->client->principal.role == BY_LOGIN && is_general(recalling->ask) && inherited_lacks(recalling->engine);
     asked->wait.first = ending_of(recalling->engine)->next;
     for (size_t at = 0; at < recalling->targets.size; at += sizeof target) {
         memcpy(&target, recalling->targets.data + at, sizeof target);
@@ -490,10 +486,4 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     server_later(client, frame->tag, recall_ask_go_on);
     act_record(engine, client, ask);
     return recall_ask_go_on(engine, client);
-}
-
-enum err recall_ask_recalling(struct engine *engine, struct client *client, const struct frame *frame) {
-    const uint64_t behind = inherited_lacks(engine);
-    client->recalling = true;
-    return server_counts(client, frame->tag, &behind, 1);
 }

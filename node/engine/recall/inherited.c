@@ -1,7 +1,6 @@
 #include "node/engine/recall/inherited.h"
 
 #include "gossip/records/features.h"
-#include "node/engine/ingest/lost_epochs.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/ownlog/announced.h"
@@ -21,8 +20,6 @@ bool inherited_from(const struct engine *engine, const uint8_t node_id[static NO
     const bool former = engine->replaying || memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) == 0;
     return former && !sibling_linked(engine, node_id);
 }
-
-bool inherited_lacks(struct engine *engine) { return engine->replaying || lost_epochs_lacking(engine); }
 
 /* Has the agency a third node, which may have the lost one's ends? */
 static bool has_witness(const struct engine *engine, const uint8_t *lost) {
