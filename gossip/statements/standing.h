@@ -29,8 +29,9 @@ bool standing_admin(const struct standing *standing, const uint8_t agency_id[sta
    removes the reader. */
 bool standing_replaces(const struct standing *before, const struct standing *next);
 
-/* Does an agency's word count towards replacing what is known? Only an admin's, of the same group, that replaces it, and of none so far
-   ahead that nobody could follow. Whether it is enough is decided in membership.h. ERR_DENIED, ERR_CHAIN, ERR_EXISTS, ERR_RANGE. */
+/* Does an agency's word count towards replacing what is known? It must come from an admin, be of the same group, replace the known
+   standing, and not be so far ahead that nobody could follow. membership.h decides whether it is enough. ERR_DENIED, ERR_CHAIN,
+   ERR_EXISTS, ERR_RANGE. */
 enum err standing_follows(const struct standing *before, const struct standing *next,
                           const uint8_t author[static AGENCY_ID_BYTES]) MUST_USE;
 
