@@ -84,6 +84,8 @@ static enum err shown_gather(struct weighing *weighing, struct bytes id, const s
         if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
         if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
+        if (held.list[i].version.written_ms > weighing->out->written_ms)
+            weighing->out->written_ms = held.list[i].version.written_ms;
         if (item.modified_ms < oldest_ms) continue;
         const uint32_t version = part_version(&item);
         while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
@@ -137,6 +139,10 @@ static enum publication_reach nearest(const struct weighing *weighing, bool reca
         if (claim->recalled == recalled && reach > most) most = reach;
     }
     return most;
+}
+
+static bool loses(const struct weighing *weighing, const uint8_t *agency_id, const struct shown *shown) {
+    return nearest(weighing, false, agency_id, shown) < nearest(weighing, true, agency_id, shown);
 }
 
 /* Does a standing publication keep exactly this version alive? An older one must not become current again. */
@@ -217,7 +223,7 @@ static const struct shown *kept_by(const struct weighing *weighing, const uint8_
         if (was_sent(weighing, each, agency_id)) return each;
     for (; shown < end && !holders_agency(&shown->holders, agency_id); shown++)
         if (shown->holders.unknown && !shown->listed) return NULL; /* it may have this one, and must not go back */
-    return shown < end && nearest(weighing, false, agency_id, shown) >= nearest(weighing, true, agency_id, shown) ? shown : NULL;
+    return shown < end && !loses(weighing, agency_id, shown) ? shown : NULL;
 }
 
 /* Is it the version outside a group, which the agency was sent besides the group's form? It may have left that group. */
@@ -268,6 +274,13 @@ static bool is_unchanged(const struct weighing *weighing, const struct publicati
     return false;
 }
 
+static bool has_surplus(const struct weighing *weighing) {
+    for (const struct shown *shown = weighing->shown; shown < weighing->shown + weighing->shown_count; shown++)
+        for (size_t at = 0; at < shown->holders.agencies.size; at += REGISTER_READER_BYTES)
+            if (loses(weighing, shown->holders.agencies.data + at, shown)) return true;
+    return false;
+}
+
 enum err staying_find(struct staying *out, struct engine *engine, struct recalled_publication recalled, struct bytes id,
                       const struct principal *principal) {
     struct weighing weighing = {.engine = engine, .out = out};
@@ -277,6 +290,7 @@ enum err staying_find(struct staying *out, struct engine *engine, struct recalle
     if (err == OK && weighing.shown_count > 0) err = claims_sift(&weighing, id);
     if (err == OK && weighing.shown_count > 0) {
         for (size_t i = 0; i < weighing.claim_count; i++) out->claimed |= !weighing.claims[i].recalled && !recalled.erasure;
+        out->surplus = has_surplus(&weighing);
         out->cursor = weighing.shown->held->cursor;
         out->modified_ms = weighing.shown->held->version.modified_ms;
         out->fate = !recalled.erasure && is_unchanged(&weighing, recalled.head) ? FATE_UNCHANGED : FATE_ENDS;

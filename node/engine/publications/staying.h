@@ -29,7 +29,9 @@ struct stay {
 struct staying {
     enum fate fate;
     uint64_t cursor, modified_ms; /* of the newest version */
+    uint64_t written_ms;          /* the latest among the copies that are shown here */
     bool unseen;                  /* some version is hidden from the principal */
+    bool surplus;                 /* an agency has it that is not to keep it */
     bool claimed;                 /* a standing publication has it too, perhaps still in the outbox */
     struct stay *list;
     size_t count, capacity;

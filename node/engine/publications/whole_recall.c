@@ -32,7 +32,7 @@
 #define LACKS_PARTS "this node was added later, and lacks parts of this publication; nothing was recalled. "
 
 SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX),
-       BOOL(unclaimed));
+       BOOL(repeated));
 
 static void job_name(char out[static STORE_META_KEY_BYTES_MAX + 1], uint64_t id) {
     snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_WHOLE_RECALL "%016" PRIx64, id);
@@ -115,6 +115,8 @@ static void end_put(struct step *step, struct bytes id, uint64_t modified_ms, en
     const struct object_name name = {step->engine->agency_id, id};
     struct end end = ending_upto(step->engine, name, step->job->erasure ? END_ERASED : kind, modified_ms);
     end.said = said;
+    /* What the sibling has published since its recall may not be here yet, and must not end. */
+    if (step->job->repeated && kind == END_DROPPED) end.at_ms = step->staying.written_ms + 1;
     ending_put(step->engine, step->batch, name, &end, (struct ending_reason){step->job->reason, step->head.source});
 }
 
@@ -140,17 +142,15 @@ static enum err part_end(struct step *step, struct bytes id) {
                                 (struct recalled_publication){step->job->id, &step->head, step->job->erasure}, id, NULL);
     if (err == OK && staying->claimed) keepers_note(step, id);
     if (err != OK || staying->fate == FATE_GONE || staying->fate == FATE_UNCHANGED) return err;
-    if (step->job->unclaimed && (staying->claimed || staying->fate != FATE_ENDS)) return OK;
-    for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
-    if (err == OK) err = store_item(engine->store, staying->cursor, &page, &item, &encoded);
-    if (err != OK) return err;
+    const bool dropped = staying->fate == FATE_NARROWS || staying->claimed;
+    if (step->job->repeated && dropped && !staying->surplus) return OK;
+    if ((err = store_item(engine->store, staying->cursor, &page, &item, &encoded)) != OK) return err;
     /* A correction is in no publication, but stands in for a version that was. */
-    if (step->job->unclaimed && !correction_is(item.text) && !register_has_version(engine, &item, UINT64_MAX)) return OK;
-    if (staying->fate == FATE_NARROWS || staying->claimed)
-        end_put(step, id, staying->modified_ms, END_DROPPED, 0);
-    else
-        end_put(step, id, staying->modified_ms, END_RECALLED, ends_said(engine, step->batch, &item));
-    return OK;
+    if (step->job->repeated && !correction_is(item.text) && !register_has_version(engine, &item, UINT64_MAX)) return OK;
+    const uint64_t said = dropped ? 0 : ends_said(engine, step->batch, &item);
+    for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
+    if (err == OK) end_put(step, id, staying->modified_ms, dropped ? END_DROPPED : END_RECALLED, said);
+    return err;
 }
 
 static uint64_t foreign_skip(void *context, uint64_t cursor) {
@@ -213,8 +213,8 @@ static enum err keeper_look(void *context, const char *key, struct bytes value) 
     if (value.size != 8) return ERR_CORRUPT;
     const struct whole_job job = {.id = get_be64(value.data),
                                   .before = store_cursor_end(engine->store),
-                                  .reason = bytes_of_text("all its publications were recalled"),
-                                  .unclaimed = true};
+                                  .reason = bytes_of_text("its publications were recalled"),
+                                  .repeated = true};
     enum err err = memory_get(engine, FACT_PUBLICATION_RECALLED, value, NULL);
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
     struct store_batch *batch = store_batch_new(engine->store);

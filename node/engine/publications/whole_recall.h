@@ -1,7 +1,7 @@
 /* whole_recall: recalls a publication. The request weighs every part, and marks the publication in the register. A durable job
    then walks this agency's objects, gives each part its end (recall/ending.h), and puts what stays (staying.h) into the outbox, in
    the same batch. A part may stay for a publication that a sibling has recalled meanwhile. So when this node hears of such a
-   recall, a further job ends the parts that no standing publication has.
+   recall, it repeats it for the parts that somebody still has without a standing publication.
 
    Meta key "secret/whole-recall/PUBLICATION": a struct whole_job, deleted when every part has its end.
    "secret/whole-kept/PUBLICATION": its id; this node has let parts stay for it. */
@@ -16,7 +16,7 @@ struct whole_job {
     uint64_t after, before; /* the cursors that are left; what is published anew lies beyond them */
     bool erasure;
     struct bytes reason;
-    bool unclaimed; /* it ends only the parts that no standing publication has */
+    bool repeated; /* a sibling has recalled the publication */
 };
 SCHEMA_FOR(whole_job);
 

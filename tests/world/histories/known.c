@@ -536,6 +536,9 @@ const struct known known_histories[] = {
     {"two nodes each recall one of a corrected object's two publications",
      "publish a2 o2 green all plain; settle; resend a1 o2 b newest; correct a1 o2; settle; stop a2; withdraw a1 o2; start"
      " a2; withdraw a2 o2", CURED},
+    {"a part stays for a third publication, and with the readers of two that were recalled at two nodes at once",
+     "add b2 copy; publish b1 o0 amber ac plain; publish b1 o0 red cd value; settle; resend b1 o0 ac newest; resend b1 o0"
+     " d newest; wait 35; withdraw b1 o0; withdraw b2 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
