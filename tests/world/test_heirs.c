@@ -156,9 +156,71 @@ static void test_a_recall_covers_a_version_whose_only_reader_is_off(void **state
     world_close(world);
 }
 
+static void edition(struct world *world, size_t node, const char *values) {
+    world_must(world, node, "publish %s --format list --tlp green --to b --edition coast", world_file(world, "input", values));
+    world_run(world, MINUTE);
+}
+
+static void test_a_recall_covers_a_value_that_left_its_list_and_returned(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 11);
+    char lost[2 * NODE_ID_BYTES + 1];
+    hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+    edition(world, A, "reef.example\ncove.example\n");
+    backup(world);
+    edition(world, A, "cove.example\n");
+    edition(world, A, "reef.example\ncove.example\n");
+    const size_t node = restore(world);
+    world_stop(world, B);
+    world_must(world, node, "recall reef.example --reason mistake");
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    lost_revoke(world, node, lost, 0);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, B, "reef.example") || world_holds(world, node, "reef.example"));
+    assert_true(world_finds(world, B, "cove.example"));
+    world_close(world);
+}
+
+/* b was off since the backup, so it tells the restored node that nothing has happened. */
+static void test_a_cut_that_was_too_early_is_undone(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 12);
+    char lost[2 * NODE_ID_BYTES + 1];
+    hex_encode(lost, bytes_of(world->nodes[A].engine->node_id, NODE_ID_BYTES));
+    reef_publish(world, A, "b,c");
+    backup(world);
+    world_stop(world, B);
+    world_must(world, A, "publish %s --tlp red --to c", world_file(world, "input", VERSION("02", "atoll.example")));
+    world_publish(world, A, "other.example", "amber", "c");
+    world_run(world, MINUTE);
+    world_stop(world, C);
+    world_stop(world, A);
+    world_start(world, B);
+    const size_t node = restore(world);
+    world_run(world, 5 * MINUTE);
+    world_must(world, node, "recall 7d2e41b8 --reason mistake");
+    lost_revoke(world, node, lost, 0);
+    assert_non_null(strstr(world_blamed(world), "no link with c. "));
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, C, "other.example"));
+    world_must(world, node, "root charter --restore %s --key %s/root.key", lost, world_dir(world, A));
+    world_run(world, 5 * MINUTE);
+    lost_revoke(world, node, lost, 0);
+    assert_null(strstr(world_blamed(world), "no link"));
+    world_run(world, 30 * MINUTE);
+    assert_true(world_finds(world, C, "other.example"));
+    assert_true(world_finds(world, node, "other.example"));
+    assert_false(world_holds(world, C, "reef.example") || world_holds(world, C, "atoll.example"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_secrets_are_no_answer_to_a_claim_that_was_not_made),
                                        world_test(test_a_claim_is_served_at_once),
+                                       world_test(test_a_cut_that_was_too_early_is_undone),
+                                       world_test(test_a_recall_covers_a_value_that_left_its_list_and_returned),
                                        world_test(test_an_added_node_knows_the_recalls_that_a_restored_one_has_read),
                                        world_test(test_a_recall_covers_a_version_whose_only_reader_is_off),
                                        world_test(test_a_restored_node_that_is_alone_recalls_also_the_versions_that_it_lacks)};

@@ -151,8 +151,8 @@ static void next_tell(const struct invocation *invocation) {
         "  1. Make sure that the old node does not run any more.\n"
         "  2. comity card --dir %s > new.card; at another node of this agency, or else at a partner's: comity trust update "
         "new.card\n"
-        "  3. Start your other nodes, and this one. Once `comity status` has links, `comity node list` shows the old one: comity "
-        "node revoke OLD\n",
+        "  3. Start your other nodes, and this one. Wait until `comity peers` has links with the partners that ran at the loss.\n"
+        "     `comity node list` shows the old node: comity node revoke OLD\n",
         invocation->dir);
     command_print_buf(&out);
     buf_free(&out);

@@ -2,6 +2,48 @@
 
 #include "node/base/dir.h"
 #include "node/cmd/access/cmd_grant.h"
+#include "node/cmd/cli/links_known.h"
+#include "node/formats/json/document.h"
+
+#include <inttypes.h>
+
+#define NAMES_MAX 8
+
+struct absence {
+    const char *node;  /* the one whose log is cut, in hexadecimal */
+    bool gone;         /* it has no link, so its last entries may be elsewhere */
+    struct bytes last; /* the agency of the row before */
+    struct buf names;
+    size_t count;
+};
+
+static void absent_look(void *context, struct bytes row) {
+    struct absence *absence = context;
+    const struct bytes agency = document_string(row, "agency");
+    const bool cut = bytes_equal_text(document_string(row, "node"), absence->node);
+    absence->gone |= cut;
+    if (cut || document_flag(row, "agency_linked") || bytes_equal(agency, absence->last)) return;
+    absence->last = agency;
+    if (++absence->count <= NAMES_MAX)
+        buf_put_format(&absence->names, "%s%.*s", absence->count > 1 ? ", " : "", (int)agency.size, agency.data);
+}
+
+void revoke_absent_note(const struct invocation *invocation, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    char hex[2 * NODE_ID_BYTES + 1];
+    struct absence absence = {.node = hex};
+    struct links_known links;
+    hex_encode(hex, bytes_of(node_id, NODE_ID_BYTES));
+    links_ask(&links, invocation, false);
+    if (links.document.size > 0) document_each(bytes_of_buf(&links.document), "unlinked", absent_look, &absence);
+    if (absence.gone && absence.count > 0)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "note: no link with %.*s%s. If they have entries of that node after %" PRIu64
+                     ", these will be hidden, also recalls and stricter labels. "
+                     "`comity root charter --restore %.8s --key ROOT.KEY` brings them back",
+                     (int)absence.names.size, absence.names.data, absence.count > NAMES_MAX ? " and others" : "", seq, hex);
+    buf_free(&absence.names);
+    links_free(&links);
+}
 
 enum outcome revoke_note_stolen(const struct invocation *invocation, const uint8_t node_id[static NODE_ID_BYTES]) {
     char hex[2 * NODE_ID_BYTES + 1];

@@ -160,6 +160,6 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
 
 enum err recovery_ask_recalling(struct engine *engine, struct client *client, const struct frame *frame) {
     client->recalling = true;
-    client->unseen = lost_epochs_lacking(engine);
-    return server_counts(client, frame->tag, &(uint64_t){client->unseen}, 1);
+    client->unseen_ms = lost_epochs_unseen_ms(engine);
+    return server_counts(client, frame->tag, &(uint64_t){client->unseen_ms == UINT64_MAX}, 1);
 }

@@ -119,13 +119,18 @@ static bool secrets_lacking(struct engine *engine) {
     return lacking;
 }
 
-bool lost_epochs_lacking(struct engine *engine) {
+static bool gap_known(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct gossip_log_view log;
     if (engine->replaying || grants_of(engine)->lost.due_ms == 0) return engine->replaying;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
         if (gossip_log_find(engine->gossip, node->id, &log) && log.missing > 0 && !log.linked) return true;
     return secrets_lacking(engine);
+}
+
+uint64_t lost_epochs_unseen_ms(struct engine *engine) {
+    const struct lost_epochs *lost = &grants_of(engine)->lost;
+    return gap_known(engine) ? UINT64_MAX : lost->due_ms != 0 ? lost->since_ms : 0;
 }
 
 bool lost_epochs_awaited(struct engine *engine) {

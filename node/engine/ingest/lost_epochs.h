@@ -56,8 +56,9 @@ struct lost_epochs {
    reply. */
 bool lost_epochs_awaited(struct engine *engine);
 
-/* Was this node restored, and may it still lack objects that its agency has published since the backup? */
-bool lost_epochs_lacking(struct engine *engine);
+/* Versions that this agency wrote before this time may still reach a restored node, even if it knows of no gap: its partners may
+   have been away too. UINT64_MAX: it knows of a gap. 0: it was not restored, or long ago. */
+uint64_t lost_epochs_unseen_ms(struct engine *engine);
 
 void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch secrets; call when a restored node has caught up */
 enum err lost_epochs_load(struct engine *engine) MUST_USE;

@@ -25,6 +25,7 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define BLOCK_NOTE_BYTES (NODE_ID_BYTES + 8)
 
@@ -353,8 +354,8 @@ static void target_end(struct recalling *recalling, const struct target *target)
     if (!target->alone) {
         relatives_bar(engine, recalling->batch, name, &end);
         ending_put(engine, recalling->batch, name, &end, reason);
-        if (recalling->client->unseen && is_general(recalling->ask))
-            ends_add(engine, recalling->batch, name, &(struct end){.kind = END_UNSEEN, .at_ms = end.at_ms});
+        const struct end unseen = {.kind = END_UNSEEN, .at_ms = MIN(end.at_ms, recalling->client->unseen_ms)};
+        if (unseen.at_ms != 0 && is_general(recalling->ask)) ends_add(engine, recalling->batch, name, &unseen);
         return;
     }
     end.modified_ms = end.written_ms = 0; /* it bars this content, and covers no other version */

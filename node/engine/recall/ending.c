@@ -304,7 +304,10 @@ void ending_arrived(struct engine *engine, struct store_batch *batch, const stru
 }
 
 enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct object_name name) {
-    if (!standing_due(ends_of(engine, name), &(struct version){.modified_ms = END_ALL})) return OK;
+    const struct ends ends = ends_of(engine, name);
+    bool awaited = false;
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++) awaited |= end->kind == END_UNSEEN;
+    if (!awaited) return OK;
     const struct held_versions held = held_versions(engine, name.id);
     for (size_t i = held.count; i-- > 0;) {
         const struct held_version *each = &held.list[i];

@@ -24,7 +24,7 @@ struct client {
     struct principal principal; /* on whose behalf the client makes requests */
     bool reasoned;              /* the client has given the ledger a reason for its queries, which the policy may require */
     bool recalling;             /* the client shows no objects, and may search a node that is catching up (ASK_RECALLING) */
-    bool unseen;                /* its recalls also mean the versions that this restored node still lacks */
+    uint64_t unseen_ms;         /* its recalls also mean the versions written before this time that this restored node lacks */
     uint64_t reason_session;    /* the console session that has just given a reason for its next request; 0: none */
     /* Hash of the value whose erasure this client approved under the two-person rule; other nodes may then be asked to erase it. */
     uint8_t erases[HASH_BYTES];
