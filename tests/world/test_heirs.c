@@ -203,15 +203,15 @@ static void test_a_cut_that_was_too_early_is_undone(void **state) {
     lost_revoke(world, node, lost, 0);
     assert_non_null(strstr(world_blamed(world), "no link with c. "));
     world_start(world, C);
-    world_run(world, 5 * MINUTE);
+    world_run(world, 2 * MINUTE);
     assert_false(world_finds(world, C, "other.example"));
     world_must(world, node, "root charter --restore %s --key %s/root.key", lost, world_dir(world, A));
-    world_run(world, 5 * MINUTE);
-    lost_revoke(world, node, lost, 0);
-    assert_null(strstr(world_blamed(world), "no link"));
-    world_run(world, 30 * MINUTE);
+    world_run(world, MINUTE);
     assert_true(world_finds(world, C, "other.example"));
     assert_true(world_finds(world, node, "other.example"));
+    lost_revoke(world, node, lost, 0);
+    assert_null(strstr(world_blamed(world), "no link"));
+    world_run(world, MINUTE);
     assert_false(world_holds(world, C, "reef.example") || world_holds(world, C, "atoll.example"));
     world_close(world);
 }

@@ -124,6 +124,28 @@ static void test_a_shared_part_stays_with_the_other_readers(void **state) {
     }
 }
 
+/* Each node seals the part again for the other's reader. */
+static void test_two_nodes_recall_two_of_three_publications(void **state) {
+    (void)state;
+    static const char part[] =
+        "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--5b1c9e02-7a44-4d6f-8c31-0f92d7a6b3e8\","
+        "\"created\":\"2025-03-01T00:00:00.000Z\",\"modified\":\"2025-03-01T00:00:00.000Z\",\"pattern_type\":\"stix\","
+        "\"valid_from\":\"2025-03-01T00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'all.example']\"}\n";
+    struct world *world = world_open(4, 6);
+    const size_t node = sibling_add(world);
+    const struct id first = publish(world, A, part, "--tlp green --to b"), second = publish(world, A, part, "--tlp green --to c");
+    publish(world, A, part, "--tlp green --to d");
+    world_run(world, MINUTE);
+    world->nodes[node].slow_ms = 2 * SECOND;
+    world_must(world, node, "publication recall %s --reason x", second.text);
+    world_run(world, SECOND / 2);
+    world_must(world, A, "publication recall %s --reason x", first.text);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_holds(world, B, "all.example") || world_holds(world, C, "all.example"));
+    assert_true(world_finds(world, D, "all.example"));
+    world_close(world);
+}
+
 static void test_a_shared_value_keeps_the_other_label(void **state) {
     (void)state;
     struct world *world = world_open(3, 4);
@@ -507,6 +529,7 @@ int main(void) {
         world_test(test_a_title_makes_a_report),
         world_test(test_a_report_names_nothing_that_was_refused),
         world_test(test_a_shared_part_stays_with_the_other_readers),
+        world_test(test_two_nodes_recall_two_of_three_publications),
         world_test(test_a_shared_value_keeps_the_other_label),
         world_test(test_nothing_returns_to_a_reader),
         world_test(test_crash_in_the_midst),

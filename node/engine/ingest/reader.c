@@ -41,6 +41,7 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
         if (entry_parse(&entry, entries) != OK) return; /* the core parsed it */
         if (entry.type == ENTRY_EPOCH) epochs_arrived(engine, &entry);
         if (entry.type == ENTRY_EPOCH) grants_epoch(engine, batch, &entry);
+        if (entry.type == ENTRY_EPOCH) lost_epochs_arrived(engine, entry.agency_id);
         if (entry.type == ENTRY_PREKEY) {
             hex_encode(hex, bytes_of(entry.node_id, NODE_ID_BYTES));
             snprintf(name, sizeof name, META_PREKEY "%s", hex);
