@@ -250,6 +250,22 @@ static void test_a_new_member_gets_no_version_that_has_left_the_group(void **sta
     world_close(world);
 }
 
+static void test_the_node_that_published_a_list_last_sends_it(void **state) {
+    (void)state;
+    struct world *world = world_open_where(3, 15, all_but_c_by_a);
+    const size_t second = sister(world, A);
+    publish(world, A, "listed.example\n", "--format list --tlp green --to all");
+    publish(world, second, "listed.example\n", "--format list --tlp green --to all");
+    c_pin(world);
+    assert_non_null(strstr(world_must(world, A, "publish --again-to c"), "`comity publish --again-to c` at each of them"));
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, C, "listed.example"));
+    world_must(world, second, "publish --again-to c");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "listed.example"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_recall_gives_an_added_node_the_newest_version),
@@ -266,6 +282,7 @@ int main(void) {
         world_test(test_a_list_goes_to_whom_it_is_published),
         world_test(test_an_agency_that_is_away_loses_a_narrowed_version_too),
         world_test(test_a_new_member_gets_no_version_that_has_left_the_group),
+        world_test(test_the_node_that_published_a_list_last_sends_it),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -21,14 +21,17 @@ enum outcome history_ready(const struct invocation *invocation) {
 }
 
 void history_text(struct buf *out, const char *name, uint64_t objects) {
-    if (objects == 0) {
-        buf_put_text(out, "Nothing has been published for everybody yet.\n");
-        return;
-    }
+    if (objects == 0)
+        buf_put_text(out, "Nothing has been published for everybody at this node yet.\n");
+    else
+        buf_put_format(out,
+                       "%s gets the objects published for everybody that it may have and lacks: %" PRIu64
+                       " objects at most. This continues in the\nbackground; `comity status` shows how many are pending.\n",
+                       name, objects);
     buf_put_format(out,
-                   "%s gets the objects published for everybody that it may have and lacks: %" PRIu64
-                   " objects at most. This continues in the\nbackground; `comity status` shows how many are pending.\n",
-                   name, objects);
+                   "An object is sent by the node that published it last. If your agency has other nodes, run\n"
+                   "`comity publish --again-to %s` at each of them too.\n",
+                   name);
 }
 
 enum outcome history_run(const struct invocation *invocation, const char *name) {
