@@ -211,6 +211,8 @@ const struct known allowed_histories[] = {
     {"a direct payload that cannot pass a cut line takes some seconds through a sibling",
      "group a1 plain; admit a1 b; settle; publish a2 o0 green group plain; add a3 empty; settle; publish a1 o0 amber c "
      "plain; wait 35; cut a2 a3; publish a2 o3 red group plain; settle; settle; recall a3 o3 filter", CURED},
+    {"`other-node`: a value is sent by the node that published its list last",
+     "unpin a1 d; settle; publish a1 o1 green all list; settle; resend a2 o1 all newest; pin a1 d; settle; again-to a1 d", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

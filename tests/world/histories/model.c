@@ -150,6 +150,7 @@ void model_resend(struct model *model, unsigned slot, unsigned number, unsigned 
     const bool dated_anew =
         version->how == HOW_LIST && (slot != version->slot || to == TO_GROUP || (before.claims[object->author].ways & WAY_GROUP) ||
                                      model_was(model, TOPIC_CHAIN(object->author)));
+    if (dated_anew && to == TO_ALL) version->redaters |= BIT(slot);
     bool replaced = false; /* not if the commands for all later versions failed midway */
     for (const struct version *newer = version + 1; newer <= newest(object); newer++)
         replaced |= knows && newer->claims[object->author].unsure != EXEMPT_UNANSWERED;
@@ -276,7 +277,8 @@ static void offer(struct model *model, size_t fact, struct object *object, unsig
 void model_again_to(struct model *model, unsigned slot, unsigned whom, bool sure) {
     EACH_OBJECT (object, model) {
         if (object->count == 0 || object->author != agency_of(slot)) continue;
-        enum exemption doubt = !sure ? EXEMPT_UNANSWERED : newest(object)->slot != slot ? EXEMPT_OTHER_NODE : EXEMPT_NONE;
+        const unsigned senders = BIT(newest(object)->slot) | newest(object)->redaters;
+        enum exemption doubt = !sure ? EXEMPT_UNANSWERED : senders != BIT(slot) ? EXEMPT_OTHER_NODE : EXEMPT_NONE;
         if (!informed(model, BIT(slot), object)) doubt = EXEMPT_RACE;
         unsigned ways = 0;
         EACH_VERSION (version, object) ways |= version->claims[object->author].ways;

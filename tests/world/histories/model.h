@@ -77,6 +77,7 @@ struct claim {
 
 struct version {
     unsigned value, label, slot;
+    unsigned redaters;              /* the slots that have published this value of a list again for all, with a later date */
     uint64_t modified_ms, until_ms; /* until_ms: 0 if it does not end by date */
     enum how how;
     bool corrects, recalled, again;
