@@ -70,7 +70,7 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
 bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
                          uint64_t seq, const struct item *item) {
     if (bound.before_ms == 0 || object_written_ms(engine, node_id, seq, 0) <= bound.before_ms) return true;
-    return bound.waited && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && item->modified_ms <= bound.before_ms;
+    return bound.waited && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && object_date_ms(item) <= bound.before_ms;
 }
 
 static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,

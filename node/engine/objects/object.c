@@ -60,6 +60,13 @@ uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static N
     return known ? entry.time_ms : unknown_ms;
 }
 
+uint64_t object_date_ms(const struct item *item) {
+    struct share_facts share;
+    struct item object;
+    const bool passes_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&share, &object, item->text) == OK;
+    return passes_on ? share.object.entry.time_ms : item->modified_ms;
+}
+
 struct version object_version(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
                               const struct share_facts *share) {
     struct version version = {.modified_ms = item->modified_ms, .tlp = item->tlp, .passed_on = share != NULL};

@@ -51,6 +51,8 @@ bool object_ended(struct engine *engine, const struct page_head *head, uint64_t 
 
 /* The date of an entry by its author's clock, or `unknown_ms` if the entry cannot be read. */
 uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t unknown_ms);
+/* An item's `modified`. A share has none: for it, the date of the entry in which the author published the object inside. */
+uint64_t object_date_ms(const struct item *item);
 /* The facts of a stored version. `share`: those of the share that it came in; null: it came from its author. Reads no page. */
 struct version object_version(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
                               const struct share_facts *share);

@@ -539,6 +539,9 @@ const struct known known_histories[] = {
     {"a part stays for a third publication, and with the readers of two that were recalled at two nodes at once",
      "add b2 copy; publish b1 o0 amber ac plain; publish b1 o0 red cd value; settle; resend b1 o0 ac newest; resend b1 o0"
      " d newest; wait 35; withdraw b1 o0; withdraw b2 o0", CURED},
+    {"a sibling's late erasure spares a later version that the hidden group's admin has passed on",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 green all plain; crash a1 0; erase a2 o0 newest; "
+     "publish c1 o0 green group revoked", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
