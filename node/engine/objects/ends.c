@@ -22,7 +22,8 @@
 #define MARK_BYTES     8
 #define NO_MEMORY      "out of memory for the ends of objects"
 
-LAYOUT(end, U8(kind, END_RECALLED, END_UNSEEN), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said));
+LAYOUT_WITH(end, 5, NULL, U8(kind, END_RECALLED, END_UNSEEN), U64(modified_ms), U64(written_ms), U64(at_ms), U64(said),
+            U8(spared, TLP_NONE, TLP_RED));
 
 /* --- the filter --- */
 

@@ -25,7 +25,7 @@ enum err old_recall_get(struct engine *engine, uint64_t id_mark, struct end *out
     if (err == OK && value.size != VALUE_BYTES) err = ERR_NOT_FOUND;
     if (err == OK) {
         const uint64_t said = get_be64(value.data + 8);
-        *out = (struct end){END_RECALLED, get_be64(value.data), END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING};
+        *out = (struct end){END_RECALLED, get_be64(value.data), END_ALL, END_UNDATED, said ? said : END_SAID_NOTHING, TLP_NONE};
     }
     buf_free(&value);
     return err;

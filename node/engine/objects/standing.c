@@ -20,10 +20,15 @@ static bool reaches(const struct end *end, uint64_t modified_ms, uint64_t writte
     return modified_ms < end->modified_ms || (modified_ms == end->modified_ms && written_ms <= end->written_ms);
 }
 
+static bool spares(const struct end *end, uint64_t modified_ms) {
+    return end->spared != TLP_NONE && modified_ms == end->modified_ms;
+}
+
 static bool bars(const struct end *end) { return end->kind != END_DROPPED && end->kind != END_IMPLIED && end->kind != END_LEFT; }
 
 static bool covers(struct ends ends, const struct end *end, const struct version *version, bool by_author) {
     if (is_lift(end) || end->kind == END_UNSEEN || !reaches(end, version->modified_ms, version->written_ms)) return false;
+    if (spares(end, version->modified_ms) && version->tlp == end->spared) return false;
     if (end->at_ms == END_UNDATED && version->written_ms != END_ALL) return false;
     /* Only the author itself can bring back what an expired version had replaced. */
     const bool stale = version->passed_on && end->kind == END_EXPIRED && version->modified_ms < end->modified_ms;
@@ -65,6 +70,7 @@ enum end_kind standing_due(struct ends ends, const struct version *version) {
 bool standing_includes(const struct end *end, const struct end *other) {
     if (end->kind != other->kind || end->at_ms < other->at_ms || (other->said != 0 && other->said != end->said)) return false;
     if (end->kind == END_AGAIN) return end->written_ms <= other->written_ms;
+    if (spares(end, other->modified_ms) && other->spared != end->spared) return false;
     return reaches(end, other->modified_ms, other->written_ms);
 }
 

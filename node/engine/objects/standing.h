@@ -50,6 +50,7 @@ struct end {
     /* 0: any later date makes a new version. Otherwise a value of a list stays out whatever its date, and so does the content with
        this keyed hash. */
     uint64_t said;
+    enum tlp spared; /* versions with its `modified` and this label stay; TLP_NONE: none does */
 };
 
 struct ends {

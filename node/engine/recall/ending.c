@@ -108,7 +108,7 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
 }
 
 /* An end for the versions before `last`. Of those with its date, one with its label is the same version, sent once more. If
-   they cannot be read, all earlier ones end. */
+   they cannot be read, the end itself says so. */
 static struct end end_before(struct engine *engine, struct object_name name, const struct version *last) {
     struct end end = ends_now(engine, name, END_IMPLIED, last->modified_ms - 1);
     const struct held_versions held = held_versions(engine, name.id);
@@ -122,6 +122,7 @@ static struct end end_before(struct engine *engine, struct object_name name, con
     if (held.err != OK && last->written_ms > 0) {
         end.modified_ms = last->modified_ms;
         end.written_ms = last->written_ms - 1;
+        end.spared = last->tlp;
     }
     return end;
 }
@@ -170,7 +171,7 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
     const struct object_name name = {engine->agency_id, object->item->id};
     /* What no person has recalled may return with a later date, as the values of a list that is not known yet do. */
     const bool expired = ending_of(engine)->recall_for_lost && !meant;
-    struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, expired ? 0 : END_SAID_NOTHING};
+    struct end end = {END_RECALLED, object->item->modified_ms, END_ALL, END_UNDATED, expired ? 0 : END_SAID_NOTHING, TLP_NONE};
     const uint64_t written_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms);
     const struct ends ends = ends_of(engine, name);
     const uint64_t again_ms = brought_back_ms(ends, written_ms);
@@ -179,7 +180,7 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
         if (known->kind == END_ALONE || (known->kind != END_IMPLIED && known->modified_ms >= end.modified_ms)) return;
     }
     /* That lifts every undated end. So this one has a date, and bars the content alone. */
-    if (again_ms != 0) end = (struct end){END_RECALLED, 0, 0, again_ms + 1, ends_said(engine, batch, object->item)};
+    if (again_ms != 0) end = (struct end){END_RECALLED, 0, 0, again_ms + 1, ends_said(engine, batch, object->item), TLP_NONE};
     inherited_end(engine, batch, head->node_id, name.id, &end);
     if (list_set(list)) inherited_bar(engine, batch, head->node_id, list, name.id);
 }

@@ -250,7 +250,7 @@ void left_take(struct engine *engine, struct store_batch *batch, const struct st
     if (!left_told_read(&told, seen->item->text)) return;
     if (told.at_ms == END_UNDATED || revocation_hides(engine, seen->node_id, seen->seq)) return;
     const uint64_t latest_ms = seen->arrived_ms + DAY_MS;
-    const struct end end = {END_LEFT, END_ALL, END_ALL, told.at_ms < latest_ms ? told.at_ms : latest_ms, 0};
+    const struct end end = {END_LEFT, END_ALL, END_ALL, told.at_ms < latest_ms ? told.at_ms : latest_ms, 0, TLP_NONE};
     struct pack_reader ids = pack_reader_of(told.ids.values);
     for (uint32_t i = 0; i < told.ids.count; i++) {
         const struct object_name name = {seen->agency_id, pack_read_str(&ids)};

@@ -154,7 +154,7 @@ static bool has_end(struct engine *engine, const struct order *order) {
 static void end_put(struct engine *engine, struct store_batch *batch, const struct order *order) {
     const struct object_name name = {engine->agency_id, order->object_id};
     const enum end_kind kind = kind_of(order->cause);
-    const struct end end = {kind, order->modified_ms, END_ALL, order->given_ms + 1, bars(kind) ? END_SAID_NOTHING : 0};
+    const struct end end = {kind, order->modified_ms, END_ALL, order->given_ms + 1, bars(kind) ? END_SAID_NOTHING : 0, TLP_NONE};
     const struct bytes reason = order->reason.size <= RECALL_REASON_BYTES_MAX ? order->reason : bytes_of(NULL, 0);
     ends_add(engine, batch, name, &end);
     /* The reason may mention objects whose labels this node does not know. */

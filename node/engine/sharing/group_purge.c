@@ -107,7 +107,8 @@ static void replaced_bar(struct engine *engine, struct store_batch *batch, uint6
         replaced_ms = last_ms;
         last_ms = each->version.modified_ms;
     }
-    if (replaced_ms != 0) ends_add(engine, batch, name, &(struct end){END_RECALLED, replaced_ms, END_ALL, END_UNDATED, 0});
+    if (replaced_ms != 0)
+        ends_add(engine, batch, name, &(struct end){END_RECALLED, replaced_ms, END_ALL, END_UNDATED, 0, TLP_NONE});
 }
 
 static void page_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page *page,

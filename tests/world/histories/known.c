@@ -542,6 +542,9 @@ const struct known known_histories[] = {
     {"a sibling's late erasure spares a later version that the hidden group's admin has passed on",
      "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 green all plain; crash a1 0; erase a2 o0 newest; "
      "publish c1 o0 green group revoked", CURED},
+    {"a recall that meets an unreadable index leaves the same version from another publication",
+     "group a1 history; admit a1 b; publish b1 o1 green acd plain; settle; resend b1 o1 group newest; close a2; "
+     "unreadable a1 index; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -148,7 +148,7 @@ static struct object_name numbered(uint64_t number) { return (struct object_name
 static void many_end(uint64_t count, uint64_t modified_ms) {
     struct store_batch *batch = store_batch_new(engine.store);
     for (uint64_t number = 0; number < count; number++) {
-        const struct end end = {END_RECALLED, modified_ms + number, END_ALL, modified_ms, 0};
+        const struct end end = {END_RECALLED, modified_ms + number, END_ALL, modified_ms, 0, TLP_NONE};
         if (number % 2 == 0)
             ends_add(&engine, batch, numbered(number), &end);
         else
