@@ -96,10 +96,13 @@ struct told_held {
 };
 SCHEMA_FOR(told_held);
 
+#define ERASURE_FIRST UINT64_MAX /* as `own_end`: it is carried out for the first time, and also covers what is in the outbox */
+
 /* What a sibling's erasure covers when it is carried out later. */
 struct erasure_bound {
     uint64_t before_ms; /* only versions written until then; 0: all */
-    bool waited;        /* also those of this node that are dated until then: they may have waited in its outbox */
+    /* Also those that are dated until then, in this node's blocks below this number: they may have waited in its outbox. */
+    uint64_t own_end;
 };
 
 /* An erasure of the objects with these values. rows: ledger rows whose details are erased too. cursors: further objects that have a

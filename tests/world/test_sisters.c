@@ -445,6 +445,37 @@ static void test_erasure_reaches_all(void **state) {
     world_close(world);
 }
 
+/* The node has carried out a sibling's erasure, but has no link and so has not answered. The dates are all before the erasure. */
+static void test_erasure_spares_what_follows(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 17);
+    size_t second = sister(world, A);
+    indicator_publish(world, second, "jane.example", 1, 1);
+    world_stop(world, second);
+    world_must(world, A, "ledger erase jane.example --reason 'court order'");
+    world_run(world, MINUTE);
+    world_start(world, second);
+    for (unsigned i = 0; world_ask(world, second, "ledger show --kind erase") != 0 || !strstr(world_said(world), "by=node"); i++) {
+        assert_true(i < 1000);
+        world_run(world, 10);
+    }
+    world_cut(world, second, A);
+    world_cut(world, second, B);
+    indicator_publish(world, second, "jane.example", 3, 1);
+    world_run(world, MINUTE);
+    world_stop(world, second);
+    world_start(world, second);
+    indicator_publish(world, second, "jane.example", 2, 1);
+    world_heal(world, second, A);
+    world_heal(world, second, B);
+    world_run(world, 20 * MINUTE);
+    assert_int_equal(world_ask(world, B, "get indicator--00000000-0000-4000-8000-000000000001"), 1);
+    world_must(world, B, "get indicator--00000000-0000-4000-8000-000000000003");
+    world_must(world, B, "get indicator--00000000-0000-4000-8000-000000000002");
+    assert_false(says(world, A, "matter list", "has not yet erased"));
+    world_close(world);
+}
+
 /* The final search for one erased value becomes due while the search for another value, which finds nothing, is running. */
 static void test_erasures_overlap(void **state) {
     (void)state;
@@ -555,7 +586,7 @@ int main(void) {
         world_test(test_decisions_are_shared),   world_test(test_answer_to_another),
         world_test(test_dies_while_it_hears),    world_test(test_dies_while_it_tells),
         world_test(test_erasures_overlap),       world_test(test_unreadable_policy_stays),
-        world_test(test_knows_revoked_nodes),
+        world_test(test_knows_revoked_nodes),    world_test(test_erasure_spares_what_follows),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -70,7 +70,7 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
 bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
                          uint64_t seq, const struct item *item) {
     if (bound.before_ms == 0 || object_written_ms(engine, node_id, seq, 0) <= bound.before_ms) return true;
-    return bound.waited && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && object_date_ms(item) <= bound.before_ms;
+    return seq < bound.own_end && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && object_date_ms(item) <= bound.before_ms;
 }
 
 static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,
@@ -282,6 +282,13 @@ static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8
     return parts_erase_takes(&erasing->parts, erasing->engine, author, item) || waiting_tells(erasing, item);
 }
 
+/* What came into the outbox after a sibling's erasure was first carried out is new data. */
+static void outbox_each(struct erasing *erasing, struct store_batch *batch, outbox_takes_back *takes) {
+    const struct erasure_bound bound = erasing->asked.bound;
+    if (erasing->err != OK || (bound.before_ms != 0 && bound.own_end != ERASURE_FIRST)) return;
+    erasing->err = outbox_take_back(erasing->engine, batch, takes, erasing, &erasing->waited);
+}
+
 /* A whole may stand behind its parts, so this is a pass of its own. */
 static bool waiting_parts_add(void *context, const struct item *item, const struct outbox_record *record) {
     (void)record;
@@ -450,12 +457,12 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     /* A request may be about a record that waits, and have attachments that wait. */
     for (int round = 0; round < 2; round++) {
         if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);
-        if (erasing.err == OK) erasing.err = outbox_take_back(engine, NULL, waiting_parts_add, &erasing, &erasing.waited);
+        outbox_each(&erasing, NULL, waiting_parts_add);
     }
     if (erasing.err == OK) parts_find(&erasing);
     found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);
-    if (erasing.err == OK) erasing.err = outbox_take_back(engine, erasing.batch, waiting_erase, &erasing, &erasing.waited);
+    outbox_each(&erasing, erasing.batch, waiting_erase);
     if (erasing.err == OK) erasing.err = statement_take_back(engine, erasing.batch, statement_erase, &erasing, &erasing.waited);
     if (erasing.err == OK) unsent_each(&erasing, statement_erase);
     if (erasing.err == OK) statuses_erase(&erasing);
@@ -468,6 +475,8 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
         recall_asked_of(client)->wait.end = ending_of(engine)->next;
         withdraw_commit(engine, erasing.batch);
         engine_settle(engine); /* the erasure is complete before it is reported, and the outbox rereads its records */
+        struct gossip_log_view log;
+        erasure_asked_of(client)->own_end = gossip_log_find(engine->gossip, engine->node_id, &log) ? log.head + 1 : 1;
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
     buf_free(&erasing.found);

@@ -13,6 +13,7 @@ struct engine;
 struct erasure_asked {
     /* the encoded erasure request, kept while it waits for another job that rewrites the store's pages to finish */
     struct buf request;
+    uint64_t own_end; /* the number of this node's next log entry when the request was carried out; 0: it was not */
 };
 CLIENT_STATE(erasure_asked);
 

@@ -23,8 +23,9 @@
 /* longest time for which an erasure waits for data that a peer has announced but not yet delivered */
 #define BEHIND_MS (24ull * 3600000)
 
-SCHEMA(erasure, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
-       STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX), BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES));
+SCHEMA_WITH(erasure, 8, NULL, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
+            STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX),
+            BIN(left, 0, AGENCY_NODES_MAX *NODE_ID_BYTES), UINT(own_end));
 
 struct erasures {
     struct records records;
@@ -217,6 +218,23 @@ static bool erase_go_on(struct engine *engine, struct client *client) {
     return !client->later;
 }
 
+/* What this node publishes after it has first carried out the erasure is new data, whatever its date. */
+static struct erasure_bound bound_of(const struct erasure *erasure) {
+    const bool answered = erasure->left.size > 0;
+    return (struct erasure_bound){erasure->since_ms, answered ? 0 : erasure->own_end ? erasure->own_end : ERASURE_FIRST};
+}
+
+/* If this cannot be stored, the erasure counts as not yet carried out. */
+static void first_note(struct engine *engine, struct erasures *erasures, size_t at, struct erasure *erasure) {
+    erasure->own_end = erasure_asked_of(&erasures->look->client)->own_end;
+    struct store_batch *batch =
+        erasure->own_end && erasures->bound.own_end == ERASURE_FIRST ? store_batch_new(engine->store) : NULL;
+    if (!batch) return;
+    if (records_keep(&erasures->records, batch, at, erasure_schema(), erasure, NULL) != OK)
+        engine_notice(engine, "out of memory for an erasure");
+    store_commit(engine->store, batch, 0);
+}
+
 void erasures_work(struct engine *engine, struct erasures *erasures) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     struct erasure erasure;
@@ -235,14 +253,16 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     if (memcmp(erasures->id, erasure.id, sizeof erasure.id) != 0) erasures->rounds = 0;
     memcpy(erasures->id, erasure.id, sizeof erasure.id);
     erasures->due_ms = 0;
-    erasures->bound = (struct erasure_bound){erasure.since_ms, .waited = erasure.left.size == 0}; /* until it has answered */
+    erasures->bound = bound_of(&erasure);
     if (!erasures->look) {
         erasures->look = subject_look_new(engine, erasure.value, erasure.by, found, erasures);
         if (!erasures->look) erasures->due_ms = now_ms + AGAIN_MS;
         return;
     }
     if (erasures->erasing) {
-        if (!erase_go_on(engine, &erasures->look->client)) {
+        const bool over = erase_go_on(engine, &erasures->look->client);
+        first_note(engine, erasures, at, &erasure);
+        if (!over) {
             erasures->due_ms = now_ms + WAIT_MS;
             return;
         }
@@ -253,7 +273,7 @@ void erasures_work(struct engine *engine, struct erasures *erasures) {
     }
     enum err err = subject_look_turn(engine, erasures->look);
     if (err == ERR_BUSY) return;
-    if (err == OK && ((erasures->rounds == 0 && erasure.left.size == 0) || erasures->held > 0)) {
+    if (err == OK && (erasures->bound.own_end == ERASURE_FIRST || erasures->held > 0)) {
         erase(engine, erasures, erasure.reason);
         return;
     }

@@ -20,6 +20,7 @@ struct erasure {
     /* At the node that requested the erasure: the ids of the sibling nodes that have not erased the data yet. At a node that was
        asked to erase: empty until it has answered the request, and then its own id. */
     struct bytes left;
+    uint64_t own_end; /* the number of this node's next log entry when it first carried the erasure out; 0: it has not yet */
 };
 SCHEMA_FOR(erasure);
 
