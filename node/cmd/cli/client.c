@@ -149,6 +149,22 @@ bool client_recalling(struct client *client) {
     return !told || behind == 0;
 }
 
+void client_recall_note(struct client *client) {
+    struct buf status = {0};
+    if (client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
+        document_flag(bytes_of_buf(&status), "publishing")) {
+        const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
+        /* A restored node that only waits for a sibling holds back objects, but no recalls. */
+        const bool passes = document_flag(bytes_of_buf(&status), "unbriefed") && document_flag(bytes_of_buf(&status), "showing") &&
+                            document_number(bytes_of_buf(&status), "links") > 0;
+        if (why.size > 0 && !passes)
+            command_fail(client->invocation, OUTCOME_SUCCESS,
+                         "note: for objects that have left this node, the recall waits: %.*s. `comity peers` shows the links",
+                         (int)why.size, (const char *)why.data);
+    }
+    buf_free(&status);
+}
+
 enum outcome client_once(const struct invocation *invocation, const struct link_question *question, uint64_t *counts,
                          size_t count) {
     struct client client;

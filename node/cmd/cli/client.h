@@ -67,6 +67,9 @@ void client_policy_note(const struct invocation *invocation);
 
 /* Call before a recall looks for its objects (ASK_RECALLING). False: the node was restored, and may still lack some. */
 bool client_recalling(struct client *client);
+/* A recall is an entry of this node's log, so it waits while the node may not write one, as after a start without any peer. Says
+   so. */
+void client_recall_note(struct client *client);
 
 /* The node reads the card pinned as NAME again if it runs; *running tells. Says nothing when it does not run. */
 enum outcome client_trust_reload(const struct invocation *invocation, const char *name, bool *running) MUST_USE;

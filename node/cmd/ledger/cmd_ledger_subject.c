@@ -2,7 +2,6 @@
 #include "node/cmd/ledger/cmd_ledger.h"
 #include "node/formats/json/document_map.h"
 #include "node/cmd/ledger/subject.h"
-#include "node/cmd/publish/recalling.h"
 
 #include "gossip/records/marks.h"
 #include "node/control/requests_ledger.h"
@@ -239,7 +238,7 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.held_count; i++) kept += subject.held[i].on_hold && subject.held[i].named;
     for (size_t i = 0; i < subject.held_count; i++) similar += !subject.held[i].named && !subject.held[i].kept;
-    if (outcome == OUTCOME_SUCCESS && subject.held_count > 0) recalling_wait_tell(&subject.source.client);
+    if (outcome == OUTCOME_SUCCESS && subject.held_count > 0) client_recall_note(&subject.source.client);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
     if (outcome == OUTCOME_SUCCESS && invocation->json)

@@ -108,7 +108,7 @@ static enum outcome recall_run(const struct invocation *invocation) {
     enum outcome outcome = recalling_reason(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = recalling_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS && !ask.dry_run) recalling_wait_tell(&client);
+    if (outcome == OUTCOME_SUCCESS && !ask.dry_run) client_recall_note(&client);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION_OF(WHOLE_RECALL, ask_whole_recall, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) recalling_unlinked_tell(invocation, bytes_of_buf(&document));

@@ -154,22 +154,6 @@ enum outcome recalling_open(struct client *client, const struct invocation *invo
                         "those. Repeat the command once their readers have linked: `comity peers` shows the links");
 }
 
-void recalling_wait_tell(struct client *client) {
-    struct buf status = {0};
-    if (client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS &&
-        document_flag(bytes_of_buf(&status), "publishing")) {
-        const struct bytes why = document_string(bytes_of_buf(&status), "publishing_reason");
-        /* A restored node that only waits for a sibling holds back objects, but no recalls. */
-        const bool passes = document_flag(bytes_of_buf(&status), "unbriefed") && document_flag(bytes_of_buf(&status), "showing") &&
-                            document_number(bytes_of_buf(&status), "links") > 0;
-        if (why.size > 0 && !passes)
-            command_fail(client->invocation, OUTCOME_SUCCESS,
-                         "note: for objects that have left this node, the recall waits: %.*s. `comity peers` shows the links",
-                         (int)why.size, (const char *)why.data);
-    }
-    buf_free(&status);
-}
-
 void recalling_earlier_tell(struct client *client) {
     struct buf status = {0};
     const bool told = client_document(client, &(struct link_question){.type = FRAME_ASK_STATUS}, &status) == OUTCOME_SUCCESS;
@@ -245,7 +229,7 @@ static enum outcome recall(struct recalling *recalling, const char *reason) {
     enum outcome outcome = OUTCOME_SUCCESS;
     struct rest rest = {.report = bytes_of_buf(&recalling->last)};
     if (!recalling->filter) rest_find(recalling, &rest);
-    if (!dry) recalling_wait_tell(&recalling->client);
+    if (!dry) client_recall_note(&recalling->client);
     for (uint32_t left = recalling->id_count; left > 0 && outcome == OUTCOME_SUCCESS;) {
         uint32_t count = left < RECALL_IDS_MAX ? left : RECALL_IDS_MAX;
         left -= count;

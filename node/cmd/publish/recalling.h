@@ -8,9 +8,6 @@
 enum outcome recalling_reason(const struct invocation *invocation) MUST_USE;
 /* Connects for a recall. Says so if the node was restored and may lack some of what the recall means. */
 enum outcome recalling_open(struct client *client, const struct invocation *invocation) MUST_USE;
-/* A recall is an entry of this node's log, so it waits while the node may not write one, as after a start without any peer. Says
-   so. */
-void recalling_wait_tell(struct client *client);
 /* For a command that has searched the agency's objects: says so if this node lacks some, because it was added later. */
 void recalling_earlier_tell(struct client *client);
 /* Says so if the node's answer tells that a sibling has to recall, and is not linked. */
