@@ -344,7 +344,7 @@ MUTANTS = [
     ("world/test_sisters", "an erasure stays with its own node", "    if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(",
      "    if (!invocation) outcome = erase_elsewhere("),
     ("world/test_sisters", "an erasure counts as done before it is",
-     "    if (err == OK && ((erasures->rounds == 0 && erasure.left.size == 0) || erasures->held > 0)) {",
+     "    if (err == OK && (erasures->bound.own_end == ERASURE_FIRST || erasures->held > 0)) {",
      "    if (err == OK && erasures->rounds > 99) {"),
     ("world/test_sisters", "a node that returns erases what was said after the erasure",
      "    if (bound.before_ms == 0 || object_written_ms(",
