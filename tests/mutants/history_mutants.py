@@ -33,7 +33,7 @@ MUTANTS = [
     ("a recalled file can be published again", "return ends.count > 0 && (standing_removal(", "return false && (standing_removal(",
      r"recall \w+ o(\d) \w+;.* resend \w+ o\1 \w+ newest;(?!.* o\1 )"),
     ("a version that ends its object is refused",
-     "const bool ends = item->revoked || lifetime_over(item, engine_wall_ms(engine));", "const bool ends = false;", r" ended;"),
+     "const bool ends = says_its_end(engine, item);", "const bool ends = false;", r" ended;"),
     # others
     ("a reader that is left out keeps the older version", "if (!holders_agency(later, older->agencies.data + at)) return true;",
      "(void)0;", r"publish \w+ o\d*(\d)\d* \S+ [a-d]*([a-d])[a-d]* plain;.* o\1 \S+ ((?!\2)[a-d])+ (plain|value);(?!.* o\1 )"),

@@ -103,9 +103,13 @@ static bool outlived_group(struct engine *engine, const struct publication *publ
     return known && group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER;
 }
 
+static bool says_its_end(const struct engine *engine, const struct item *item) {
+    return item->revoked || lifetime_over(item, engine_wall_ms(engine));
+}
+
 /* Taking back always passes. Is the item, which the policy refuses, a version by which this agency revokes or ends an object? */
 static bool takes_back(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
-    const bool ends = item->revoked || lifetime_over(item, engine_wall_ms(engine));
+    const bool ends = says_its_end(engine, item);
     if ((flags & CONTROL_ITEM_GENERATED) || !(ends || outlived_group(engine, publication))) return false;
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
@@ -133,8 +137,11 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
 static bool ends_object(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                         bool allowed, uint64_t *upto_ms) {
     *upto_ms = item->modified_ms;
-    return outdated_revokes(engine, &publication->user, item, upto_ms) ||
-           (!allowed && takes_back(engine, publication, item, flags));
+    if (outdated_revokes(engine, &publication->user, item, upto_ms)) return true;
+    if (allowed || !takes_back(engine, publication, item, flags)) return false;
+    /* As when its group ends later, the version itself may still go to others. Those that it replaced may not. */
+    if (!says_its_end(engine, item) && *upto_ms > 0) --*upto_ms;
+    return true;
 }
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
@@ -228,8 +235,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     *carriage = decision->carriage;
     verdict->rule = decision->rule;
     /* A version that has taken its object back stays in its file. */
-    if (!decision->allow && ended && !(flags & CONTROL_ITEM_AGAIN) &&
-        (item->revoked || lifetime_over(item, engine_wall_ms(engine))))
+    if (!decision->allow && ended && !(flags & CONTROL_ITEM_AGAIN) && says_its_end(engine, item))
         *verdict = ITEMS_KNOWN;
     else if (!decision->allow)
         refuse(verdict, ERR_DENIED, decision->rule, decision->reason);

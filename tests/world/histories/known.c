@@ -545,6 +545,9 @@ const struct known known_histories[] = {
     {"a recall that meets an unreadable index leaves the same version from another publication",
      "group a1 history; admit a1 b; publish b1 o1 green acd plain; settle; resend b1 o1 group newest; close a2; "
      "unreadable a1 index; settle", CURED},
+    {"a version that waits for a closed group still goes to the readers that are named for it",
+     "group a1 history; admit a1 c; settle; publish c1 o3 green all plain; settle; stop c1; close a1; start c1; "
+     "publish c1 o3 amber group value; publish c1 o3 green abd tied", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
