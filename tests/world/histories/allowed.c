@@ -213,6 +213,9 @@ const struct known allowed_histories[] = {
      "plain; wait 35; cut a2 a3; publish a2 o3 red group plain; settle; settle; recall a3 o3 filter", CURED},
     {"`other-node`: a value is sent by the node that published its list last",
      "unpin a1 d; settle; publish a1 o1 green all list; settle; resend a2 o1 all newest; pin a1 d; settle; again-to a1 d", CURED},
+    {"`removal`: an author publishes before it hears of its removal, and is added again",
+     "group b1 plain; admit b1 a; admit b1 c; settle; remove b1 a; stop b1; publish a1 o3 red group value; settle; start b1; "
+     "admit b1 a; wait 250", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -83,10 +83,14 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
         run->outcome->exempt[EXEMPT_RACE]++;
         resealed = true;
     }
-    /* `removal`: what crossed its author's removal is hidden until the author is a member again. */
-    const bool crossed =
-        (claim->ways & WAY_GROUP) && claim->unsure == EXEMPT_REMOVAL && HAS(run->model.group.removed, object->author);
-    bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end && !crossed;
+    bool returns = now == highest && place->withdrew[number] && !object->versions[now].again && !claim->may_end;
+    /* `removal`: what crossed its author's removal is hidden until the author is a member again. It was published before the
+       removal, or in a race with it. */
+    if (returns && (claim->ways & WAY_GROUP) && (claim->unsure == EXEMPT_REMOVAL || claim->unsure == EXEMPT_RACE) &&
+        HAS(run->model.group.removed, object->author)) {
+        run->outcome->exempt[EXEMPT_REMOVAL]++;
+        returns = false;
+    }
     /* `passed-on`: a node of the author has yet to recall its own copy. */
     if (returns && (claim->ways & WAY_SHARE) && claim->ways != WAY_SHARE &&
         !model_informed(&run->model, slots_of(object->author), TOPIC_OBJECT(number), object->author)) {
