@@ -216,6 +216,9 @@ const struct known allowed_histories[] = {
     {"`removal`: an author publishes before it hears of its removal, and is added again",
      "group b1 plain; admit b1 a; admit b1 c; settle; remove b1 a; stop b1; publish a1 o3 red group value; settle; start b1; "
      "admit b1 a; wait 250", CURED},
+    {"`same-date`: a new member has the weaker label from a share, and gets the stricter one as history",
+     "group a1 history; admit a1 b; publish a1 o1 amber group plain; publish a1 o1 green bd tied; settle; share b1 o1 c; "
+     "admit a2 c", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

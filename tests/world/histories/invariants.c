@@ -77,7 +77,12 @@ static void check_forward(struct run *run, unsigned slot, unsigned number) {
     const struct claim *claim = &object->versions[now].claims[agency_of(slot)];
     /* `same-date`: the forms that stay after the recall of a publication go out one after the other. */
     bool resealed = now + 1 == highest && object->shared && object->versions[highest].how == HOW_TIED;
-    /* `race`: so do two versions that stay at different nodes. */
+    /* `same-date`: the author's own stricter form may come after a share of the weaker one. */
+    if (now + 1 == highest && model_second_hand(&object->versions[highest], agency_of(slot))) {
+        run->outcome->exempt[EXEMPT_SAME_DATE]++;
+        resealed = true;
+    }
+    /* `race`: two versions that stay at different nodes go out one after the other. */
     if (now < highest && object->shared && object->versions[now].again && object->versions[highest].again &&
         claim->may_end == EXEMPT_RACE && (object->withdrawers & (object->withdrawers - 1))) {
         run->outcome->exempt[EXEMPT_RACE]++;

@@ -167,6 +167,8 @@ void model_restore(struct model *model, unsigned slot, uint64_t now_ms);
 
 /* The labels under which a node may have the version: each form of the one before is corrected under its own. */
 unsigned model_labels(const struct version *version, unsigned slot);
+/* Has the agency got this weaker label only in a share, and perhaps the earlier form from its author? */
+bool model_second_hand(const struct version *version, unsigned agency);
 /* Has its author lost this expired version, and may have copied the one before for a reader that was long away? */
 bool model_outlived(const struct version *version, unsigned agency, uint64_t now_ms);
 struct allowed model_allowed(const struct model *model, unsigned slot, unsigned object, uint64_t now_ms);
