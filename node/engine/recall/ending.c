@@ -108,7 +108,7 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
 }
 
 /* An end for the versions before `last`. Of those with its date, one with its label is the same version, sent once more. If
-   they cannot be read, the end itself says so. */
+   they cannot be read, the end covers all earlier ones, except those with this date and label. */
 static struct end end_before(struct engine *engine, struct object_name name, const struct version *last) {
     struct end end = ends_now(engine, name, END_IMPLIED, last->modified_ms - 1);
     const struct held_versions held = held_versions(engine, name.id);
