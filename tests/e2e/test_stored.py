@@ -1,7 +1,6 @@
 #!/usr/bin/python3
 """Directories that the releases left behind open completely: the nodes of one mesh, beside what that version answered about them.
 They stand in the shared folder next to the checkout; without it there is nothing to open."""
-import datetime
 import glob
 import json
 import os
@@ -44,14 +43,21 @@ def labelled_so(rows):
     return rows
 
 
+def soon_after(made_at):
+    """The setting of a clock that shows ten minutes after an archive was made. By today's date, keys are renewed and terms end."""
+    return {"COMITY_CLOCK_OFFSET_MS": str((int(made_at) + 600 - int(time.time())) * 1000)}
+
+
 def opened(place):
     """The three nodes, running, each at the address that its certificate names: nobody else has these ports in this network
     namespace."""
-    subprocess.run(["tar", "--zstd", "-x", "-f", ARCHIVE, "-C", place.dir], check=True)
+    subprocess.run(["tar", "--zstd", "-x", "--warning=no-timestamp", "-f", ARCHIVE, "-C", place.dir], check=True)
+    clock = soon_after(os.path.getmtime(place.path("expected/recalled.id")))
     nodes = []
     for name in NAMES:
         node = Node(place, name + ".example", relayed=False, init=False)
         node.dir = os.path.join(place.dir, name)
+        node.env.update(clock)
         nodes.append(node)
     place.start(*nodes, link=False)
     return nodes
@@ -96,10 +102,7 @@ def what_the_released_version_stored(place):
     check_equal(differs(expected(place, "alpha.recall.json"), a("recall", "status", recalled, "--json").value), [],
                 "who erased a recalled object is known")
     check(all(node("get", recalled).code == NOT_FOUND for node in nodes), "it is shown by nobody")
-    ends = min(node["valid_until"] for agency in expected(place, "alpha.trust.json") + expected(place, "beta.trust.json")
-               for node in agency["nodes"])
-    if datetime.datetime.now(datetime.timezone.utc).isoformat() < ends:
-        go_on(a, b, c)
+    go_on(a, b, c)
 
 
 def go_on(a, b, c):
@@ -189,8 +192,9 @@ def what_the_second_release_stored(place):
     facts = expected(place, "facts.json")
     nodes = {name: Node(place, name, relayed=False, init=False)
              for name in ("alpha", "alpha2", "beta", "gamma", "delta", "restored")}
+    clock = soon_after(facts["made_at"])
     for node in nodes.values():
-        node.env["COMITY_CLOCK_OFFSET_MS"] = str((int(facts["made_at"]) + 600 - int(time.time())) * 1000)
+        node.env.update(clock)
     os.mkdir(place.path("credentials"))
     os.rename(place.path("keep/delta.passphrase"), place.path("credentials/passphrase"))
     nodes["delta"].env["CREDENTIALS_DIRECTORY"] = place.path("credentials")
