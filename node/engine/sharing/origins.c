@@ -6,6 +6,7 @@
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/policy_gain.h"
+#include "node/engine/recall/inherited.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/descent.h"
@@ -154,6 +155,10 @@ static bool widens(const struct grant_change *change) {
     const bool differs = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), change->after);
     buf_free(&narrowed);
     return differs;
+}
+
+bool origin_doubted(const struct engine *engine, const struct grant_change *change) {
+    return inherited_alone(engine) && widens(change);
 }
 
 /* --- the principal of a local change --- */

@@ -75,6 +75,9 @@ const char *origin_kind_name(uint64_t kind);
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);
 /* Reverts a change: appends to `out` the grant's current state, `now`, without the rights that `change` added. */
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
+/* Must this change from another node's log be ignored? A node without siblings writes no changes into its log. So its successor may
+   read there that a right was given, and never that it was taken back. It takes only what narrows. */
+bool origin_doubted(const struct engine *engine, const struct grant_change *change);
 
 /* Notes that `by` asked for the next changes to grants of this kind, so that they are recorded under that name. origins_asked_end
    clears the name. */

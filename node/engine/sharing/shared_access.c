@@ -189,8 +189,11 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
        one that the nodes last exchanged. If the own file is unreadable, compare with the default policy. */
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
     if (said.file != ACCESS_POLICY && known) buf_put(&before, held.text);
-    enum err err = before.failed ? ERR_MEMORY : topic_copy_take(engine, batch, &topic_access, value);
-    if (err == OK && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
+    const struct grant_change change = change_of(&said, bytes_of_buf(&before));
+    const bool taken = !origin || !recorded || !origin_doubted(engine, &change);
+    enum err err = buf_result(&before);
+    if (err == OK && taken) err = topic_copy_take(engine, batch, &topic_access, value);
+    if (err == OK && taken && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
         held.changed_ms == said.changed_ms)
         err = change_note(engine, batch, bytes_of_buf(&before), &held, origin);
     buf_free(&before);

@@ -339,6 +339,8 @@ const struct known lost_histories[] = {
     {"a restored node bars a value that had left a list which it does not know yet",
      "crash a2 9; backup a1; edition a1 o234 bd newest; unpin b1 c; wait 35; lose a1; restore a1; edition a1 o23 cd "
      "newest; edition a1 o1345 c newest; wait 250; unpin b1 d; lose a1; restore-alone a1", CURED},
+    {"a lost node's log has a thief's grants, and not their suspension after the last sibling was revoked",
+     "edition a1 o0 cd self; settle; edition a2 o0 bc newest; unpin a2 c; settle; backup a1; plant a2; revoke a2; lose a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
