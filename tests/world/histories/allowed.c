@@ -219,6 +219,9 @@ const struct known allowed_histories[] = {
     {"`same-date`: a new member has the weaker label from a share, and gets the stricter one as history",
      "group a1 history; admit a1 b; publish a1 o1 amber group plain; publish a1 o1 green bd tied; settle; share b1 o1 c; "
      "admit a2 c", CURED},
+    {"`removal`: a part was sealed anew since the backup, and its author is removed",
+     "group a1 hidden; admit a1 c; settle; publish c1 o02 red group plain; publish c1 o0 amber+strict group plain; settle; "
+     "backup a2; withdraw c1 o2; lose a2; remove a1 c", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

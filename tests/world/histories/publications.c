@@ -71,7 +71,7 @@ static void part_recall(struct model *model, unsigned slot, const struct whole *
             else if (doubt || !keeps)
                 claim->may_end = doubt ? doubt : EXEMPT_SHARED_PART;
             keepers += !doubt && keeps;
-            if (keeps) claim->sent = fact;
+            if (!claim->ended) claim->sent = fact; /* what stays is sealed anew */
         }
         if (keepers == 0) version->claims[object->author].may_end = doubt ? doubt : EXEMPT_SHARED_PART;
         version->claims[object->author].sent = fact;
