@@ -82,8 +82,9 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
 
 void grants_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct grant_ask ask;
-    if (grant_ask_read(&ask, seen->item->text) && memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) != 0)
-        times_owe(engine, batch, seen->node_id, (uint64_t[TIMES]){[SECRETS] = ask.since_ms, [ASKED] = ask.since_ms});
+    if (!grant_ask_read(&ask, seen->item->text) || memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    times_owe(engine, batch, seen->node_id, (uint64_t[TIMES]){[SECRETS] = ask.since_ms, [ASKED] = ask.since_ms});
+    if (ask.since_ms == 0) lost_epochs_pinned(engine); /* that node has just pinned this agency */
 }
 
 static enum err grant_text(struct buf *out, const struct giving *giving) {
@@ -278,6 +279,7 @@ static bool row_reopen(void *context, const char *key, struct bytes value) {
 
 void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
+    lost_epochs_pinned(engine);
     if (!agency || !may_have_missed(engine, agency)) return;
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = batch ? OK : ERR_MEMORY;

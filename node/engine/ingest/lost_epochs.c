@@ -159,6 +159,13 @@ void lost_epochs_arrived(struct engine *engine, const uint8_t agency_id[static A
     if (lost->due_ms > soon_ms && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) lost->due_ms = soon_ms;
 }
 
+void lost_epochs_pinned(struct engine *engine) {
+    struct lost_epochs *lost = &grants_of(engine)->lost;
+    const uint64_t soon_ms = engine_monotonic_ms(engine) + SOON_MS;
+    lost->again_ms = 0;
+    if (lost->due_ms > soon_ms) lost->due_ms = soon_ms;
+}
+
 /* Reports an open matter if epoch secrets are still missing a day after the restore; partners that are online reply sooner. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct lost_epochs *lost = &grants_of(engine)->lost;

@@ -63,6 +63,8 @@ uint64_t lost_epochs_unseen_ms(struct engine *engine);
 void lost_epochs_begin(struct engine *engine); /* starts recovering lost epoch secrets; call when a restored node has caught up */
 /* Call for each EPOCH entry that arrives. The lost node's last ones may come late, from a partner that was away. */
 void lost_epochs_arrived(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Call when this node pins a partner, or a partner pins it. Unpinning may have dropped the request or its answer. */
+void lost_epochs_pinned(struct engine *engine);
 enum err lost_epochs_load(struct engine *engine) MUST_USE;
 void lost_epochs_work(struct engine *engine);
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor);

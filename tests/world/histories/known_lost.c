@@ -341,6 +341,14 @@ const struct known lost_histories[] = {
      "newest; edition a1 o1345 c newest; wait 250; unpin b1 d; lose a1; restore-alone a1", CURED},
     {"a lost node's log has a thief's grants, and not their suspension after the last sibling was revoked",
      "edition a1 o0 cd self; settle; edition a2 o0 bc newest; unpin a2 c; settle; backup a1; plant a2; revoke a2; lose a1", CURED},
+    {"a reader unpins a restored node's agency before it has returned the lost node's objects",
+     "publish c1 o1 green all plain; settle; backup c1; publish c1 o2 green b plain; lose c1; stop b1; restore c1; settle; "
+     "start b1; wait 1500; unpin b1 c; settle; settle", CURED},
+    {"or the restored node unpins the reader",
+     "publish a1 o12 green all plain; settle; poll; publish a2 o2 red cd retained; wait 35; backup a2; publish c1 o3 amber "
+     "all list; edition a1 o235 bcd self; settle; resend a2 o1 bcd newest; revoke a1; publish a2 o5 amber bd plain; settle; "
+     "edition a2 o123 b newest; correct a2 o1; wait 250; wait 250; edition a2 o12 cd self; lose a2; crash b1 0; "
+     "restore-alone a2; settle; unpin a2 b; wait 35; edition a2 o135 cd newest; settle", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
