@@ -21,17 +21,20 @@ bool inherited_from(const struct engine *engine, const uint8_t node_id[static NO
     return former && !sibling_linked(engine, node_id);
 }
 
+bool inherited_gone(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    if (sibling_index(engine, node_id) == SIZE_MAX) return true;
+    return memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) == 0 && !sibling_linked(engine, node_id);
+}
+
 /* Has the agency a third node, which may have the lost one's ends? */
 static bool has_witness(const struct engine *engine, const uint8_t *lost) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
-        if (sibling_index(engine, node->id) != SIZE_MAX && memcmp(node->id, lost, NODE_ID_BYTES) != 0 &&
-            (memcmp(node->id, memory_sync_of(engine)->former, NODE_ID_BYTES) != 0 || sibling_linked(engine, node->id)))
-            return true;
+        if (memcmp(node->id, lost, NODE_ID_BYTES) != 0 && !inherited_gone(engine, node->id)) return true;
     return false;
 }
 
-bool inherited_alone(const struct engine *engine) { return engine->unbriefed && !has_witness(engine, engine->node_id); }
+bool inherited_alone(const struct engine *engine) { return !has_witness(engine, engine->node_id); }
 
 static bool is_by_person(const struct recall_notice *notice) {
     const struct bytes reason = notice->reason;

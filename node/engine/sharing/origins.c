@@ -157,8 +157,9 @@ static bool widens(const struct grant_change *change) {
     return differs;
 }
 
-bool origin_doubted(const struct engine *engine, const struct grant_change *change) {
-    return inherited_alone(engine) && widens(change);
+bool origin_doubted(const struct engine *engine, const struct grant_change *change, const struct origin *origin) {
+    if (!origin || !engine->unbriefed || !inherited_gone(engine, origin->node_id)) return false;
+    return (!origin->maker || inherited_alone(engine)) && widens(change);
 }
 
 /* --- the principal of a local change --- */

@@ -349,6 +349,8 @@ const struct known lost_histories[] = {
      "all list; edition a1 o235 bcd self; settle; resend a2 o1 bcd newest; revoke a1; publish a2 o5 amber bd plain; settle; "
      "edition a2 o123 b newest; correct a2 o1; wait 250; wait 250; edition a2 o12 cd self; lose a2; crash b1 0; "
      "restore-alone a2; settle; unpin a2 b; wait 35; edition a2 o135 cd newest; settle", CURED},
+    {"a revoked sibling's log has a thief's grants, and the backup is restored a second time",
+     "unpin a1 b; backup a2; settle; plant a2; pin a2 b; lose a2; restore a2; revoke a1; lose a2", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
