@@ -157,9 +157,15 @@ static bool widens(const struct grant_change *change) {
     return differs;
 }
 
-bool origin_doubted(const struct engine *engine, const struct grant_change *change, const struct origin *origin) {
-    if (!origin || !engine->unbriefed || !inherited_gone(engine, origin->node_id)) return false;
-    return (!origin->maker || inherited_alone(engine)) && widens(change);
+bool origin_refuse(struct engine *engine, const struct grant_change *change, const struct origin *origin) {
+    char name[ORIGIN_NAME_BYTES];
+    if (!origin || !engine->unbriefed || !inherited_gone(engine, origin->node_id) || !widens(change)) return false;
+    if (!inherited_alone(engine)) return !origin->maker;
+    origin_grant_name(name, engine, change->kind, change->key);
+    engine_notice(engine,
+                  "a grant since the backup is not restored, since it may have been taken back: %s %s. See `comity grant list`",
+                  origin_kind_name(change->kind), name);
+    return true;
 }
 
 /* --- the principal of a local change --- */

@@ -190,7 +190,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
     if (said.file != ACCESS_POLICY && known) buf_put(&before, held.text);
     const struct grant_change change = change_of(&said, bytes_of_buf(&before));
-    const bool taken = !recorded || !origin_doubted(engine, &change, origin);
+    const bool taken = !recorded || !origin_refuse(engine, &change, origin);
     enum err err = buf_result(&before);
     if (err == OK && taken) err = topic_copy_take(engine, batch, &topic_access, value);
     if (err == OK && taken && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&

@@ -259,6 +259,17 @@ static void members_confirm(struct run *run, unsigned slot) {
     mesh_settle(run);
 }
 
+/* The operator of a restored only node pins the partners that it lacks. False: there is none. */
+static bool pins_repeat(struct run *run, unsigned slot) {
+    bool pinned = false;
+    for (unsigned whom = 0; whom < AGENCIES; whom++) {
+        if (whom == agency_of(slot) || mesh_ask(run, slot, "trust card %c", 'a' + whom) == 0) continue;
+        pin(run, slot, whom);
+        pinned = true;
+    }
+    return pinned;
+}
+
 /* The siblings pass the new card on, and are then off for longer than a restored node usually waits. It restarts meanwhile. */
 static void start_alone(struct run *run, unsigned slot) {
     const unsigned siblings = mesh_running(run) & slots_of(agency_of(slot));
@@ -295,8 +306,7 @@ bool step_restore(struct run *run, const struct step *step) {
     place->lost = false;
     if (step->kind == STEP_RESTORE_ALONE && !only) start_alone(run, slot);
     mesh_start(run, slot);
-    for (unsigned whom = 0; whom < AGENCIES && only; whom++)
-        if (whom != agency && mesh_ask(run, slot, "trust card %c", 'a' + whom) != 0) pin(run, slot, whom);
+    if (only) (void)pins_repeat(run, slot);
     bool witnessed = false; /* an added node lacks the earlier objects */
     for (unsigned other = 0; other < SLOTS; other++)
         witnessed |= other != slot && HAS(run->model.living & slots_of(agency), other) && !run->places[other].empty;
@@ -311,6 +321,7 @@ bool step_restore(struct run *run, const struct step *step) {
             run_fault(run, FAULT_STUCK, "%s shows or publishes nothing, minutes after its restore", slot_names[slot]);
             return true;
         }
+    if (only && pins_repeat(run, slot)) world_run(run->world, 2 * MINUTE); /* it may have read of an unpinning, and no further */
     world_run(run->world, 10 * SECOND); /* a payload that only its author has is asked for again after a pause */
     mesh_settle(run);
     if (!only) check_gains(run, agency);

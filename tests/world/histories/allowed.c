@@ -222,6 +222,9 @@ const struct known allowed_histories[] = {
     {"`removal`: a part was sealed anew since the backup, and its author is removed",
      "group a1 hidden; admit a1 c; settle; publish c1 o02 red group plain; publish c1 o0 amber+strict group plain; settle; "
      "backup a2; withdraw c1 o2; lose a2; remove a1 c", CURED},
+    {"`only-node`: a pin that was removed and made again since the backup has to be made once more",
+     "group a1 hidden-history; admit a1 b; settle; publish a2 o2 green group plain; recall a2 o2 id; backup a2; unpin a2 b; "
+     "revoke a1; lose a2", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;
