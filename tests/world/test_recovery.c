@@ -1,5 +1,6 @@
 /* A restored node shows objects once it has caught up, and does not wait for what cannot come. */
 #include "node/engine/runtime/runtime.h"
+#include "tests/world/helpers/police.h"
 #include "tests/world/helpers/restoring.h"
 #include "tests/world/parts.h"
 
@@ -95,8 +96,38 @@ static void test_old_backup_warns(void **state) {
     world_close(world);
 }
 
+/* The log has the token, but not its removal: by then there was no sibling to tell. */
+static void test_removed_token_stays_removed(void **state) {
+    struct world *world = *state = world_open(2, 96);
+    char sibling[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
+    hex_encode(sibling, bytes_of(world->nodes[police_sibling(world, B)].engine->node_id, NODE_ID_BYTES));
+    world_must(world, B, "token add before --tlp-max green");
+    world_run(world, MINUTE);
+    const char *path = backed_up(world);
+    world_must(world, B, "token add since --tlp-max green");
+    world_run(world, MINUTE);
+    world_crash(world, world->node_count - 1);
+    world_must(world, B, "node revoke %s", sibling);
+    world_must(world, B, "token remove since");
+    world_run(world, MINUTE);
+    const char *card = world_file(world, "newest.card", world_must(world, B, "card"));
+    world_crash(world, B);
+
+    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s --card %s --listen tcp://192.0.2.10:7000 --advertise tcp://192.0.2.10:7000", path, card);
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    assert_non_null(strstr(world_must(world, node, "token list"), "before"));
+    assert_null(strstr(world_said(world), "since"));
+    assert_non_null(strstr(world_must(world, node, "status"), "may have been taken back: token since"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_still_catching_up), world_test(test_gone_for_good),
-                                       world_test(test_waits_one_minute), world_test(test_old_backup_warns)};
+                                       world_test(test_waits_one_minute), world_test(test_old_backup_warns),
+                                       world_test(test_removed_token_stays_removed)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
