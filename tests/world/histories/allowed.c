@@ -225,6 +225,8 @@ const struct known allowed_histories[] = {
     {"`only-node`: a pin that was removed and made again since the backup has to be made once more",
      "group a1 hidden-history; admit a1 b; settle; publish a2 o2 green group plain; recall a2 o2 id; backup a2; unpin a2 b; "
      "revoke a1; lose a2", CURED},
+    {"`only-node`: a list's value is lost with the block from which another one was recalled in a revoked node's name",
+     "backup a2; edition a1 o15 bcd first; edition a1 o5 d first; revoke a1; lose a2; restore a2; edition a2 o1 bd first", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

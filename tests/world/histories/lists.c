@@ -75,12 +75,16 @@ bool step_unlist(struct run *run, const struct step *step) {
 /* `only-node`: a kept list is as it was at the backup, and of several recalls only the last need be known, for 75 days. */
 void lists_restored(struct run *run, unsigned slot) {
     unsigned acts = 0;
-    for (const struct fact *fact = run->model.facts; fact < run->model.facts + run->model.fact_count; fact++)
+    bool retired = false; /* a node that was revoked may have had a block from which a value has been recalled */
+    for (const struct fact *fact = run->model.facts; fact < run->model.facts + run->model.fact_count; fact++) {
         acts += fact->topic == TOPIC_LISTS && !HAS(fact->backed_up, slot);
+        retired |= fact->topic == TOPIC_CHAIN(AUTHOR) && acts > 0;
+    }
     if (agency_of(slot) != AUTHOR || acts == 0) return;
     if (run->lists.each[LISTS - 1].slots) run->lists.each[LISTS - 1].lingering = BIT(OBJECTS) - 1;
     run->lists.raced |= acts > 1 || run->world->now_ms > run->lists.acted_ms + PAYLOAD_MS;
     run->lists.lost = true;
+    run->lists.orphaned |= retired && acts > 1;
 }
 
 static bool is_for(const struct listed *list, unsigned slot) { return agency_of(slot) == AUTHOR || HAS(list->to, agency_of(slot)); }
@@ -102,7 +106,7 @@ static void nodes_compare(struct run *run, unsigned whole) {
         for (size_t number = 0; number < LISTS; number++) {
             const struct listed *list = &lists->each[number];
             if (is_for(list, slot)) may |= list->values | (HAS(whole, number) ? 0 : list->lingering);
-            if (is_for(list, slot) && lists->lost && run->world->now_ms > PAYLOAD_MS) may = BIT(OBJECTS) - 1;
+            if (is_for(list, slot) && lists->lost && (lists->orphaned || run->world->now_ms > PAYLOAD_MS)) may = BIT(OBJECTS) - 1;
             if (is_for(list, slot) && HAS(whole, number)) must |= list->values & ~lists->recalled;
         }
         const unsigned reader = agency_of(slot);

@@ -48,7 +48,8 @@ struct place {
 
 #define LISTS 3
 struct lists_model {
-    bool lost; /* editions were lost with an only node */
+    bool lost;     /* editions were lost with an only node */
+    bool orphaned; /* and perhaps their values too, which readers then keep */
     struct listed {
         unsigned to;        /* agencies; none: the list is kept */
         unsigned values;    /* of the last edition */
