@@ -75,9 +75,9 @@ const char *origin_kind_name(uint64_t kind);
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);
 /* Reverts a change: appends to `out` the grant's current state, `now`, without the rights that `change` added. */
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
-/* Must this change from another node's log be ignored? A node without siblings writes no changes into its log. So a restored node may
-   read that a right was given, and never that it was taken back. From a node that is gone it takes no right that was only passed
-   on, and none at all if no sibling is left to correct it; a notice then names the grant. */
+/* Must this change from another node's log be ignored? A node without siblings writes no changes into its log. So a restored node
+   may read that a right was given, and never that it was taken back. From a node that is gone it takes no right that was only
+   passed on, and none at all if no sibling is left to correct it; a notice then names the grant. */
 bool origin_refuse(struct engine *engine, const struct grant_change *change, const struct origin *origin);
 
 /* Notes that `by` asked for the next changes to grants of this kind, so that they are recorded under that name. origins_asked_end
