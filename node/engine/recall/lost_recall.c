@@ -238,13 +238,24 @@ void lost_recall_came(struct engine *engine, const struct page_head *head) {
             recalls_of(engine)->lost_due = true;
 }
 
-/* Has the recalled block expired, so that none of its items is left to remove? The block's entry must be in engine->scratch_entry,
-   where recall_reads puts it. */
-static bool over(const struct engine *engine) {
+/* Has the block expired, so that none of its items can still arrive? */
+static bool over(struct engine *engine, const uint8_t *node_id, uint64_t block) {
+    struct buf text = {0};
     struct entry entry;
     struct block_body body;
-    return entry_parse(&entry, bytes_of_buf(&engine->scratch_entry)) == OK && entry.type == ENTRY_BLOCK &&
-           block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
+    bool verified;
+    const bool expired = store_entry(engine->store, node_id, block, &text, &verified) == OK &&
+                         entry_parse(&entry, bytes_of_buf(&text)) == OK && entry.type == ENTRY_BLOCK &&
+                         block_body_read(&body, entry.body) == OK && body.expires_ms <= engine_wall_ms(engine);
+    buf_free(&text);
+    return expired;
+}
+
+bool lost_recall_needless(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t block) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct recall_place place;
+    return lost_recall_node(engine_agency(engine, agency_id), node_id) && over(engine, node_id, block) &&
+           !recall_place_find(engine, node_id, block, &place) && store_read_since(engine->store, reads) == OK;
 }
 
 /* Parses a stored recall message. Rows from older versions lack the trailing entry number; *seq is then 0. */
@@ -314,7 +325,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
                             (engine->replaying && lost_recall_of(engine, lost.node_id));
         /* If a relay's request for the payload fails, only this recall ends it. */
         const bool asked = gossip_payload_coming(engine->gossip, lost.node_id, recall.block);
-        done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine));
+        done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine, lost.node_id, recall.block));
         if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, recall.block);
     }
     if (done) {

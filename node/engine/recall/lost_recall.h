@@ -54,6 +54,8 @@ void lost_recall_work(struct engine *engine);
 /* call when a received block is read: if a recall made on behalf of a lost node waits for that block, the recall is scheduled */
 void lost_recall_came(struct engine *engine, const struct page_head *head);
 void lost_recall_again(struct engine *engine); /* call when a chain has come: it may have the revocation that a recall awaits */
+/* Is this a block of that agency's lost node of which nothing is here, and nothing can come any more? */
+bool lost_recall_needless(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t block);
 statement_handler lost_recall_take;
 
 #endif

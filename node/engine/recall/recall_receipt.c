@@ -220,7 +220,14 @@ static void repeat(struct engine *engine, struct store_batch *batch, const uint8
 static void ask_answer(struct engine *engine, struct store_batch *batch, const struct recall_receipt_ask *ask,
                        const uint8_t *agency_id, const uint8_t *asker) {
     struct recall_row row;
-    if (recall_row_get(engine, ask->node_id, ask->block, &row) != OK) return;
+    const enum err err = recall_row_get(engine, ask->node_id, ask->block, &row);
+    /* A node that had nothing of the block keeps no row, and the statement that it would answer again has expired. */
+    if (err == ERR_NOT_FOUND && lost_recall_needless(engine, agency_id, ask->node_id, ask->block)) {
+        row = (struct recall_row){.recall.block = ask->block, .state = RECALL_ERASED, .erased_ms = engine_wall_ms(engine)};
+        memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
+        repeat(engine, batch, ask->node_id, &row, asker);
+    }
+    if (err != OK) return;
     if (memcmp(row.agency_id, agency_id, AGENCY_ID_BYTES) != 0 || recall_only_here(engine, ask->node_id, &row)) return;
     if (row.state != RECALL_NOTED) repeat(engine, batch, ask->node_id, &row, asker);
 }

@@ -351,6 +351,9 @@ const struct known lost_histories[] = {
      "restore-alone a2; settle; unpin a2 b; wait 35; edition a2 o135 cd newest; settle", CURED},
     {"a revoked sibling's log has a thief's grants, and the backup is restored a second time",
      "unpin a1 b; backup a2; settle; plant a2; pin a2 b; lose a2; restore a2; revoke a1; lose a2", CURED},
+    {"a node that was no reader of a lost node's block is asked for its receipt after 76 days",
+     "group b1 hidden-history; admit b1 a; settle; publish a2 o23 amber group plain; revoke a2; recall a1 o2 id; backup a1; "
+     "lose a1; days 76", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
