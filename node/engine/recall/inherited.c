@@ -57,7 +57,7 @@ void inherited_bar(struct engine *engine, struct store_batch *batch, const uint8
                    struct bytes id) {
     const struct end bar = {.kind = END_RECALLED, .at_ms = END_UNDATED, .said = END_SAID_NOTHING};
     char text[ITEM_ID_BYTES_MAX + 1];
-    if (list_kept(list) || has_witness(engine, lost)) return;
+    if (list_kept(list)) return;
     inherited_end(engine, batch, lost, relatives_turn(text, id, list), &bar);
 }
 

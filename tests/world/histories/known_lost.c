@@ -354,6 +354,8 @@ const struct known lost_histories[] = {
     {"a node that was no reader of a lost node's block is asked for its receipt after 76 days",
      "group b1 hidden-history; admit b1 a; settle; publish a2 o23 amber group plain; revoke a2; recall a1 o2 id; backup a1; "
      "lose a1; days 76", CURED},
+    {"a list's value is recalled by a restored node, whose backup is restored once more",
+     "edition a2 o3 cd first; settle; backup a1; lose a1; restore a1; unlist a1 o3; revoke a2; lose a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
