@@ -96,38 +96,118 @@ static void test_old_backup_warns(void **state) {
     world_close(world);
 }
 
-/* The log has the token, but not its removal: by then there was no sibling to tell. */
+/* Restores b's backup in place of `lost`, with the chain as that node had it. */
+static size_t replaced(struct world *world, size_t lost, const char *path) {
+    char dir[WORLD_DIR_BYTES];
+    const char *card = world_file(world, "newest.card", world_must(world, lost, "card"));
+    world_crash(world, lost);
+    (void)snprintf(dir, sizeof dir, "%s/../restored-%zu", world_dir(world, A), world->node_count);
+    const size_t node = world_add(world, dir);
+    world_must(world, node, "restore %s --card %s --listen tcp://192.0.2.%zu:7000 --advertise tcp://192.0.2.%zu:7000", path, card,
+               10 + node, 10 + node);
+    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    world_start(world, node);
+    world_run(world, 2 * MINUTE);
+    return node;
+}
+
+static void node_name(char out[static 2 * NODE_ID_BYTES + 1], struct world *world, size_t node) {
+    hex_encode(out, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+}
+
+static void assert_not_restored(struct world *world, size_t node) {
+    static const char notice[] = "may have been taken back: token since";
+    assert_non_null(strstr(world_must(world, node, "token list"), "before"));
+    assert_null(strstr(world_said(world), "since"));
+    const char *first = strstr(world_must(world, node, "status"), notice);
+    assert_non_null(first);
+    assert_null(strstr(first + 1, notice));
+}
+
+/* The log has the token, but not its removal: by then there was no sibling to tell. At the second restore the first successor
+   looks like a sibling that could tell, until it is revoked. */
 static void test_removed_token_stays_removed(void **state) {
     struct world *world = *state = world_open(2, 96);
-    char sibling[2 * NODE_ID_BYTES + 1], dir[WORLD_DIR_BYTES];
-    hex_encode(sibling, bytes_of(world->nodes[police_sibling(world, B)].engine->node_id, NODE_ID_BYTES));
+    char gone[2 * NODE_ID_BYTES + 1];
+    const size_t sibling = police_sibling(world, B);
+    node_name(gone, world, sibling);
     world_must(world, B, "token add before --tlp-max green");
     world_run(world, MINUTE);
     const char *path = backed_up(world);
     world_must(world, B, "token add since --tlp-max green");
     world_run(world, MINUTE);
-    world_crash(world, world->node_count - 1);
-    world_must(world, B, "node revoke %s", sibling);
+    world_crash(world, sibling);
+    world_must(world, B, "node revoke %s", gone);
     world_must(world, B, "token remove since");
     world_run(world, MINUTE);
-    const char *card = world_file(world, "newest.card", world_must(world, B, "card"));
-    world_crash(world, B);
 
-    (void)snprintf(dir, sizeof dir, "%s/../restored", world_dir(world, A));
-    const size_t node = world_add(world, dir);
-    world_must(world, node, "restore %s --card %s --listen tcp://192.0.2.10:7000 --advertise tcp://192.0.2.10:7000", path, card);
-    world_must(world, A, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
+    const size_t first = replaced(world, B, path);
+    assert_not_restored(world, first);
+
+    node_name(gone, world, first);
+    const size_t second = replaced(world, first, path);
+    assert_null(strstr(world_must(world, second, "token list"), "since"));
+    world_must(world, second, "node revoke %s", gone);
+    world_run(world, MINUTE);
+    assert_not_restored(world, second);
+    world_close(world);
+}
+
+/* The backup is that of the revoked node, so the node that made and removed the token is not known to be lost. */
+static void test_removed_token_and_other_backup(void **state) {
+    struct world *world = *state = world_open(2, 98);
+    char gone[2 * NODE_ID_BYTES + 1];
+    const size_t last = police_sibling(world, B);
+    world_must(world, B, "token add before --tlp-max green");
+    world_run(world, MINUTE);
+    const char *path = backed_up(world);
+    world_must(world, last, "token add since --tlp-max green");
+    world_run(world, MINUTE);
+    node_name(gone, world, B);
+    world_crash(world, B);
+    world_must(world, last, "node revoke %s --key %s/root.key", gone, world_dir(world, B));
+    world_must(world, last, "token remove since");
+    world_run(world, MINUTE);
+
+    node_name(gone, world, last);
+    const size_t node = replaced(world, last, path);
+    world_must(world, node, "node revoke %s", gone);
+    world_run(world, MINUTE);
+    assert_not_restored(world, node);
+    world_close(world);
+}
+
+/* The sibling only passes the token on. That the lost node made it is in that node's log, and counts if it was stolen. */
+static void test_sibling_brings_grant(void **state) {
+    struct world *world = *state = world_open(2, 97);
+    char lost[2 * NODE_ID_BYTES + 1];
+    const size_t sibling = police_sibling(world, B);
+    node_name(lost, world, B);
+    const char *path = backed_up(world);
+    world_must(world, B, "token add since --tlp-max green");
+    world_run(world, MINUTE);
+    world_stop(world, sibling);
+
+    const size_t node = replaced(world, B, path);
+    assert_null(strstr(world_must(world, node, "token list"), "since"));
+    world_stop(world, node);
     world_start(world, node);
-    world_run(world, 2 * MINUTE);
-    assert_non_null(strstr(world_must(world, node, "token list"), "before"));
-    assert_null(strstr(world_said(world), "since"));
-    assert_non_null(strstr(world_must(world, node, "status"), "may have been taken back: token since"));
+    world_start(world, sibling);
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, node, "token list"), "since"));
+    lost[8] = '\0';
+    assert_non_null(strstr(world_must(world, node, "grant list"), lost));
+    assert_null(strstr(world_must(world, node, "status"), "not restored"));
     world_close(world);
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_still_catching_up), world_test(test_gone_for_good),
-                                       world_test(test_waits_one_minute), world_test(test_old_backup_warns),
-                                       world_test(test_removed_token_stays_removed)};
+    const struct CMUnitTest tests[] = {world_test(test_still_catching_up),
+                                       world_test(test_gone_for_good),
+                                       world_test(test_waits_one_minute),
+                                       world_test(test_old_backup_warns),
+                                       world_test(test_removed_token_stays_removed),
+                                       world_test(test_removed_token_and_other_backup),
+                                       world_test(test_sibling_brings_grant)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

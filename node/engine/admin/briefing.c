@@ -8,6 +8,7 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
+#include "node/engine/sharing/lost_grants.h"
 
 #include <string.h>
 
@@ -47,6 +48,7 @@ bool briefing_complete(struct engine *engine, bool *linked) {
 
 void briefing_end(struct engine *engine) {
     backup_outbox_settle(engine);
+    lost_grants_settle(engine);
     store_wait(engine->store);
     const enum err err = dir_remove(engine->settings.dir, DIR_HELD_BACK);
     if (err != OK && err != ERR_NOT_FOUND)

@@ -34,8 +34,6 @@ static bool has_witness(const struct engine *engine, const uint8_t *lost) {
     return false;
 }
 
-bool inherited_alone(const struct engine *engine) { return !has_witness(engine, engine->node_id); }
-
 static bool is_by_person(const struct recall_notice *notice) {
     const struct bytes reason = notice->reason;
     const size_t head = strlen(RECALL_REASON_GROUP), tail = strlen(RECALL_REASON_OVER);

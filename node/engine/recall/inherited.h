@@ -12,7 +12,6 @@ struct end;
 bool inherited_from(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Is this node no sibling any more: revoked, or the one that this node replaces? */
 bool inherited_gone(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-bool inherited_alone(const struct engine *engine); /* all other nodes are gone */
 /* Records an end of an own object that is concluded from the lost node's log. If another node may have the true one, it holds here
    alone. Otherwise it is all that the agency knows, and the nodes that are added later get it too. */
 void inherited_end(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct bytes id,

@@ -6,7 +6,6 @@
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/policy_gain.h"
-#include "node/engine/recall/inherited.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/descent.h"
@@ -149,23 +148,12 @@ void origin_take_back(struct buf *out, const struct grant_change *change, struct
         buf_put(out, now);
 }
 
-static bool widens(const struct grant_change *change) {
+bool origin_widens(const struct grant_change *change) {
     struct buf narrowed = {0};
     origin_take_back(&narrowed, change, change->after);
     const bool differs = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), change->after);
     buf_free(&narrowed);
     return differs;
-}
-
-bool origin_refuse(struct engine *engine, const struct grant_change *change, const struct origin *origin) {
-    char name[ORIGIN_NAME_BYTES];
-    if (!origin || !engine->unbriefed || !inherited_gone(engine, origin->node_id) || !widens(change)) return false;
-    if (!inherited_alone(engine)) return !origin->maker;
-    origin_grant_name(name, engine, change->kind, change->key);
-    engine_notice(engine,
-                  "a grant since the backup is not restored, since it may have been taken back: %s %s. See `comity grant list`",
-                  origin_kind_name(change->kind), name);
-    return true;
 }
 
 /* --- the principal of a local change --- */
@@ -222,7 +210,7 @@ enum err origin_note(struct engine *engine, struct store_batch *batch, const str
         records_drop(&origins_of(engine)->rows, batch, i);
     origins_of(engine)->changed = true;
     if (!origin) return OK;
-    const bool wider = widens(change);
+    const bool wider = origin_widens(change);
     if (wider && memcmp(origin->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         acting_undeclared(engine, origins_of(engine)->narrowing[change->kind]);
     row = (struct origin_row){.change = *change, .origin = *origin, .at_ms = engine_wall_ms(engine)};

@@ -53,6 +53,7 @@ struct origins {
     const struct request *narrowing[ACCESS_PLAIN_END];
     /* the recorded origins have changed, so suspensions.c must check them again for grants by stolen nodes */
     bool changed;
+    struct lost_grants_walk *walk; /* set while lost_grants_settle runs */
 };
 MODULE_STATE(origins);
 
@@ -75,10 +76,7 @@ const char *origin_kind_name(uint64_t kind);
 void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *engine, uint64_t kind, struct bytes key);
 /* Reverts a change: appends to `out` the grant's current state, `now`, without the rights that `change` added. */
 void origin_take_back(struct buf *out, const struct grant_change *change, struct bytes now);
-/* Must this change from another node's log be ignored? A node without siblings writes no changes into its log. So a restored node
-   may read that a right was given, and never that it was taken back. From a node that is gone it takes no right that was only
-   passed on, and none at all if no sibling is left to correct it; a notice then names the grant. */
-bool origin_refuse(struct engine *engine, const struct grant_change *change, const struct origin *origin);
+bool origin_widens(const struct grant_change *change);
 
 /* Notes that `by` asked for the next changes to grants of this kind, so that they are recorded under that name. origins_asked_end
    clears the name. */

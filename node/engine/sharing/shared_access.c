@@ -6,6 +6,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/lost_grants.h"
 #include "node/engine/sharing/topic.h"
 #include "node/store/keys.h"
 #include "node/engine/sharing/suspensions.h"
@@ -190,7 +191,7 @@ enum err access_take(struct engine *engine, struct store_batch *batch, struct by
     if (said.file == ACCESS_POLICY && policy_here(&before, engine) != OK) buf_clear(&before);
     if (said.file != ACCESS_POLICY && known) buf_put(&before, held.text);
     const struct grant_change change = change_of(&said, bytes_of_buf(&before));
-    const bool taken = !recorded || !origin_refuse(engine, &change, origin);
+    const bool taken = !recorded || !lost_grant_refuse(engine, batch, COMMON_ACCESS, value, &change, origin);
     enum err err = buf_result(&before);
     if (err == OK && taken) err = topic_copy_take(engine, batch, &topic_access, value);
     if (err == OK && taken && access_said(engine, said.file, said.key, &held) && held.generation == said.generation &&
