@@ -104,7 +104,8 @@ enum err pin_take(struct engine *engine, struct store_batch *batch, struct bytes
     const bool known = pin_find(engine, said.agency_id, &held) != SIZE_MAX, was_pinned = known && held.pinned;
     const struct grant_change change = change_of(&said, was_pinned);
     if (known && !newer(&held, &said)) return origin && origin->maker ? origin_correct(engine, batch, &change, origin) : OK;
-    if (changes_rights(engine, &said, was_pinned) && lost_grant_refuse(engine, batch, COMMON_PIN, value, &change, origin)) return OK;
+    if (changes_rights(engine, &said, was_pinned) && lost_grant_refuse(engine, batch, COMMON_PIN, value, &change, origin))
+        return OK;
     if (said.pinned && origins_of(engine)->rows.count == ORIGINS_MAX) return ERR_FULL;
     enum err err = topic_copy_take(engine, batch, &topic_pins, value);
     if (err != OK || pin_find(engine, said.agency_id, &held) == SIZE_MAX || newer(&held, &said)) return err;
