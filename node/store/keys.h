@@ -319,7 +319,8 @@
 #define META_PIN               "secret/pinned/"
 /* followed by a serial number; stores a grant (a change that widened access), with the node and principal that made it */
 #define META_ORIGIN "secret/grant-origin/"
-/* followed by keyed hashes of a grant and of the row; stores a change that a restored node has set aside until it has caught up */
+/* followed by a keyed hash of a grant, its inverted generation and a keyed hash of the row; stores a change that a restored node
+   has set aside until it has caught up */
 #define META_LOST_GRANT "secret/lost-grant/"
 #define META_LEDGER_LABELS "ledger-labels" /* the number of the last ledger row from a release whose acts carry no label */
 #define META_TWO_PERSONS "secret/two-persons" /* the actions that need a second person's approval, whatever the policy file says */

@@ -1,4 +1,6 @@
 /* A restored node shows objects once it has caught up, and does not wait for what cannot come. */
+#include "node/base/dir.h"
+#include "node/engine/policy/policy_file.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/restoring.h"
@@ -116,12 +118,13 @@ static void node_name(char out[static 2 * NODE_ID_BYTES + 1], struct world *worl
 }
 
 static void assert_not_restored(struct world *world, size_t node) {
-    static const char notice[] = "may have been taken back: token since";
+    static const char row[] = "about=token since act=grant not restored";
     assert_non_null(strstr(world_must(world, node, "token list"), "before"));
     assert_null(strstr(world_said(world), "since"));
-    const char *first = strstr(world_must(world, node, "status"), notice);
+    assert_non_null(strstr(world_must(world, node, "status"), "are left out: 1."));
+    const char *first = strstr(world_must(world, node, "ledger show --kind act"), row);
     assert_non_null(first);
-    assert_null(strstr(first + 1, notice));
+    assert_null(strstr(first + 1, row));
 }
 
 /* The log has the token, but not its removal: by then there was no sibling to tell. At the second restore the first successor
@@ -177,6 +180,41 @@ static void test_removed_token_and_other_backup(void **state) {
     world_close(world);
 }
 
+static void exits_set(struct world *world, const char *taxii, const char *live) {
+    char text[128];
+    (void)snprintf(text, sizeof text, "version: 1\nexits:\n  taxii: {label_max: TLP:%s}\n  live: {label_max: TLP:%s}\n", taxii,
+                   live);
+    assert_int_equal(dir_write(world_dir(world, B), DIR_POLICY, bytes_of_text(text), 0600), OK);
+    world_must(world, B, "reload");
+    world_run(world, MINUTE);
+}
+
+/* Of a change that widens one right and narrows another, the narrowing holds. */
+static void test_narrowing_is_restored(void **state) {
+    struct world *world = *state = world_open(2, 93);
+    char gone[2 * NODE_ID_BYTES + 1];
+    const size_t sibling = police_sibling(world, B);
+    node_name(gone, world, sibling);
+    world_must(world, B, "user add mixed --role officer --tlp-max green");
+    exits_set(world, "GREEN", "AMBER");
+    const char *path = backed_up(world);
+    world_must(world, B, "user change mixed --role reader --tlp-max amber");
+    exits_set(world, "AMBER", "GREEN");
+    exits_set(world, "AMBER", "CLEAR");
+    world_crash(world, sibling);
+    world_must(world, B, "node revoke %s", gone);
+    world_run(world, MINUTE);
+
+    const size_t node = replaced(world, B, path);
+    assert_non_null(strstr(world_must(world, node, "user list"), "reader"));
+    assert_non_null(strstr(world_said(world), "TLP:GREEN"));
+    assert_non_null(strstr(world_must(world, node, "policy show"), "taxii: {open: yes, label_max: TLP:GREEN"));
+    assert_non_null(strstr(world_said(world), "live: {open: yes, label_max: TLP:CLEAR"));
+    assert_non_null(strstr(world_must(world, node, "status"), "comity reload"));
+    world_must(world, node, "ledger verify");
+    world_close(world);
+}
+
 /* The sibling only passes the token on. That the lost node made it is in that node's log, and counts if it was stolen. */
 static void test_sibling_brings_grant(void **state) {
     struct world *world = *state = world_open(2, 97);
@@ -197,7 +235,7 @@ static void test_sibling_brings_grant(void **state) {
     assert_non_null(strstr(world_must(world, node, "token list"), "since"));
     lost[8] = '\0';
     assert_non_null(strstr(world_must(world, node, "grant list"), lost));
-    assert_null(strstr(world_must(world, node, "status"), "not restored"));
+    assert_null(strstr(world_must(world, node, "status"), "left out"));
     world_close(world);
 }
 
@@ -208,6 +246,7 @@ int main(void) {
                                        world_test(test_old_backup_warns),
                                        world_test(test_removed_token_stays_removed),
                                        world_test(test_removed_token_and_other_backup),
+                                       world_test(test_narrowing_is_restored),
                                        world_test(test_sibling_brings_grant)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -38,7 +38,7 @@ MODULE_STATE(agreements);
 /* This text is also used as a notice. */
 #define AGREEMENTS_AWAITED                                                                                                         \
     "a new node: its agency's agreements, groups and partners have not arrived. If no other node will come, stop this one and "    \
-    "remove its file \"joined\""
+    "remove its file \"joined\"; then repeat your suspensions of partners"
 
 enum err agreements_load(struct engine *engine) MUST_USE; /* once the store is open */
 void agreements_free(struct engine *engine);

@@ -11,7 +11,8 @@
    (common_records.h). */
 bool lost_grant_refuse(struct engine *engine, struct store_batch *batch, unsigned kind, struct bytes value,
                        const struct grant_change *change, const struct origin *origin);
-/* Call when the node has caught up. A grant that a sibling has brought gets its true origin; a notice names each other one. */
+/* Call when the node has caught up. A grant that a sibling has brought gets its true origin; of each other one only
+   what it narrows is taken, and the ledger names it. */
 void lost_grants_settle(struct engine *engine);
 
 #endif

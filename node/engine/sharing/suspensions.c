@@ -151,12 +151,12 @@ enum err suspension_note(struct engine *engine, struct store_batch *batch, struc
 
 /* --- changing a grant --- */
 
-/* Sets a grant to `state`. `by`: the person who confirmed the grant; null: it is being suspended. */
-static enum err state_write(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by) {
+enum err suspension_impose(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by,
+                           bool narrows) {
     if (kind == ACCESS_PIN) return OK;
-    if (kind == ACCESS_LISTING) return listing_grant_impose(engine, key, state, by ? by : "a suspension");
-    origins_asked(engine, kind, by ? by : "a suspension");
-    enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state, !by);
+    if (kind == ACCESS_LISTING) return listing_grant_impose(engine, key, state, by);
+    origins_asked(engine, kind, by);
+    enum err err = kind == ACCESS_POLICY ? policy_impose(engine, state) : access_impose(engine, kind, key, state, narrows);
     origins_asked_end(engine, kind);
     return err;
 }
@@ -223,7 +223,7 @@ static enum err suspend(struct engine *engine, const struct origin_row *first) {
         suspension.held = bytes_of_buf(&held);
         state_hash(suspension.left, bytes_of_buf(&left));
         if (suspension_write(&text, &suspension) == OK) access_say(engine, ACCESS_SUSPENDED, key, bytes_of_buf(&text), false);
-        err = state_write(engine, suspension.kind, suspension.key, bytes_of_buf(&left), NULL);
+        err = suspension_impose(engine, suspension.kind, suspension.key, bytes_of_buf(&left), "a suspension", true);
     }
     if (err == OK) err = changes_mark(engine, &suspension, key);
     buf_free(&grant);
@@ -422,7 +422,7 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
         err = state_read(&state, engine, suspension.kind, suspension.key);
         state_hash(hash, bytes_of_buf(&state));
         if (err == OK && memcmp(hash, suspension.left, HASH_BYTES) != 0) err = ERR_CHAIN;
-        if (err == OK) err = state_write(engine, suspension.kind, suspension.key, suspension.held, by);
+        if (err == OK) err = suspension_impose(engine, suspension.kind, suspension.key, suspension.held, by, false);
     }
     if (err == OK) {
         origins_asked(engine, ACCESS_SUSPENDED, by);
