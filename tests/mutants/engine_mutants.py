@@ -177,7 +177,7 @@ MUTANTS = [
      "reader->suspended = partner_suspended(engine, agency_id);", ""),
     ("world/test_grants", "a line gets in under another line's key",
      " && bytes_equal(access_key(line->text, kind->key_fields), line->key);", ";"),
-    ("world/test_grants", "a late suspension undoes a removal", "key, state, !by);", "key, state, false);"),
+    ("world/test_grants", "a late suspension undoes a removal", "key, state, narrows);", "key, state, false);"),
     ("world/test_grants", "a node reports a review in another's name", "!suspensions_report_by(said.key, origin->node_id)",
      "false"),
     ("world/test_matters", "a node acknowledges the alarm about itself",
