@@ -11,8 +11,8 @@
    (common_records.h). */
 bool lost_grant_refuse(struct engine *engine, struct store_batch *batch, unsigned kind, struct bytes value,
                        const struct grant_change *change, const struct origin *origin);
-/* Call when the node has caught up. A grant that a sibling has brought gets its true origin; of each other one only
-   what it narrows is taken, and the ledger names it. */
+/* Call when the node has caught up. A grant that a sibling has brought gets its true origin; the ledger names the others.
+   What their changes narrow is applied. */
 void lost_grants_settle(struct engine *engine);
 
 #endif
