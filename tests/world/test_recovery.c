@@ -98,11 +98,8 @@ static void test_old_backup_warns(void **state) {
     world_close(world);
 }
 
-/* Restores b's backup in place of `lost`, with the chain as that node had it. */
-static size_t replaced(struct world *world, size_t lost, const char *path) {
+static size_t restored_by(struct world *world, const char *path, const char *card) {
     char dir[WORLD_DIR_BYTES];
-    const char *card = world_file(world, "newest.card", world_must(world, lost, "card"));
-    world_crash(world, lost);
     (void)snprintf(dir, sizeof dir, "%s/../restored-%zu", world_dir(world, A), world->node_count);
     const size_t node = world_add(world, dir);
     world_must(world, node, "restore %s --card %s --listen tcp://192.0.2.%zu:7000 --advertise tcp://192.0.2.%zu:7000", path, card,
@@ -111,6 +108,13 @@ static size_t replaced(struct world *world, size_t lost, const char *path) {
     world_start(world, node);
     world_run(world, 2 * MINUTE);
     return node;
+}
+
+/* Restores b's backup in place of `lost`, with the chain as that node had it. */
+static size_t replaced(struct world *world, size_t lost, const char *path) {
+    const char *card = world_file(world, "newest.card", world_must(world, lost, "card"));
+    world_crash(world, lost);
+    return restored_by(world, path, card);
 }
 
 static void node_name(char out[static 2 * NODE_ID_BYTES + 1], struct world *world, size_t node) {
@@ -239,6 +243,36 @@ static void test_sibling_brings_grant(void **state) {
     world_close(world);
 }
 
+/* The operator sends without the sibling, whose log has both tokens. It removed one of them while no partner was there to hear. */
+static void test_waived_sibling_brings_no_grant(void **state) {
+    struct world *world = *state = world_open(2, 99);
+    const size_t sibling = police_sibling(world, B);
+    const char *path = backed_up(world);
+    world_must(world, sibling, "token add since --tlp-max green");
+    world_must(world, sibling, "token add wanted --tlp-max green");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_must(world, sibling, "token remove since");
+    world_run(world, MINUTE);
+    world_stop(world, sibling);
+    const char *card = world_file(world, "newest.card", world_must(world, B, "card"));
+    world_crash(world, B);
+    world_start(world, A);
+
+    const size_t node = restored_by(world, path, card);
+    world_stop(world, node);
+    assert_int_equal(dir_remove(world_dir(world, node), DIR_HELD_BACK), OK);
+    world_start(world, node);
+    world_run(world, MINUTE);
+    assert_null(strstr(world_must(world, node, "token list"), "since"));
+    assert_non_null(strstr(world_must(world, node, "status"), "are left out: 2."));
+    world_start(world, sibling);
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, node, "token list"), "wanted"));
+    assert_null(strstr(world_said(world), "since"));
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_still_catching_up),
                                        world_test(test_gone_for_good),
@@ -247,6 +281,7 @@ int main(void) {
                                        world_test(test_removed_token_stays_removed),
                                        world_test(test_removed_token_and_other_backup),
                                        world_test(test_narrowing_is_restored),
-                                       world_test(test_sibling_brings_grant)};
+                                       world_test(test_sibling_brings_grant),
+                                       world_test(test_waived_sibling_brings_no_grant)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -83,7 +83,7 @@ bool lost_grant_refuse(struct engine *engine, struct store_batch *batch, unsigne
         set_aside(engine, batch, kind, value, change, origin);
         return true;
     }
-    if (!inherited_gone(engine, origin->node_id)) return false;
+    if (common_records_answered(engine) && !inherited_gone(engine, origin->node_id)) return false;
     name_once(walk, batch, value, change);
     narrowing_note(walk, change);
     return true;

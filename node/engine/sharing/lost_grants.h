@@ -1,7 +1,7 @@
 /* lost_grants: rights that a restored node reads of in the logs of nodes that are gone. A node without siblings writes no changes
    into its log, so the log may have a grant and not its removal. The restored node therefore takes a right only from a living
-   sibling. Which nodes live is not known while it reads, so it sets aside what comes from those without a link until it has caught
-   up. */
+   sibling, and only once one has answered. Which nodes live is not known while it reads, so it sets aside what comes from those
+   without a link until it has caught up. */
 #ifndef NODE_LOST_GRANTS_H
 #define NODE_LOST_GRANTS_H
 
