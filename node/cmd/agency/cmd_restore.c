@@ -152,7 +152,9 @@ static void next_tell(const struct invocation *invocation) {
         "  2. comity card --dir %s > new.card; at another node of this agency, or else at a partner's: comity trust update "
         "new.card\n"
         "  3. Start your other nodes, and this one. Wait until `comity peers` has links with the partners that ran at the loss.\n"
-        "     `comity node list` shows the old node: comity node revoke OLD\n",
+        "     `comity node list` shows the old node: comity node revoke OLD\n"
+        "  4. If no other node of this agency is left, access is as it was at the backup. Repeat what you have taken back since:\n"
+        "     pins, tokens, users, rights, passphrases, hit/no-hit listings and policy.\n",
         invocation->dir);
     command_print_buf(&out);
     buf_free(&out);
