@@ -22,6 +22,7 @@
 #define CONTROL_ITEM_AGAIN     8 /* item flag: publish the item although it was recalled before */
 #define CONTROL_RULE_RECALLED  "recalled"
 #define CONTROL_RULE_REPLACED  "replaced" /* a known item that goes to no further recipient, because it has a later version */
+#define CONTROL_RULE_OLDER     "older"    /* an accepted item that does not count, because it has a later version */
 #define CONTROL_ITEM_ANSWERED  16         /* item flag: the item is followed by the operator's answers on what its markings mean */
 
 /* flag in the `cause` of an ASK_RECALL request: the objects are recalled because they are gone from their MISP source, and may be

@@ -305,7 +305,10 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         items_source(engine, client);
         if (verdict.err == OK) marking_answers_boxed(engine, client);
         if (verdict.err == OK) publishing->frame_accepted++;
-        if (verdict.err != OK || publication->lint) item_told(client, &verdict);
+        if (verdict.err != OK || publication->lint)
+            item_told(client, &verdict);
+        else if (verdict.older)
+            item_told(client, &ITEMS_OLDER);
         publishing->item_index++;
     }
     return items_done(engine, client);

@@ -114,7 +114,7 @@ static void verdicts_read(struct work *work, struct bytes body) {
     struct told_item told;
     for (uint32_t left = pack_read_array(&in); left > 0 && schema_next(&told, told_item_schema(), &in); left--) {
         /* An object that is skipped because it was recalled is reported as refused, since it is not shared. */
-        bool passes = told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED);
+        bool passes = told.err == OK || (told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED));
         if (told.index < work->items && !passes) row_refuse(work->post, work->rows[told.index], told.rule, told.reason);
     }
 }

@@ -364,6 +364,11 @@ def posting(place):
     check("stricter" in reasons[red["id"]], "why not the second", status)
     check("pattern" in reasons[bad["id"]], "why not the third", status)
     must(lambda: reader.ids() == [indicator("posted.example")["id"]], 20, "the recipient has it", reader.ids)
+    for year in ("2025", "2024"):
+        version = dict(indicator("twice.example"), created="2024-01-01T00:00:00.000Z", modified=year + "-01-01T00:00:00.000Z")
+        number = web(path, method="POST", body=json.dumps({"objects": [version]}).encode()).value["id"]
+        status = must(lambda number=number: done(web, number), 20, "the version of %s is done" % year)
+        check_equal((status["success_count"], status["failure_count"]), (1, 0), "and accepted, whether or not it is the newest", status)
     check_equal(b("search", "red.example").code, NOT_FOUND, "and nothing else")
     check_equal(reader(where).status, 404, "another's status is not there")
 

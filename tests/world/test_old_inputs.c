@@ -200,6 +200,22 @@ static void test_an_old_revocation_ends_nothing(void **state) {
     world_close(world);
 }
 
+/* The analyst's file is dated before the correction, so its label and readers change nothing. */
+static void test_a_version_before_a_correction_is_named(void **state) {
+    struct world *world = *state = world_open(3, 27);
+    const char *narrower = "--tlp amber --to b";
+    assert_null(strstr(publish(world, A, "--tlp green --to b,c", indicator("2024-03-01", "")), "later version"));
+    assert_null(strstr(publish(world, A, "--tlp green --to b,c --json", indicator("2024-03-02", "")), "\"older\""));
+    doubt(world, A, STIX_ID);
+    const char *said = publish(world, A, narrower, indicator("2024-04-01", ",\"name\":\"second\""));
+    assert_non_null(strstr(said, "1 of the accepted objects, such as " STIX_ID));
+    assert_non_null(strstr(said, "1 accepted"));
+    said = publish(world, A, "--tlp amber --to b --json", indicator("2024-04-02", ",\"name\":\"third\""));
+    assert_non_null(strstr(said, "\"older\":1"));
+    assert_true(has(world, C, STIX_ID, "\"confidence\":5"));
+    world_close(world);
+}
+
 /* --- labels --- */
 
 static void test_a_raised_label_stays_at_each_node(void **state) {
@@ -406,6 +422,7 @@ int main(int count, char **words) {
         world_test(test_a_correction_keeps_its_end),
         world_test(test_a_revocation_ends_later_corrections),
         world_test(test_an_old_revocation_ends_nothing),
+        world_test(test_a_version_before_a_correction_is_named),
         world_test(test_a_raised_label_stays_at_each_node),
         world_test(test_an_added_node_lowers_no_label),
         world_test(test_an_added_node_knows_what_was_overruled),

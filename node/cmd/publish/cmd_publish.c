@@ -553,7 +553,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
                                  .context = work,
                                  .memory = work->lint || list_set(work->options.list) ? NULL : misp_memory_new(invocation->dir)};
         work->publication = publication_new(&client, on_engine_refused, work);
-        if (work->publication && work->lint) publication_tell_allowed(work->publication, on_engine_allowed);
+        if (work->publication) publication_tell_allowed(work->publication, work->lint ? on_engine_allowed : publish_report_older);
         if (work->publication) publication_tell_recalled(work->publication, on_engine_recalled);
         if (work->publication && work->recalled.again.size > 0) publication_ask_again(work->publication, on_again);
         outcome = work->publication ? publish(work, &client, task->request, fd)

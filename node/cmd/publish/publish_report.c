@@ -45,6 +45,23 @@ static void still_published_text(const struct work *work, struct buf *out) {
                    work->unsent_cut ? "At least " : "", (unsigned)count, count == 1 ? "is" : "are");
 }
 
+void publish_report_older(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
+                          struct bytes reason) {
+    struct work *work = context;
+    (void)place;
+    (void)rule;
+    (void)reason;
+    if (work->older++ == 0) log_escape(work->older_example, sizeof work->older_example, id);
+}
+
+static void older_text(const struct work *work, struct buf *out) {
+    if (work->older == 0) return;
+    buf_put_format(out,
+                   "note: a later version or correction still counts for %" PRIu64 " of the accepted objects, such as %s.\n"
+                   "      Its content, label and readers stay. To change them, set `modified` to now and publish again.\n",
+                   work->older, work->older_example);
+}
+
 static void report_json(const struct work *work, struct bytes audience, bool committed) {
     const struct publish_part *part = work->task->part;
     struct buf out = {0};
@@ -58,6 +75,7 @@ static void report_json(const struct work *work, struct bytes audience, bool com
         json_out_keys(&json, KEY("known", work->counts.known - work->recalled.count));
         still_recalled_json(&work->recalled, &json);
         if (work->replaced > 0) json_out_keys(&json, KEY("replaced", work->replaced));
+        if (work->older > 0) json_out_keys(&json, KEY("older", work->older));
     }
     json_out_keys(&json, KEY("refused", work->counts.refused + work->refused_here));
     if (!work->lint) {
@@ -157,6 +175,7 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         return;
     }
     still_recalled_text(&work->recalled, &out);
+    older_text(work, &out);
     if (work->replaced > 0)
         buf_put_format(
             &out,

@@ -57,6 +57,8 @@ struct work {
     enum intake_format format;     /* the input's format */
     struct still_recalled recalled;
     uint64_t replaced; /* known objects that go to no further recipient, because they have a later version */
+    uint64_t older;    /* accepted objects that do not count, because they have a later version */
+    char older_example[2 * ITEM_ID_BYTES_MAX];
     struct cover cover;
     bool covering;                         /* the report is being sent */
     char publication_id[PUBLISH_ID_BYTES]; /* "": nothing went out, or several publications did */
@@ -70,5 +72,7 @@ void publish_report(const struct work *work, struct bytes audience, enum outcome
 void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
 /* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
+/* A publication_refused for objects with CONTROL_RULE_OLDER. */
+void publish_report_older(void *context, const struct intake_place *place, struct bytes id, struct bytes rule, struct bytes reason);
 
 #endif

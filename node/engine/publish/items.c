@@ -88,6 +88,7 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     if (newest.newest == 0 || (newest.same_date && !newest.restricts)) return;
     if (!stored && (newest.same_date || restates(engine, item, flags, newest.newest))) return;
     publication->unmarked = false;
+    verdict->older = !newest.same_date;
     for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;
         if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || publisher_agency_reads(engine, agency_id)) continue;

@@ -12,7 +12,8 @@ struct item_verdict {
     /* the item is an unchanged indicator that all recipients already have; publishing it again says that its source still lists
        it */
     bool repeats;
-    bool ends; /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
+    bool older; /* if it is accepted, a later version of the agency still counts */
+    bool ends;  /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
 };
 #define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 #define ITEMS_RECALLED                                                                                                             \
@@ -23,6 +24,7 @@ struct item_verdict {
     ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
                            .rule = CONTROL_RULE_REPLACED,                                                                          \
                            .reason = "it has a later version, and so goes to no further recipient"})
+#define ITEMS_OLDER ((struct item_verdict){.err = OK, .rule = CONTROL_RULE_OLDER, .reason = "a later version still counts"})
 /* Is the item's refusal temporary, lasting only until a recipient has a key that the policy file requires? */
 bool items_key_missing(const struct item_verdict *verdict);
 /* Checks an encoded item and, if it is allowed, adds it to the publication. `flags`: CONTROL_ITEM_ bits. */
