@@ -56,10 +56,11 @@ void publish_report_older(void *context, const struct intake_place *place, struc
 
 static void older_text(const struct work *work, struct buf *out) {
     if (work->older == 0) return;
-    buf_put_format(out,
-                   "note: a later version or correction still counts for %" PRIu64 " of the accepted objects, such as %s.\n"
-                   "      Its content, label and readers stay. To change them, set `modified` to now and publish again.\n",
-                   work->older, work->older_example);
+    buf_put_format(
+        out,
+        "note: a later version or correction still counts for %" PRIu64 " of the accepted objects, such as %s.\n"
+        "      Its content, label and readers stay. If this input is meant to replace it, give the input a later `modified`.\n",
+        work->older, work->older_example);
 }
 
 static void report_json(const struct work *work, struct bytes audience, bool committed) {
