@@ -58,8 +58,12 @@ static bool over_quota(struct gossip *gossip, struct peer *peer, uint64_t seq, c
     return true;
 }
 
+bool accept_keeps_spares(const struct gossip *gossip, const struct peer *author) {
+    return author != gossip->self && !author->node->revoked && gossip_gives_back(gossip, author->node->id, gossip->self->node->id);
+}
+
 bool accept_wants(struct gossip *gossip, struct peer *peer, uint64_t seq, const struct block_body *body) {
-    if (body->carriage != CARRIAGE_RELAY && !log_epoch_readable(&peer->log, body->epoch_seq)) return false;
+    if (log_spare(&peer->log, body) && !accept_keeps_spares(gossip, peer)) return false;
     return !over_quota(gossip, peer, seq, body);
 }
 

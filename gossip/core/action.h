@@ -103,6 +103,7 @@ struct action {
             uint64_t ticket;
             const uint8_t *node_id;
             uint64_t seq;
+            const uint8_t *asker; /* a node id */
         } load_payload;
         struct {
             uint64_t ticket;

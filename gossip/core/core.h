@@ -106,8 +106,6 @@ struct gossip {
     struct own_audience *audiences; /* ascending by epoch */
     size_t audience_count, audience_capacity;
     struct direct direct;
-    struct sister_block *sisters; /* sister.h; the newest last */
-    size_t sister_count;
 
     struct dispute disputes[LIMIT_DISPUTES];
     size_t fork_count; /* logs with a fork: most nodes never look further */
@@ -252,8 +250,10 @@ enum err accept_entries(struct gossip *gossip, size_t index, struct bytes entrie
 /* Is there no room for this payload under its agency's quota? Then it is wanted no longer; the row may have moved. */
 bool accept_full(struct gossip *gossip, size_t index, struct missing *missing);
 enum err accept_payload(struct gossip *gossip, size_t index, struct missing *missing, struct bytes payload, bool quiet) MUST_USE;
-/* Whether we want this payload at all: relay, or direct in an epoch that is ours. */
+/* Whether we want this payload at all: relay, direct in an epoch that is ours, or a sibling's spare (log.h). */
 bool accept_wants(struct gossip *gossip, struct peer *peer, uint64_t seq, const struct block_body *body);
+/* Does this node fetch the spares (log.h) of that log? */
+bool accept_keeps_spares(const struct gossip *gossip, const struct peer *author);
 void accept_recall(struct gossip *gossip, size_t index, uint64_t block, uint64_t by);
 void accept_stored(struct gossip *gossip, const struct question *question);
 void accept_refused(struct gossip *gossip, const struct question *question);

@@ -85,6 +85,7 @@ struct event {
             bool present;
             struct block_body body;
             struct bytes payload;
+            bool asker_reads; /* of a sibling's `direct` block: the asker is in its audience */
         } loaded_payload;
         struct {
             uint64_t ticket;

@@ -1,5 +1,4 @@
 #include "gossip/core/expired_link.h"
-#include "gossip/core/sister.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -44,7 +43,6 @@ void gossip_close(struct gossip *gossip) {
     for (size_t i = 0; i < gossip->arena_count; i++) buf_free(gossip->arena[i]), free(gossip->arena[i]);
     recent_free(&gossip->recent);
     direct_free(&gossip->direct);
-    sister_free(gossip);
     peers_free(&gossip->peers);
     random_wipe(&gossip->random);
     free(gossip->questions), free(gossip->active), free(gossip->pending), free(gossip->audiences), free(gossip->allowed),

@@ -25,6 +25,7 @@ static void start(struct gossip *gossip, struct link *link, const struct ask *as
         action->load_payload.ticket = question->ticket;
         action->load_payload.node_id = peer->node->id;
         action->load_payload.seq = ask->seq;
+        action->load_payload.asker = link->node_id;
     }
 }
 

@@ -42,10 +42,22 @@ static void missing_compact(struct log *log) {
 
 size_t log_missing_live(const struct log *log) { return log->missing_count - log->missing_done; }
 
+bool log_spare(const struct log *log, const struct block_body *body) {
+    return body->carriage == CARRIAGE_DIRECT && !log_epoch_readable(log, body->epoch_seq);
+}
+
+bool log_awaits(const struct log *log, const struct missing *missing) { return !missing->done && !log_spare(log, &missing->body); }
+
+size_t log_missing_awaited(const struct log *log) {
+    size_t count = 0;
+    for (size_t i = 0; i < log->missing_count; i++) count += log_awaits(log, &log->missing[i]);
+    return count;
+}
+
 size_t log_missing_direct(const struct log *log) {
     size_t count = 0;
     for (size_t i = 0; i < log->missing_count; i++)
-        count += !log->missing[i].done && log->missing[i].body.carriage == CARRIAGE_DIRECT;
+        count += log_awaits(log, &log->missing[i]) && log->missing[i].body.carriage == CARRIAGE_DIRECT;
     return count;
 }
 

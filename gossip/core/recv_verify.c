@@ -63,7 +63,7 @@ static uint64_t rows_write(const struct gossip *gossip, const struct link *link,
         buf_put_raw(out, peer->node->id, NODE_ID_BYTES);
         buf_put_u64(out, claim);
         buf_put_raw(out, id, HASH_BYTES);
-        missing += log_missing_live(&peer->log);
+        missing += log_missing_awaited(&peer->log);
         count++;
     }
     if (!out->failed && count > 1) qsort(out->data, count, WIRE_HEAD_ROW_BYTES, row_compare);
@@ -118,7 +118,7 @@ static void row_add(struct gossip *gossip, struct link *link, struct buf *out, s
     memset(&row, 0, sizeof row); /* its padding goes out too */
     row.told = told != NULL;
     lacking_sums(&peer->log.lacking, gossip->now_ms, true, row.lacks);
-    row.missing = log_missing_live(&peer->log);
+    row.missing = log_missing_awaited(&peer->log);
     for (size_t why = 0; why < LACK_KINDS; why++) row.missing += row.lacks[why];
     (void)lacks_heard(gossip, link, index, row.lacks_there);
     row.frozen = peer->log.frozen;

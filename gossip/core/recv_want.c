@@ -1,5 +1,4 @@
 #include "gossip/core/core.h"
-#include "gossip/core/sister.h"
 
 #include <string.h>
 
@@ -34,12 +33,12 @@ enum err recv_want(struct gossip *gossip, struct link *link, struct message *mes
 }
 
 /* PROTOCOL.md 5.4: a `direct` payload goes from a node of its author's agency to the members of its audience, and from these back to that agency. */
-static bool may_have(const struct gossip *gossip, const struct link *link, const struct peer *author, uint64_t seq,
-                     const struct block_body *body) {
+static bool may_have(const struct gossip *gossip, const struct link *link, const struct peer *author, const struct event *event) {
+    const struct block_body *body = &event->loaded_payload.body;
     if (body->carriage == CARRIAGE_RELAY) return true;
     if (gossip_gives_back(gossip, author->node->id, link->node_id)) return true;
     if (author == gossip->self) return own_reads(gossip, body->epoch_seq, link->node_id);
-    return author->member == gossip->self->member && sister_reads(gossip, author->node->id, seq, link->node_id);
+    return author->member == gossip->self->member && event->loaded_payload.asker_reads;
 }
 
 void want_loaded(struct gossip *gossip, const struct question *question, const struct event *event) {
@@ -55,7 +54,7 @@ void want_loaded(struct gossip *gossip, const struct question *question, const s
     }
     bool aside = question->seq > sync_claim(peer, NULL);
     bool give = event->loaded_payload.present && !aside && !recalled_has(&peer->log.recalled, question->seq) &&
-                may_have(gossip, link, peer, question->seq, &event->loaded_payload.body);
+                may_have(gossip, link, peer, event);
     answer(gossip, link, peer, question->seq, give, event->loaded_payload.payload);
     lanes_pump(gossip, link);
 }

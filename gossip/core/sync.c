@@ -109,11 +109,12 @@ void sync_pump_entries(struct gossip *gossip, size_t index) {
     gossip_due(gossip, gossip->scan_due_ms);
 }
 
-/* `direct` payloads come from the author's agency. Its own nodes are also given them by readers, while the author is away. */
-static bool gives_direct(const struct gossip *gossip, const struct link *link, const struct peer *author) {
+/* `direct` payloads come from the author's agency. Readers also give its own nodes what these can read, while the author is away. */
+static bool gives_direct(const struct gossip *gossip, const struct link *link, const struct peer *author,
+                         const struct block_body *body) {
     const struct peer *peer = peers_find(&gossip->peers, link->node_id);
     if (!peer || peer->member == author->member) return peer != NULL;
-    return author->member == gossip->self->member && author->slot < 0 &&
+    return author->member == gossip->self->member && author->slot < 0 && !log_spare(&author->log, body) &&
            (features_read(link->instance_peer) & FEATURE_GIVES_BACK) != 0;
 }
 
@@ -137,7 +138,7 @@ static struct link *best_for_payload(struct gossip *gossip, size_t index, const 
     for (unsigned slot = 0; slot < gossip->links.end; slot++) {
         struct link *link = &gossip->links.list[slot];
         if (!link_shares(link, index)) continue;
-        if (direct && !gives_direct(gossip, link, author)) continue;
+        if (direct && !gives_direct(gossip, link, author, &missing->body)) continue;
         bool offered = missing->offered_by >> slot & 1;
         /* The author did before anybody heard of it. */
         bool holds = (direct && (int)slot == author->slot) || link->logs[index].heard >= missing->seq ||
@@ -154,6 +155,10 @@ static struct link *best_for_payload(struct gossip *gossip, size_t index, const 
 /* Nobody can give it now. Under pressure the place in the list is worth more than the memory of it: a scan finds it again. */
 static void give_up(struct gossip *gossip, size_t index, struct missing *missing) {
     struct log *log = &log_peer(gossip, index)->log;
+    if (log_spare(log, &missing->body) && !accept_keeps_spares(gossip, log_peer(gossip, index))) {
+        log_missing_done(log, missing);
+        return;
+    }
     if (missing->body.carriage == CARRIAGE_DIRECT)
         log_peer(gossip, index)->wanted = gossip->wanted = true; /* nobody else can give it */
     if (missing->retry_ms <= gossip->monotonic_ms && missing->silent_at && missing->silences < MISSING_SILENT_MAX) {

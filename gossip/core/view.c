@@ -11,7 +11,7 @@ void gossip_log_view(const struct gossip *gossip, size_t index, struct gossip_lo
     *out = (struct gossip_log_view){.head = peer->log.head,
                                     .head_durable = peer->log.durable,
                                     .head_heard = peer->log.heard,
-                                    .missing = log_missing_live(&peer->log),
+                                    .missing = log_missing_awaited(&peer->log),
                                     .refused = gossip->peers.members[peer->member]->payloads_refused,
                                     .frozen = peer->log.frozen,
                                     .fork_seq = peer->log.fork ? peer->log.fork->seq : 0,
@@ -36,7 +36,7 @@ uint64_t gossip_first_awaited(const struct gossip *gossip, const uint8_t node_id
     if (!peer || peer->log.scanning || peer->log.rescan) return 0;
     const uint64_t unlisted = peer->log.scan_from != 0 ? peer->log.scan_from : UINT64_MAX;
     for (size_t i = 0; i < peer->log.missing_count && peer->log.missing[i].seq < unlisted; i++)
-        if (!peer->log.missing[i].done) return peer->log.missing[i].seq;
+        if (log_awaits(&peer->log, &peer->log.missing[i])) return peer->log.missing[i].seq;
     return unlisted;
 }
 
@@ -210,7 +210,7 @@ bool gossip_entries_here(const struct gossip *gossip, uint64_t *payloads) {
         uint64_t end = node->revoked && log->heard > node->revoked_seq ? node->revoked_seq : log->heard;
         if (log->frozen && end >= log->fork->seq) end = log->fork->seq - 1;
         if (end > log->head || log->scan_from || log->scanning) return false;
-        *payloads += log_missing_live(log);
+        *payloads += log_missing_awaited(log);
     }
     return true;
 }

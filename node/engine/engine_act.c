@@ -35,6 +35,7 @@ static void later(struct engine *engine, const struct action *action) {
     case ACTION_LOAD_PAYLOAD:
         follow_up.ticket = action->load_payload.ticket, follow_up.seq = action->load_payload.seq;
         memcpy(follow_up.node_id, action->load_payload.node_id, NODE_ID_BYTES);
+        memcpy(follow_up.asker, action->load_payload.asker, NODE_ID_BYTES);
         break;
     default:
         follow_up.ticket = action->scan.ticket, follow_up.seq = action->scan.seq, follow_up.size_max = action->scan.rows_max;

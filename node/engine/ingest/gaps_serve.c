@@ -1,7 +1,6 @@
 /* A partner's side of gaps.h. */
 #include "node/engine/ingest/gaps.h"
 
-#include "gossip/core/sister.h"
 #include "gossip/records/features.h"
 #include "gossip/statements/share.h"
 #include "node/engine/objects/recall_rows.h"
@@ -72,10 +71,6 @@ static void block_serve(void *context, const struct entry *entry, const struct b
         if (copied_block(engine, node_id, first)) unread_note(serving, first, true);
     }
     if (known && !reads) return;
-    /* The heir asks for this payload if its backup has the epoch's secret. */
-    if (reads && body->carriage == CARRIAGE_DIRECT &&
-        gossip_sister_block(engine->gossip, node_id, seq, bytes_of(serving->heir, NODE_ID_BYTES)) != OK)
-        engine_fail(engine, "out of memory for a restored reader");
     const enum content content = content_of(serving, seq);
     const bool over = body->expires_ms <= engine_wall_ms(engine) || gossip_recalled(engine->gossip, node_id, seq);
     if (content == CONTENT_UNREAD && reads) {

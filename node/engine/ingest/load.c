@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/load.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/engine/sharing/common_records.h"
 
 #include <string.h>
 
@@ -48,9 +49,11 @@ static bool block_of(struct engine *engine, const uint8_t *node_id, uint64_t seq
 
 void load_payload(struct engine *engine, const struct follow_up *ask) {
     struct event event = {.kind = EVENT_LOADED_PAYLOAD};
-    buf_clear(&engine->scratch);
     event.loaded_payload.ticket = ask->ticket;
     if (block_of(engine, ask->node_id, ask->seq, &event.loaded_payload.body)) {
+        event.loaded_payload.asker_reads =
+            event.loaded_payload.body.carriage == CARRIAGE_DIRECT && sister_reads(engine, ask->node_id, ask->seq, ask->asker);
+        buf_clear(&engine->scratch);
         enum err err = store_payload(engine->store, ask->node_id, ask->seq, &engine->scratch);
         if (err != OK && err != ERR_NOT_FOUND)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "a stored payload cannot be read: %s", err_text(err));

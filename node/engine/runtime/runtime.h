@@ -69,6 +69,7 @@ struct follow_up {
     uint8_t node_id[NODE_ID_BYTES];
     /* for an action that extends an agency's chain of key and certificate records: that agency's id */
     uint8_t agency_id[AGENCY_ID_BYTES];
+    uint8_t asker[NODE_ID_BYTES]; /* for a payload: the node that wants it */
     uint64_t seq;
     size_t size_max;
 };

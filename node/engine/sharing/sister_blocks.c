@@ -1,7 +1,8 @@
-/* Blocks that this agency's nodes must deliver directly, without relays, and that some readers still lack. Each node learns of the
-   other nodes' blocks, so that it can deliver them too. Store key: "secret/sister/NODE/SEQ". */
+/* Who may fetch a sibling's `direct` payload here: its readers, as the agency's memory names them. Release 0.3.0 and earlier keep
+   no memory, so the nodes also tell each other the readers that still wait. Store key: "secret/sister/NODE/SEQ". */
 #include "gossip/codec/schema_table.h"
-#include "gossip/core/sister.h"
+#include "node/base/ids.h"
+#include "node/engine/memory/address.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/policy/groups.h"
@@ -68,7 +69,26 @@ enum err sister_block_take(struct engine *engine, struct store_batch *batch, str
         return OK;
     name_of(name, &waiting);
     store_batch_meta(batch, name, value);
-    return gossip_sister_block(engine->gossip, waiting.node_id, waiting.seq, waiting.readers);
+    return OK;
+}
+
+static bool was_told(struct engine *engine, const uint8_t *node_id, uint64_t seq, const uint8_t *reader) {
+    struct waiting_block waiting = {.seq = seq};
+    char name[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    memcpy(waiting.node_id, node_id, NODE_ID_BYTES);
+    name_of(name, &waiting);
+    const bool told = store_meta(engine->store, name, &value) == OK && waiting_block_read(&waiting, bytes_of_buf(&value)) &&
+                      ids_have_node(waiting.readers, reader);
+    buf_free(&value);
+    return told;
+}
+
+bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+                  const uint8_t reader[static NODE_ID_BYTES]) {
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || !agency_node_find(gossip_agency(engine->gossip, 0), node_id))
+        return false;
+    return sent_to_node(&address_of(engine, node_id, seq)->readers, reader) || was_told(engine, node_id, seq, reader);
 }
 
 struct loading {
@@ -79,9 +99,8 @@ struct loading {
 static enum err block_load(void *context, const char *key, struct bytes value) {
     const struct loading *loading = context;
     struct waiting_block waiting;
-    if (waiting_block_read(&waiting, value) && waiting.told_ms + KEPT_MS >= engine_wall_ms(loading->engine))
-        return gossip_sister_block(loading->engine->gossip, waiting.node_id, waiting.seq, waiting.readers);
-    store_batch_meta_delete(loading->batch, key);
+    if (!waiting_block_read(&waiting, value) || waiting.told_ms + KEPT_MS < engine_wall_ms(loading->engine))
+        store_batch_meta_delete(loading->batch, key);
     return OK;
 }
 
