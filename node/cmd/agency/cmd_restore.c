@@ -82,16 +82,24 @@ static enum outcome config_find(const struct invocation *invocation, const struc
     return outcome;
 }
 
+/* What was sealed to the lost node may have been in transit since its oldest prekey. If it was itself restored lately, a partner
+   may not have heard whom it replaced, so its own claim passes to its heir. */
+static uint64_t claimed_since_ms(const struct keyfile *old, const char *path) {
+    const uint64_t oldest_ms = old->prekey_count > 0 ? old->prekeys[0].public_half.created_ms : clock_wall_ms();
+    const struct backup_claim before = backup_claim_read(path);
+    return before.since_ms != 0 && oldest_ms < before.restored_ms + PUBLISHER_EXPIRE_MS ? MIN(oldest_ms, before.since_ms)
+                                                                                        : oldest_ms;
+}
+
 /* Partners give the new node what they sealed to the lost one, on the word of its key. One that lives in a token is not at hand. */
-static void heir_put(struct buf *out, const struct keyfile *old, const struct adding *adding) {
+static void heir_put(struct buf *out, const struct keyfile *old, const struct adding *adding, uint64_t since_ms) {
     const struct agency *agency = &adding->request.agency;
-    struct heir heir = {0};
+    struct heir heir = {.since_ms = since_ms};
     struct sign_subject subject;
     uint8_t public_key[SIGN_PUBLIC_BYTES], node_id[NODE_ID_BYTES];
     sign_public_of_seed(public_key, old->sign_seed);
     agency_node_id(heir.lost, agency->id, public_key);
     if (old->prekey_count == 0 || !agency_node_find(agency, heir.lost)) return;
-    heir.since_ms = old->prekeys[0].public_half.created_ms; /* data sealed to the lost node may have been in transit since then */
     agency_node_id(node_id, agency->id, adding->node.sign_public);
     heir_subject(&subject, &heir, agency->id, node_id);
     sign_make(heir.signature, &subject, old->sign_seed);
@@ -131,8 +139,13 @@ static enum outcome files_bring(const struct invocation *invocation, struct addi
     struct buf mark = {0};
     if (outcome != OUTCOME_SUCCESS) return outcome;
     buf_put_text(&mark, BACKUP_TEXT);
-    heir_put(&mark, old, adding);
+    const struct backup_claim claim = {.restored_ms = clock_wall_ms(), .since_ms = claimed_since_ms(old, path)};
+    heir_put(&mark, old, adding, claim.since_ms);
     enum err err = backup_files_copy(path, invocation->dir, true, &name);
+    if (err == OK) {
+        name = BACKUP_CLAIM_FILE;
+        err = backup_claim_write(invocation->dir, claim);
+    }
     if (err == OK && !command_has(invocation, "offline"))
         name = DIR_RESTORED, err = dir_create(invocation->dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);
     buf_free(&mark);

@@ -18,12 +18,14 @@
 #include <unistd.h>
 
 const struct backup_file backup_files[BACKUP_FILE_COUNT] = {
-    {DIR_CONFIG, true, false},      {DIR_CARD, true, false},           {DIR_NODE_KEY, true, false},     {DIR_OPS_KEY, false, true},
-    {DIR_ROOT_KEY, false, true},    {DIR_POLICY, false, true},         {DIR_TOKENS, false, true},       {DIR_USERS, false, true},
-    {DIR_WEB_CERT, false, true},    {DIR_WEB_KEY, false, true},        {DIR_CLIENTS, false, true},      {DIR_LIVE_KEY, false, true},
-    {DIR_HOOKS, false, true},       {DIR_ROOT_NEXT, false, true},      {DIR_JOINED, false, true},       {COLLECT_OWN, false, true},
-    {COLLECT_POPULAR, false, true}, {AGENCY_SECRET_FILE, false, true}, {USER_RIGHTS_FILE, false, true}, {SSO_FILE, false, true},
-    {ANSWERS_FILE, false, true},    {DIR_STOLEN, false, true},         {CHANGED_BY_FILE, false, true},
+    {DIR_CONFIG, true, false},       {DIR_CARD, true, false},        {DIR_NODE_KEY, true, false},
+    {DIR_OPS_KEY, false, true},      {DIR_ROOT_KEY, false, true},    {DIR_POLICY, false, true},
+    {DIR_TOKENS, false, true},       {DIR_USERS, false, true},       {DIR_WEB_CERT, false, true},
+    {DIR_WEB_KEY, false, true},      {DIR_CLIENTS, false, true},     {DIR_LIVE_KEY, false, true},
+    {DIR_HOOKS, false, true},        {DIR_ROOT_NEXT, false, true},   {DIR_JOINED, false, true},
+    {COLLECT_OWN, false, true},      {COLLECT_POPULAR, false, true}, {AGENCY_SECRET_FILE, false, true},
+    {USER_RIGHTS_FILE, false, true}, {SSO_FILE, false, true},        {ANSWERS_FILE, false, true},
+    {DIR_STOLEN, false, true},       {CHANGED_BY_FILE, false, true}, {BACKUP_CLAIM_FILE, false, false},
 };
 
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) {
@@ -69,6 +71,26 @@ uint64_t backup_last_ms(const char *dir) {
     const uint64_t time_ms = err == OK && !text.failed ? strtoull((const char *)text.data, NULL, 10) : 0;
     buf_free(&text);
     return time_ms;
+}
+
+enum err backup_claim_write(const char *dir, struct backup_claim claim) {
+    char text[48];
+    snprintf(text, sizeof text, "%llu %llu\n", (unsigned long long)claim.restored_ms, (unsigned long long)claim.since_ms);
+    return dir_write(dir, BACKUP_CLAIM_FILE, bytes_of_text(text), 0600);
+}
+
+struct backup_claim backup_claim_read(const char *dir) {
+    struct backup_claim claim = {0};
+    struct buf text = {0};
+    char *rest;
+    const enum err err = dir_read(&text, dir, BACKUP_CLAIM_FILE, 48);
+    buf_put_u8(&text, 0);
+    if (err == OK && !text.failed) {
+        claim.restored_ms = strtoull((const char *)text.data, &rest, 10);
+        claim.since_ms = strtoull(rest, NULL, 10);
+    }
+    buf_free(&text);
+    return claim;
 }
 
 enum err backup_check(const char *path) {

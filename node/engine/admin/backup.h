@@ -16,7 +16,7 @@ struct backup_file {
     bool needed;   /* every node has this file */
     bool restored; /* copied to the new directory unchanged; the other files are created again there */
 };
-#define BACKUP_FILE_COUNT 23
+#define BACKUP_FILE_COUNT 24
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
 /* Copies the files that exist, and MISP_EVENTS_FOLDER; with `restoring`, only the files marked `restored`. `name` reports the file
@@ -31,6 +31,15 @@ enum err backup_verify(const char *path, const char *dir, struct buf *damaged) M
 #define BACKUP_LAST_FILE "backed-up"
 enum err backup_last_write(const char *dir, uint64_t time_ms) MUST_USE;
 uint64_t backup_last_ms(const char *dir);
+
+/* A restored node's directory, and so its backups, say when it was restored and from when on it claims what was sealed to the lost
+   node (ingest/successors.h). Both are 0 if the file is missing or cannot be read. */
+#define BACKUP_CLAIM_FILE "restored-since"
+struct backup_claim {
+    uint64_t restored_ms, since_ms;
+};
+enum err backup_claim_write(const char *dir, struct backup_claim claim) MUST_USE;
+struct backup_claim backup_claim_read(const char *dir);
 
 /* ERR_NOT_FOUND: there is no complete backup. ERR_VERSION: this program does not know the backup's format. */
 enum err backup_check(const char *path) MUST_USE;
