@@ -118,13 +118,24 @@ static bool renewed(struct run *run, unsigned slot) {
     return true;
 }
 
+/* These nodes run, and have told each other all. */
+static void gather(struct run *run, unsigned slots) {
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
+        if (!HAS(slots, slot)) continue;
+        mesh_node(run, slot)->slow_ms = 0;
+        for (unsigned other = 0; other < SLOTS; other++)
+            if (HAS(slots, other)) run->world->cut[run->places[slot].node][run->places[other].node] = false;
+    }
+    start_all(run, slots);
+    mesh_settle(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(slots, slot) && renewed(run, slot)) mesh_settle(run);
+}
+
 void run_calm(struct run *run) {
     bool pinned = false;
     lines_heal(run);
-    start_all(run, run->model.living);
-    mesh_settle(run);
-    for (unsigned slot = 0; slot < SLOTS; slot++)
-        if (renewed(run, slot)) mesh_settle(run);
+    gather(run, run->model.living);
     for (unsigned slot = 0; slot < SLOTS; slot++)
         for (unsigned whom = 0; whom < AGENCIES; whom++)
             pinned |= step_pin(run, &(struct step){.kind = STEP_PIN, .slot = slot, .whom = whom});
@@ -142,13 +153,6 @@ static bool has_lost(const struct run *run, unsigned slots) {
 static void chain_changed(struct run *run, unsigned slot) {
     (void)model_fact(&run->model, slot, TOPIC_CHAIN(agency_of(slot)), true);
     mesh_save_card(run, slot);
-}
-
-static void id_read(struct run *run, unsigned slot) {
-    static const char key[] = "\"node\":\"";
-    const char *id = ""; /* the logs come first, and name their nodes too */
-    for (const char *at = mesh_must(run, slot, "status --json"); (at = strstr(at, key));) id = at += strlen(key);
-    (void)snprintf(run->places[slot].id, sizeof run->places[slot].id, "%.32s", id);
 }
 
 /* KEYS.md, "Restoring", steps 1 to 3. */
@@ -190,16 +194,20 @@ bool step_add(struct run *run, const struct step *step) {
     return true;
 }
 
-/* A node ends only after it has caught up, and all others have had what it wrote. */
-static void node_lose(struct run *run, unsigned slot) {
-    run_calm(run);
+/* A node ends only after it has caught up, and all others have had what it wrote; if `apart`, its siblings. */
+static void node_lose(struct run *run, unsigned slot, bool apart) {
+    const unsigned agency = run->model.living & slots_of(agency_of(slot));
+    const bool only = agency == BIT(slot);
+    if (apart && !only)
+        gather(run, agency);
+    else
+        run_calm(run);
     for (int i = 0; i < 20 && mesh_node(run, slot)->engine->replaying; i++) mesh_settle(run);
     if (run->world->now_ms > 30 * DAY) world_run(run->world, 35 * SECOND); /* a direct message to a dropped prekey is repeated */
     /* `only-node`: no other node would know what a restored reader has yet to get. */
-    const bool only = (run->model.living & slots_of(agency_of(slot))) == BIT(slot);
     if (only && grants_of(mesh_node(run, slot)->engine)->due_ms != 0) world_run(run->world, 20 * SECOND);
     mesh_settle(run);
-    id_read(run, slot);
+    hex_encode(run->places[slot].id, bytes_of(mesh_node(run, slot)->engine->node_id, NODE_ID_BYTES));
     mesh_save_card(run, slot);
     world_crash(run->world, run->places[slot].node);
     run->model.living &= ~BIT(slot);
@@ -226,7 +234,7 @@ static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
 bool step_revoke(struct run *run, const struct step *step) {
     unsigned others = run->model.living & slots_of(agency_of(step->slot)) & ~BIT(step->slot) & ~BIT(A3) & ~BIT(B2);
     if (!HAS(run->model.living, step->slot) || !others || has_lost(run, BIT(SLOTS) - 1)) return false;
-    node_lose(run, step->slot);
+    node_lose(run, step->slot, step->kind == STEP_REVOKE_APART);
     node_revoke(run, first_of(others), step->slot);
     return true;
 }
@@ -244,7 +252,7 @@ bool step_backup(struct run *run, const struct step *step) {
 
 bool step_lose(struct run *run, const struct step *step) {
     if (!HAS(run->model.living, step->slot) || run->places[step->slot].backups == 0 || has_lost(run, BIT(SLOTS) - 1)) return false;
-    node_lose(run, step->slot);
+    node_lose(run, step->slot, step->kind == STEP_LOSE_APART);
     run->places[step->slot].lost = true;
     return true;
 }

@@ -183,18 +183,34 @@ static void add(struct generator *g) {
     g->slots |= BIT(step->slot);
 }
 
-static void revoke(struct generator *g) { (void)now(g, STEP_REVOKE, node_of(g, ONE_OF(g, 0, 0, 1))); }
+/* Two of three nodes end while their partners stay as they are. */
+static enum step_kind revocation(const struct generator *g) { return g->turn % 3 ? STEP_REVOKE_APART : STEP_REVOKE; }
+static enum step_kind loss(const struct generator *g) { return g->turn % 3 ? STEP_LOSE_APART : STEP_LOSE; }
+
+/* Often a partner's node is off from some turns before. */
+static void revoke(struct generator *g) {
+    unsigned slot = node_of(g, ONE_OF(g, 0, 0, 1));
+    if (g->turn % 2) {
+        (void)now(g, revocation(g), slot);
+        return;
+    }
+    unsigned away = node_of(g, other_than(g, BIT(agency_of(slot)))), turns = soon(g);
+    (void)now(g, STEP_STOP, away);
+    (void)later(g, turns, STEP_REVOKE_APART, slot);
+    (void)later(g, turns + soon(g) - 2, STEP_START, away);
+}
+
 static void reload(struct generator *g) { (void)now(g, STEP_RELOAD, member_of(g, g->slots)); }
 
 static void restore(struct generator *g) {
     unsigned slot = member_of(g, g->slots), turns = soon(g);
     (void)now(g, STEP_BACKUP, slot);
-    (void)later(g, turns, STEP_LOSE, slot);
+    (void)later(g, turns, loss(g), slot);
     turns += below(g, 4);
     (void)later(g, turns, (g->turn + turns) % 3 == 0 ? STEP_RESTORE_ALONE : STEP_RESTORE, slot);
     if ((g->turn + turns) % 5 != 0) return;
     (void)later(g, turns, STEP_BACKUP_ANEW, slot); /* of a node that is still recovering */
-    (void)later(g, turns + 1, STEP_LOSE, slot);
+    (void)later(g, turns + 1, loss(g), slot);
 }
 
 /* The stolen node is revoked by a sibling, or replaced from a backup, which may have the thief's grants. */
@@ -204,7 +220,7 @@ static void theft(struct generator *g) {
     if (replaced && backed_up_first) (void)now(g, STEP_BACKUP, slot);
     (void)now(g, STEP_PLANT, slot);
     if (replaced && !backed_up_first) (void)now(g, STEP_BACKUP, slot);
-    (void)later(g, turns, replaced ? STEP_LOSE : STEP_REVOKE, slot);
+    (void)later(g, turns, replaced ? loss(g) : revocation(g), slot);
     if (replaced) (void)later(g, turns, STEP_RESTORE, slot);
 }
 

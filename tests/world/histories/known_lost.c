@@ -356,6 +356,14 @@ const struct known lost_histories[] = {
      "lose a1; days 76", CURED},
     {"a list's value is recalled by a restored node, whose backup is restored once more",
      "edition a2 o3 cd first; settle; backup a1; lose a1; restore a1; unlist a1 o3; revoke a2; lose a1", CURED},
+    {"a copy above TLP:AMBER waits for a reader that is off, and its node is revoked",
+     "publish a1 o0 red b plain; settle; stop d1; resend a1 o0 bd newest; settle; revoke-apart a1", CURED},
+    {"history above TLP:AMBER waits for a new member that is off, and its node is revoked",
+     "group a1 history; admit a1 b; settle; publish a1 o01 red group plain; settle; stop d1; admit a2 d; settle; "
+     "revoke-apart a1", CURED},
+    {"a restored node is lost before a partner has heard whom it replaced",
+     "publish b1 o0 amber cd plain; backup a2; resend b1 o0 a newest; stop b1; lose-apart a2; restore-alone a2; backup-anew "
+     "a2; lose-apart a2", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

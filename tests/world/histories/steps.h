@@ -59,9 +59,11 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(PLANT, "plant", "n") /* a thief's token and user */                                                                          \
     X(ADD, "add", "nh")                                                                                                            \
     X(REVOKE, "revoke", "n")                                                                                                       \
+    X(REVOKE_APART, "revoke-apart", "n") /* other agencies stay as they are: off, cut off or unpinned */                           \
     X(BACKUP, "backup", "n")                                                                                                       \
     X(BACKUP_ANEW, "backup-anew", "n") /* also if it has a backup */                                                               \
     X(LOSE, "lose", "n")                                                                                                           \
+    X(LOSE_APART, "lose-apart", "n")                                                                                               \
     X(RESTORE, "restore", "n")                                                                                                     \
     X(RESTORE_ALONE, "restore-alone", "n") /* the other nodes of its agency are off at first */                                    \
     X(RELOAD, "reload", "n")                                                                                                       \
