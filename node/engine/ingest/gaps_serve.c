@@ -10,6 +10,7 @@
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/memory/copied.h"
+#include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"
 
 #include <string.h>
@@ -90,20 +91,13 @@ static void block_serve(void *context, const struct entry *entry, const struct b
 static void originals_serve(void *context, const struct copied_run *run) {
     struct serving *serving = context;
     struct engine *engine = serving->engine;
-    struct recall copied = {.block = run->seq}, others = {0};
     if (!spans_has(&serving->unread, run->copy)) return;
-    for (uint32_t i = 0; i < 8 * run->map.size; i++)
-        if (run->map.data[i / 8] >> i % 8 & 1) recall_mark(&copied, i);
-    if (!withdraw_today(engine, run->node_id, &copied)) return;
-    if (!recall_place_find(engine, run->node_id, copied.block, &serving->place)) {
-        if (!gossip_recalled(engine->gossip, run->node_id, copied.block) && copied_block(engine, serving->retired->id, run->copy))
-            serving->gap = GAP_UNKNOWN;
-        return;
-    }
-    if (spans_remove(&serving->lacked, run->copy, run->copy + 1) != OK) serving->gap = GAP_UNKNOWN;
-    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
-        if (!recall_marked(&copied, i)) recall_mark(&others, i);
-    recall_remains_owe(engine, serving->batch, &serving->place, &others, serving->agency->id, 0);
+    struct recall items = lost_originals(run);
+    const enum lost_items found = lost_items_owe(engine, serving->batch, run->node_id, &items, serving->agency->id, 0);
+    if (found == LOST_ITEMS_ELSEWHERE && !gossip_recalled(engine->gossip, run->node_id, items.block) &&
+        copied_block(engine, serving->retired->id, run->copy))
+        serving->gap = GAP_UNKNOWN;
+    if (found == LOST_ITEMS_OWED && spans_remove(&serving->lacked, run->copy, run->copy + 1) != OK) serving->gap = GAP_UNKNOWN;
 }
 
 /* Without an answer the heir asks again. */

@@ -190,13 +190,54 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
     buf_free(noted);
 }
 
+enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags) {
+    struct recall_place place;
+    struct recall others = {0};
+    if (!withdraw_today(engine, node_id, items)) return LOST_ITEMS_ENDED;
+    if (!recall_place_find(engine, node_id, items->block, &place)) return LOST_ITEMS_ELSEWHERE;
+    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
+        if (!recall_marked(items, i)) recall_mark(&others, i);
+    recall_remains_owe(engine, batch, &place, &others, agency_id, flags);
+    return LOST_ITEMS_OWED;
+}
+
+struct recall lost_originals(const struct copied_run *run) {
+    struct recall items = {.block = run->seq};
+    for (uint32_t i = 0; i < 8 * run->map.size; i++)
+        if (run->map.data[i / 8] >> i % 8 & 1) recall_mark(&items, i);
+    return items;
+}
+
+struct lacked_copy {
+    struct engine *engine;
+    struct store_batch *batch;
+    uint64_t seq;
+    const uint8_t *agency_id;
+};
+
+static void originals_owe(void *context, const struct copied_run *run) {
+    const struct lacked_copy *copy = context;
+    if (run->copy != copy->seq) return;
+    struct recall items = lost_originals(run);
+    (void)lost_items_owe(copy->engine, copy->batch, run->node_id, &items, copy->agency_id, OWED_ANEW);
+}
+
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
                         const uint8_t reader[static NODE_ID_BYTES]) {
     struct gossip_log_view log;
     struct recall_place place;
     if (!sent_to_node(&address_of(engine, block.node_id, block.seq)->readers, reader)) return;
-    if (gossip_log_find(engine->gossip, reader, &log) && recall_place_find(engine, block.node_id, block.seq, &place))
+    if (!gossip_log_find(engine->gossip, reader, &log)) return;
+    if (recall_place_find(engine, block.node_id, block.seq, &place)) {
         recall_remains_owe(engine, batch, &place, NULL, log.agency_id, OWED_ANEW);
+        return;
+    }
+    struct lacked_copy copy = {engine, batch, recall_first_block(engine, block.node_id, block.seq, NULL), log.agency_id};
+    const enum err err = copied_by(engine, block.node_id, originals_owe, &copy);
+    if (err != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "%s does not get what remains of a lost node's copies: %s",
+                     engine_agency_name(engine, log.agency_id), err_text(err));
 }
 
 /* --- carrying out recalls made on behalf of a lost node --- */

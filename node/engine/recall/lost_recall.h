@@ -40,8 +40,15 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
    until they expired. */
 enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner,
                             uint64_t since_ms) MUST_USE;
-/* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains: the other readers have
-   dropped the payload. */
+/* Queues the marked items of one of this agency's blocks for a reader, in a lost node's place. `items` follows the block's
+   replacements. `flags` are those of ownlog/owed.h. */
+enum lost_items { LOST_ITEMS_OWED, LOST_ITEMS_ENDED, LOST_ITEMS_ELSEWHERE };
+enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags);
+struct copied_run;
+struct recall lost_originals(const struct copied_run *run); /* marks them in their block */
+/* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains, of a copy from the
+   originals: the other nodes have dropped the payload. */
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
                         const uint8_t reader[static NODE_ID_BYTES]);
 /* May the store still contain items that were recalled on behalf of a lost node? */

@@ -210,7 +210,6 @@ struct queue_adopting {
     struct engine *engine;
     struct store_batch *batch;
     const uint8_t *node_id;
-    struct recall_place place;
 };
 
 /* Was the item copied or refused? If copies cannot be read, it is sent once more. */
@@ -232,15 +231,11 @@ static bool has_left_queue(struct engine *engine, const struct queued *queued, u
 static void queued_adopt(void *context, const struct queued *queued) {
     struct queue_adopting *adopting = context;
     struct engine *engine = adopting->engine;
-    struct recall waiting = {.block = queued->seq}, others = {0};
+    struct recall waiting = {.block = queued->seq};
     if (memcmp(queued->node_id, adopting->node_id, NODE_ID_BYTES) != 0) return;
     for (uint32_t i = 0; i < 8 * queued->map.size; i++)
         if (queued_has(queued, i) && !has_left_queue(engine, queued, i)) recall_mark(&waiting, i);
-    if (!withdraw_today(engine, queued->node_id, &waiting)) return;
-    if (!recall_place_find(engine, queued->node_id, waiting.block, &adopting->place)) return;
-    for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
-        if (!recall_marked(&waiting, i)) recall_mark(&others, i);
-    recall_remains_owe(engine, adopting->batch, &adopting->place, &others, queued->agency_id, 0);
+    (void)lost_items_owe(engine, adopting->batch, queued->node_id, &waiting, queued->agency_id, 0);
 }
 
 enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
