@@ -72,20 +72,31 @@ void successors_announce(struct engine *engine, const struct heir *heir) {
 
 /* --- at the nodes that sealed epochs to the lost node --- */
 
+/* A restored node proves that it succeeds a lost node with a signature of the lost node's key. Accept the signature even if that
+   key is revoked, as it is after a restore, because the agency's root key has certified the successor. This holds only if the
+   agency has a charter; without one, a less trusted key (the ops key) could have certified the successor. */
+static bool is_claim_of(const struct agency *agency, const struct heir *heir, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct agency_node *lost = agency_node_find(agency, heir->lost);
+    struct sign_subject subject;
+    heir_subject(&subject, heir, agency->id, node_id);
+    return lost && (!lost->revoked || agency->chartered) && verify_signature(heir->signature, &subject, lost->sign_public) == OK;
+}
+
+/* A claim that still waited in a backup is sent by the node that is restored from it. */
+static bool is_claim_of_any(const struct agency *agency, const struct heir *heir) {
+    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
+        if (is_claim_of(agency, heir, node->id)) return true;
+    return false;
+}
+
 void successors_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct agency *agency = engine_agency(engine, seen->agency_id);
     struct heir heir;
-    struct sign_subject subject;
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
     uint8_t row[ROW_BYTES];
     if (!agency || !heir_read(&heir, seen->item->text)) return;
-    const struct agency_node *lost = agency_node_find(agency, heir.lost);
-    heir_subject(&subject, &heir, agency->id, seen->node_id);
-    /* A restored node proves that it succeeds a lost node with a signature of the lost node's key. Accept the signature even if
-       that key is revoked, as it is after a restore, because the agency's root key has certified the successor. This holds only if
-       the agency has a charter; without one, a less trusted key (the ops key) could have certified the successor. */
-    if (!lost || (lost->revoked && !agency->chartered) || verify_signature(heir.signature, &subject, lost->sign_public) != OK) {
-        engine->counters.blocks_bad++;
+    if (!is_claim_of(agency, &heir, seen->node_id)) {
+        engine->counters.blocks_bad += !is_claim_of_any(agency, &heir);
         return;
     }
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));

@@ -1,6 +1,7 @@
 /* What is compared with the model, and what the exits of a node must have in common. */
 #define _GNU_SOURCE /* memmem, strchrnul */
 #include "tests/world/histories/run.h"
+#include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -324,6 +325,8 @@ void check_at_rest(struct run *run) {
         for (unsigned other = 0; other < slot; other++)
             if (HAS(run->model.living & slots_of(agency_of(slot)), other)) check_siblings(run, slot, other);
         for (unsigned whom = 0; whom < AGENCIES; whom++) check_verify(run, slot, whom);
+        if (mesh_node(run, slot)->engine->counters.blocks_bad > 0)
+            run_fault(run, FAULT_VERIFY, "%s reports unreadable payloads, although all nodes are honest", slot_names[slot]);
         theft_check(run, slot);
         for (unsigned number = 0; number < OBJECTS; number++) {
             if (run->model.objects[number].count == 0) continue;

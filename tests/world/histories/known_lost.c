@@ -364,6 +364,11 @@ const struct known lost_histories[] = {
     {"a restored node is lost before a partner has heard whom it replaced",
      "publish b1 o0 amber cd plain; backup a2; resend b1 o0 a newest; stop b1; lose-apart a2; restore-alone a2; backup-anew "
      "a2; lose-apart a2", CURED},
+    {"a part of a revoked node's copy is recalled before its reader has it",
+     "group a1 history; admit a1 c; settle; publish a1 o01 red group plain; settle; stop b1; admit a1 b; settle; "
+     "revoke-apart a1; recall a2 o1 id", CURED},
+    {"a backup has its node's claim, which waits for a partner that is off",
+     "publish b1 o0 amber a plain; backup a2; stop b1; lose-apart a2; restore a2; backup-anew a2; lose-apart a2; restore a2", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
