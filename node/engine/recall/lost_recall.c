@@ -209,18 +209,24 @@ struct recall lost_originals(const struct copied_run *run) {
     return items;
 }
 
-struct lacked_copy {
+struct copies_owing {
     struct engine *engine;
     struct store_batch *batch;
-    uint64_t seq;
+    const struct spans *copies;
     const uint8_t *agency_id;
 };
 
 static void originals_owe(void *context, const struct copied_run *run) {
-    const struct lacked_copy *copy = context;
-    if (run->copy != copy->seq) return;
+    const struct copies_owing *owing = context;
+    if (!spans_has(owing->copies, run->copy)) return;
     struct recall items = lost_originals(run);
-    (void)lost_items_owe(copy->engine, copy->batch, run->node_id, &items, copy->agency_id, OWED_ANEW);
+    (void)lost_items_owe(owing->engine, owing->batch, run->node_id, &items, owing->agency_id, OWED_ANEW);
+}
+
+enum err lost_copies_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                         const struct spans *copies, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    if (copies->count == 0) return OK;
+    return copied_by(engine, node_id, originals_owe, &(struct copies_owing){engine, batch, copies, agency_id});
 }
 
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
@@ -233,8 +239,11 @@ void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct
         recall_remains_owe(engine, batch, &place, NULL, log.agency_id, OWED_ANEW);
         return;
     }
-    struct lacked_copy copy = {engine, batch, recall_first_block(engine, block.node_id, block.seq, NULL), log.agency_id};
-    const enum err err = copied_by(engine, block.node_id, originals_owe, &copy);
+    const uint64_t first = recall_first_block(engine, block.node_id, block.seq, NULL);
+    struct spans copy = {0};
+    enum err err = spans_add(&copy, first, first + 1);
+    if (err == OK) err = lost_copies_owe(engine, batch, block.node_id, &copy, log.agency_id);
+    spans_free(&copy);
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "%s does not get what remains of a lost node's copies: %s",
                      engine_agency_name(engine, log.agency_id), err_text(err));

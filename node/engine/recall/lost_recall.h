@@ -47,8 +47,12 @@ enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch,
                                struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags);
 struct copied_run;
 struct recall lost_originals(const struct copied_run *run); /* marks them in their block */
-/* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains, of a copy from the
-   originals: the other nodes have dropped the payload. */
+/* No sibling stores a node's copies for a partner. Queues their originals for it anew; `copies` has the blocks' numbers. */
+struct spans;
+enum err lost_copies_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                         const struct spans *copies, const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
+/* Call when a node answers that it held nothing of the block. If it is a reader, it is sent what remains: the other nodes have
+   dropped the payload. */
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
                         const uint8_t reader[static NODE_ID_BYTES]);
 /* May the store still contain items that were recalled on behalf of a lost node? */

@@ -329,6 +329,7 @@ struct returned {
     const uint8_t *agency_id, *node_id;
     uint64_t since_ms;
     struct recall_place place;
+    struct spans elsewhere; /* the current node's expired blocks for the agency that are not stored here */
     bool failed;
 };
 
@@ -360,7 +361,12 @@ static void missed_owe(void *context, const struct entry *entry, const struct bl
     const bool named = own || sent_to_agency(engine, &address_of(engine, node_id, seq)->readers, returned->agency_id);
     const bool sealed = named && (!returned->node_id || can_open(engine, node_id, seq, returned->node_id));
     if (sealed && publisher_fetchable(engine, body->expires_ms)) return;
-    if (!recall_place_find(engine, node_id, seq, &returned->place) || !(named || was_first_reader(returned, node_id))) return;
+    if (!recall_place_find(engine, node_id, seq, &returned->place)) {
+        const uint64_t first = recall_first_block(engine, node_id, seq, NULL);
+        if (sealed && !own) returned->failed |= spans_add(&returned->elsewhere, first, first + 1) != OK;
+        return;
+    }
+    if (!named && !was_first_reader(returned, node_id)) return;
     const bool copy = owed_is_copy(engine, returned->place.cursor);
     if (own && !sealed && copy) return;
     /* A node that was left out of a replacement or a copy may be a reader of the first block, which is gone. */
@@ -384,6 +390,8 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
         const bool back = node_id && memcmp(node->id, node_id, NODE_ID_BYTES) == 0;
         const bool lost = node->revoked || (agency == own && !back && !sibling_linked(engine, node->id));
         if ((self || lost) && !makeup_blocks(engine, node, since_ms, missed_owe, &returned) && self) whole = false;
+        if (!self && lost_copies_owe(engine, batch, node->id, &returned.elsewhere, agency->id) != OK) whole = false;
+        spans_free(&returned.elsewhere);
     }
     if (!whole || returned.failed)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
