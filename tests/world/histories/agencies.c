@@ -278,6 +278,20 @@ static bool pins_repeat(struct run *run, unsigned slot) {
     return pinned;
 }
 
+/* Are the other agencies' running nodes all added or restored ones? */
+static bool all_replaced(const struct run *run, unsigned agency) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (HAS(mesh_running(run) & FIRST_SLOTS & ~slots_of(agency), slot) && !run->places[slot].restored) return false;
+    return true;
+}
+
+/* If the backup knows none of the nodes that run, its operator asks the partners for their cards. */
+static void cards_renew(struct run *run, unsigned slot) {
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        if (whom != agency_of(slot)) mesh_must(run, slot, "trust update %s/%c.card", run->world->dir, 'a' + whom);
+    mesh_settle(run);
+}
+
 /* The siblings pass the new card on, and are then off for longer than a restored node usually waits. It restarts meanwhile. */
 static void start_alone(struct run *run, unsigned slot) {
     const unsigned siblings = mesh_running(run) & slots_of(agency_of(slot));
@@ -324,6 +338,7 @@ bool step_restore(struct run *run, const struct step *step) {
     if (only) lists_restored(run, slot);
     for (unsigned object = 0; object < OBJECTS && only; object++) run->asked[object] |= run->ever_asked[object] & BIT(agency);
     mesh_settle(run);
+    if (only && !mesh_links(run, slot) && all_replaced(run, agency)) cards_renew(run, slot);
     for (int i = 0; !mesh_ready(run, slot); i++)
         if (i == 20) {
             run_fault(run, FAULT_STUCK, "%s shows or publishes nothing, minutes after its restore", slot_names[slot]);

@@ -13,7 +13,7 @@ struct generator {
     unsigned slots;                  /* those that have a node */
     unsigned admin;
     bool grouped;
-    unsigned turn;
+    unsigned turn, turns;
     struct {
         unsigned turn;
         struct step step;
@@ -187,19 +187,7 @@ static void add(struct generator *g) {
 static enum step_kind revocation(const struct generator *g) { return g->turn % 3 ? STEP_REVOKE_APART : STEP_REVOKE; }
 static enum step_kind loss(const struct generator *g) { return g->turn % 3 ? STEP_LOSE_APART : STEP_LOSE; }
 
-/* Often a partner's node is off from some turns before. */
-static void revoke(struct generator *g) {
-    unsigned slot = node_of(g, ONE_OF(g, 0, 0, 1));
-    if (g->turn % 2) {
-        (void)now(g, revocation(g), slot);
-        return;
-    }
-    unsigned away = node_of(g, other_than(g, BIT(agency_of(slot)))), turns = soon(g);
-    (void)now(g, STEP_STOP, away);
-    (void)later(g, turns, STEP_REVOKE_APART, slot);
-    (void)later(g, turns + soon(g) - 2, STEP_START, away);
-}
-
+static void revoke(struct generator *g) { (void)now(g, revocation(g), node_of(g, ONE_OF(g, 0, 0, 1))); }
 static void reload(struct generator *g) { (void)now(g, STEP_RELOAD, member_of(g, g->slots)); }
 
 static void restore(struct generator *g) {
@@ -274,13 +262,14 @@ static const struct theme {
 };
 #define THEMES (sizeof themes / sizeof *themes)
 
-static void group_begin(struct generator *g) {
+/* `outside`: the agencies that are no members at first. */
+static void group_begin(struct generator *g, unsigned outside) {
     unsigned how = ONE_OF(g, HOW_PLAIN, HOW_HISTORY, HOW_HISTORY, HOW_HISTORY, HOW_HIDDEN, HOW_HIDDEN_HISTORY);
     unsigned slot = first_of(slots_of(g->admin));
     g->grouped = true;
     now(g, STEP_GROUP, slot)->how = how;
     for (unsigned whom = 0; whom < AGENCIES; whom++)
-        if (whom != g->admin && chance(g, 65)) now(g, STEP_ADMIT, slot)->whom = whom;
+        if (whom != g->admin && chance(g, 65) && !HAS(outside, whom)) now(g, STEP_ADMIT, slot)->whom = whom;
     (void)now(g, STEP_SETTLE, 0);
 }
 
@@ -337,30 +326,94 @@ static void files_mix(struct generator *g) {
     }
 }
 
-void history_generate(struct history *history, uint64_t seed) {
-    struct generator generator = {.history = history, .slots = (BIT(SLOTS) - 1) & ~BIT(A3) & ~BIT(B2)}, *g = &generator;
-    uint8_t bytes[RANDOM_SEED_BYTES] = {2};
+/* One turn: a theme, perhaps a pause, and the second halves that are due. */
+static void turn_take(struct generator *g, void (*theme)(struct generator *g)) {
+    theme(g);
+    unsigned pause = below(g, 100), ms = ONE_OF(g, 15, 35, 250, 1500);
+    if (pause < 45) (void)now(g, STEP_SETTLE, 0);
+    if (pause >= 80) now(g, STEP_WAIT, 0)->number = ms;
+    g->turn++;
+    for (size_t i = 0; i < g->later_count && g->turn < g->turns; i++)
+        if (g->later[i].turn == g->turn) *now(g, STEP_WAIT, 0) = g->later[i].step;
+}
+
+static void themes_mix(struct generator *g) {
     unsigned weights[THEMES], sum = 0;
-    put_be64(bytes + 8, seed);
-    random_init_seed(&g->random, bytes);
-    history->count = 0;
-    g->admin = ONE_OF(g, 0, 0, 1);
     if (chance(g, 15)) (void)now(g, STEP_TWO_PERSONS, node_of(g, ONE_OF(g, 0, 0, 1)));
     for (size_t i = 0; i < THEMES; i++) {
         weights[i] = chance(g, themes[i].percent) ? themes[i].weight : 0;
         sum += weights[i];
-        if (weights[i] > 0 && themes[i].make == roster) group_begin(g);
+        if (weights[i] > 0 && themes[i].make == roster) group_begin(g, 0);
     }
-    for (unsigned turns = 14 + below(g, 14); g->turn < turns; g->turn++) {
+    for (g->turns = 14 + below(g, 14); g->turn < g->turns;) {
         size_t theme = 0;
-        for (size_t i = 0; i < g->later_count; i++)
-            if (g->later[i].turn == g->turn) *now(g, STEP_WAIT, 0) = g->later[i].step;
         for (unsigned dice = below(g, sum); g->made > 0 && dice >= weights[theme]; theme++) dice -= weights[theme];
-        themes[theme].make(g);
-        unsigned pause = below(g, 100), ms = ONE_OF(g, 15, 35, 250, 1500);
-        if (pause < 45) (void)now(g, STEP_SETTLE, 0);
-        if (pause >= 80) now(g, STEP_WAIT, 0)->number = ms;
+        turn_take(g, themes[theme].make);
     }
     editions_mix(g);
     files_mix(g);
+}
+
+/* --- a short history around one loss ---
+
+   In a long one, later steps mostly end the objects that a loss has left undelivered. Here agency a sends a partner that is away
+   what it lacks, loses a node, and changes a part before the partner is back. */
+
+static void acts_take(struct generator *g, unsigned count) {
+    static void (*const acts[])(struct generator * g) = {recall,  recall, recall, erase, correct, withdraw,
+                                                         version, ending, resend, share, roster,  tie};
+    while (count-- > 0) turn_take(g, acts[below(g, sizeof acts / sizeof *acts)]);
+}
+
+/* Three objects in one block, which the partner may get later as a copy. Returns the step that asks for that copy. */
+static struct step block_publish(struct generator *g, unsigned slot, unsigned partner) {
+    struct step *step = now(g, STEP_PUBLISH, slot);
+    step->objects = 7u << g->made;
+    g->made += 3;
+    address(g, step);
+    if (g->grouped && chance(g, 50)) step->to = TO_GROUP;
+    if (step->to == TO_GROUP) return (struct step){.kind = STEP_ADMIT, .slot = node_of(g, g->admin), .whom = partner};
+    if (step->to == TO_ALL) return (struct step){.kind = STEP_AGAIN_TO, .slot = slot, .whom = partner};
+    if (step->to != BIT(partner) && chance(g, 70)) step->to &= ~BIT(partner);
+    return (struct step){
+        .kind = STEP_RESEND, .slot = slot, .objects = step->objects, .to = step->to | BIT(partner), .how = HOW_NEWEST};
+}
+
+static void loss_tell(struct generator *g) {
+    const unsigned lost = node_of(g, 0), partner = other_than(g, BIT(0) | BIT(g->admin)), away = node_of(g, partner);
+    const bool restored = chance(g, 40), unpinned = chance(g, 25);
+    struct step copies[2];
+    g->turns = STEPS_MAX;
+    if (chance(g, 60)) group_begin(g, BIT(partner));
+    if (chance(g, 20)) add(g);
+    if (restored && chance(g, 50)) (void)now(g, STEP_BACKUP, lost);
+    if (unpinned) now(g, STEP_UNPIN, lost)->whom = partner;
+    const unsigned blocks = 1 + below(g, 2);
+    for (unsigned i = 0; i < blocks; i++) copies[i] = block_publish(g, chance(g, 80) ? lost : node_of(g, 0), partner);
+    (void)now(g, STEP_SETTLE, 0);
+    (void)now(g, STEP_STOP, away);
+    if (unpinned) now(g, STEP_PIN, lost)->whom = partner;
+    if (restored) (void)now(g, STEP_BACKUP, lost);
+    acts_take(g, below(g, 2));
+    for (unsigned i = 0; i < blocks; i++) *now(g, STEP_WAIT, 0) = copies[i];
+    acts_take(g, below(g, 2));
+    (void)now(g, restored ? STEP_LOSE_APART : STEP_REVOKE_APART, lost);
+    if (restored && chance(g, 70))
+        (void)now(g, ONE_OF(g, STEP_RESTORE, STEP_RESTORE, STEP_RESTORE_ALONE), lost);
+    else
+        g->slots &= ~BIT(lost);
+    acts_take(g, below(g, 3));
+    if (chance(g, 15)) now(g, STEP_DAYS, 0)->number = ONE_OF(g, 1, 31, 76);
+    (void)now(g, STEP_START, away);
+    acts_take(g, below(g, 2));
+}
+
+void history_generate(struct history *history, uint64_t seed) {
+    struct generator generator = {.history = history, .slots = (BIT(SLOTS) - 1) & ~BIT(A3) & ~BIT(B2)}, *g = &generator;
+    uint8_t bytes[RANDOM_SEED_BYTES] = {2};
+    put_be64(bytes + 8, seed);
+    random_init_seed(&g->random, bytes);
+    history->count = 0;
+    g->admin = ONE_OF(g, 0, 0, 1);
+    (seed % 8 == 7 ? loss_tell : themes_mix)(g);
 }

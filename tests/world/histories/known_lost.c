@@ -374,6 +374,9 @@ const struct known lost_histories[] = {
     {"a lost node's history expires before the new member has it",
      "group a1 history; admit a1 b; settle; backup a2; publish a2 o0 red group plain; stop d1; admit a1 d; lose-apart a2; "
      "days 76", CURED},
+    {"all partners' nodes were replaced since an only node's backup",
+     "revoke a2; backup a1; backup d1; lose d1; backup c1; restore d1; lose c1; restore c1; backup b1; lose b1; restore b1; "
+     "lose a1", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

@@ -176,7 +176,34 @@ static bool end_forgotten(const struct object *object, const struct version *ver
     return false;
 }
 
+/* The newest versions of several objects in one file, as far as they are plain, under one label, and were never taken back. */
+static bool resend_several(struct run *run, const struct step *step) {
+    const struct version *first = NULL;
+    char file[4096] = "";
+    unsigned objects = 0;
+    for (unsigned number = 0; number < OBJECTS; number++) {
+        const struct object *object = &run->model.objects[number];
+        if (!HAS(step->objects, number) || object->count == 0 || object->author != agency_of(step->slot)) continue;
+        const struct version *version = &object->versions[object->count - 1];
+        if (object->taken_back || object->shared || version->how != HOW_PLAIN || version->corrects || version->unaddressed)
+            continue;
+        if (!first) first = version;
+        if (version->label != first->label) continue;
+        file_add(run, file, sizeof file, number, object->count - 1, version);
+        objects |= BIT(number);
+    }
+    if (!first) return false;
+    run->unnoticed |= objects;
+    const enum result result = send(run, step, file, first, "");
+    for (unsigned number = 0; number < OBJECTS && result != REFUSED; number++)
+        if (HAS(objects, number))
+            model_resend(&run->model, step->slot, number, run->model.objects[number].count - 1, step->to, result == DONE);
+    if (result != REFUSED) publication_note(run, step, objects, VERSIONS_MAX, result == DONE);
+    return true;
+}
+
 bool step_resend(struct run *run, const struct step *step) {
+    if (step->objects & (step->objects - 1)) return addressable(run, step) && resend_several(run, step);
     const struct object *object = object_for(run, step, true);
     char file[1024] = "", again[64] = "";
     if (!object || object->shared || !addressable(run, step)) return false;

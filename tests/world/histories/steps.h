@@ -115,7 +115,7 @@ enum how { STEP_HOWS(X) HOW_COUNT };
 struct step {
     enum step_kind kind;
     unsigned slot, other; /* enum slot */
-    unsigned objects;     /* a set; only `publish` and `edition` take more than one */
+    unsigned objects;     /* a set; only `publish`, `resend` and `edition` take more than one */
     unsigned label, to, whom, how, number;
 };
 
