@@ -5,6 +5,7 @@
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/memory/copied.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/engine/recall/lost_recall.h"
@@ -122,7 +123,9 @@ static void said_keep(struct engine *engine, struct store_batch *batch, const ui
     receipt.round = recalled.round;
     receipt.index = (uint16_t)index;
     *(is_erased(said->state) ? &receipt.erased_ms : &receipt.withdrawn_ms) = said->time_ms;
-    const bool serves = memcmp(recalled.by, engine->node_id, NODE_ID_BYTES) == 0 || lost_recall_of(engine, recalled.by);
+    /* The node that recalled a copy may lack its originals, so every node that has them serves. */
+    const bool serves = memcmp(recalled.by, engine->node_id, NODE_ID_BYTES) == 0 || lost_recall_of(engine, recalled.by) ||
+                        copied_block(engine, block.node_id, recall_first_block(engine, block.node_id, block.seq, NULL));
     const bool unreplaced = recalled.told.count > 0 && memcmp(recalled.by, block.node_id, NODE_ID_BYTES) != 0;
     if (err == OK && direct && unreplaced && serves && said->count == 0 && said->state == RECALL_ERASED)
         lost_recall_lacked(engine, batch, block, reader);

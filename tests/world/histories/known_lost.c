@@ -377,6 +377,9 @@ const struct known lost_histories[] = {
     {"all partners' nodes were replaced since an only node's backup",
      "revoke a2; backup a1; backup d1; lose d1; backup c1; restore d1; lose c1; restore c1; backup b1; lose b1; restore b1; "
      "lose a1", CURED},
+    {"a revoked node's copy is recalled in part by a node that lacks the originals",
+     "add a3 empty; publish a2 o34 amber c plain; settle; stop b1; resend a2 o34 bc newest; revoke-apart a2; days 1; recall "
+     "a3 o4 id", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
