@@ -47,6 +47,10 @@ MUTANTS = [
      "recall"),
     ("only the first part of a file ends with it", "uint32_t count = file_object_parts(&content, whole);",
      "uint32_t count = file_object_parts(&content, whole) > 0;", r"file \w+ o(\d) \S+ \w+ parts;.* (recall|erase)-file \w+ o\1"),
+    ("a sibling keeps no direct copy", "return author != gossip->self && !author->node->revoked &&",
+     "return false && !author->node->revoked &&", r"o012 (red|amber\+strict) .* stop .*-apart "),
+    ("a lost node's copies are not sent anew", "if (!spans_has(owing->copies, run->copy)) return;", "if (run->copy) return;",
+     r"o012 .* stop .*revoke-apart .*(recall|erase|days 76)"),
 ]
 
 
