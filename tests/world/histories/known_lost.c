@@ -368,7 +368,8 @@ const struct known lost_histories[] = {
      "group a1 history; admit a1 c; settle; publish a1 o01 red group plain; settle; stop b1; admit a1 b; settle; "
      "revoke-apart a1; recall a2 o1 id", CURED},
     {"a backup has its node's claim, which waits for a partner that is off",
-     "publish b1 o0 amber a plain; backup a2; stop b1; lose-apart a2; restore a2; backup-anew a2; lose-apart a2; restore a2", CURED},
+     "publish b1 o0 amber a plain; backup a2; stop b1; lose-apart a2; restore a2; backup-anew a2; "
+     "lose-apart a2; restore a2", CURED},
     {"a revoked node's copy expires before its reader has it",
      "publish a1 o3 amber d plain; stop b1; resend a1 o3 bd newest; revoke-apart a1; days 76", CURED},
     {"a lost node's history expires before the new member has it",
