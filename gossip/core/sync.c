@@ -109,7 +109,8 @@ void sync_pump_entries(struct gossip *gossip, size_t index) {
     gossip_due(gossip, gossip->scan_due_ms);
 }
 
-/* `direct` payloads come from the author's agency. Readers also give its own nodes what these can read, while the author is away. */
+/* `direct` payloads come from the author's agency. While the author is away, its siblings also ask readers, except for
+   spares (log.h). */
 static bool gives_direct(const struct gossip *gossip, const struct link *link, const struct peer *author,
                          const struct block_body *body) {
     const struct peer *peer = peers_find(&gossip->peers, link->node_id);
