@@ -57,11 +57,12 @@ def stays_open(place):
     must(lambda: "line 8" in pipe.said(), 5, "without a node the next line waits", pipe.said)
     check_equal(pipe.durable(), 7, "and is not reported")
     a.start()
-    check(a.finds("seven.example"), "what was reported has survived the crash")
+    must(lambda: a.finds("seven.example"), 20, "what was reported has survived the crash")
     must(lambda: pipe.durable() == 8, 20, "the waiting line follows", pipe.said)
     pipe.process.stdin.write(b"half.example.co")
     pipe.process.send_signal(signal.SIGTERM)
     check_equal(pipe.process.wait(10 * PATIENCE), REFUSED, "SIGTERM ends it, and the exit code tells of the refusals")
+    must(a.writes, 20, "what came before the link has left the outbox")
     check_equal(len(a.feed()), 5, "half a line is not published")
 
 

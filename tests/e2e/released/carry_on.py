@@ -9,6 +9,7 @@ import runpy
 import sys
 
 STUCK_SECONDS = 900
+OUTBOX_SECONDS = 20
 
 sys.argv.pop(0)
 sys.path[0:1] = [os.path.dirname(os.path.abspath(sys.argv[0])), os.path.abspath("tests/e2e")]
@@ -30,7 +31,18 @@ def say(session, *words):
         session.socket.send(live.msgpack.packb(list(words)), live.zmq.NOBLOCK)
 
 
+def after_outbox(read):
+    """The old stories read at once after a crash. In their release too, an acknowledged object waits for the first link."""
+    def patient(node, *words, **options):
+        if node.place.kills and node.process is not None:
+            lib.wait_until(lambda: not node.now().get("outbox"), OUTBOX_SECONDS)
+        return read(node, *words, **options)
+    return patient
+
+
 setattr(lib, "check", check)
+lib.Node.feed = after_outbox(lib.Node.feed)
+lib.Node.finds = after_outbox(lib.Node.finds)
 with contextlib.suppress(ImportError):  # without pyzmq those stories skip
     live = importlib.import_module("live")
     live.Session.say = say
