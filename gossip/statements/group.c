@@ -165,6 +165,7 @@ static void beside(struct group *group) {
         const struct roster_member *row = &group->roster.members[i];
         uint64_t added_ms = row->since_ms > spoken[i].added_ms ? row->since_ms : spoken[i].added_ms;
         if (row->removed_ms || spoken[i].removed_ms == 0 || spoken[i].removed_ms < added_ms) continue;
+        group->contested_since_ms[group->contested_count] = spoken[i].removed_ms;
         memcpy(group->contested[group->contested_count++], row->agency_id, AGENCY_ID_BYTES);
         if (spoken[i].removed_ms > group->contested_ms) group->contested_ms = spoken[i].removed_ms;
     }
@@ -338,6 +339,13 @@ enum roster_place group_place(const struct group *group, const uint8_t agency_id
     for (size_t i = 0; i < group->contested_count; i++)
         if (memcmp(group->contested[i], agency_id, AGENCY_ID_BYTES) == 0) return ROSTER_REMOVED;
     return roster_place(&group->roster, agency_id);
+}
+
+uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    for (size_t i = 0; i < group->contested_count; i++)
+        if (memcmp(group->contested[i], agency_id, AGENCY_ID_BYTES) == 0) return group->contested_since_ms[i];
+    const struct roster_member *row = roster_member(&group->roster, agency_id);
+    return row ? row->removed_ms : 0;
 }
 
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed) {

@@ -30,6 +30,7 @@ struct group {
     uint64_t contradicted; /* the last version of which there are two good ones; 0: none */
     /* Members in force whom a version beside it removed, and nobody added again since: they count as removed. */
     uint8_t contested[LIMIT_GROUP_MEMBERS][AGENCY_ID_BYTES];
+    uint64_t contested_since_ms[LIMIT_GROUP_MEMBERS]; /* when each was removed */
     size_t contested_count;
     uint64_t contested_ms; /* the latest of those removals */
     uint64_t closed_ms;    /* a version beside the one in force closed the group, at this time: roster.closed is set; 0: none did */
@@ -57,6 +58,8 @@ bool group_before(const struct group *group, const struct roster *roster, struct
 
 /* The place that counts: who was removed by one of two versions that contradict each other counts as removed until somebody adds that agency again. */
 enum roster_place group_place(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Since when the agency counts as removed; 0: it does not. The roster's row lacks the time of a contested removal. */
+uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 /* How many admins published a version that is not in force yet; `needed` is the threshold. 0: unknown. */
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed);

@@ -49,6 +49,33 @@ static void test_removals_hold(void **state) {
     world_close(world);
 }
 
+/* A removal counts from its own time, also if its roster lost: what the member sent before stays. */
+static void test_contested_from_its_time(void **state) {
+    (void)state;
+    struct world *world = world_open(5, 4);
+    world_must(world, A, "group create op --admins b");
+    world_must(world, A, "group add op c d");
+    world_must(world, A, "subscription add tool --filter '' --tlp-max amber --exit live --from start");
+    world_run(world, 2 * SECOND);
+    world_publish(world, C, "before.example", "amber", "group:op");
+    world_run(world, 2 * SECOND);
+    apart(world, B, 5, true);
+    world_must(world, B, "group remove op c");
+    world_must(world, A, "group add op e");
+    world_run(world, 2 * SECOND);
+    world_publish(world, C, "after.example", "amber", "group:op");
+    world_run(world, 2 * SECOND);
+    assert_true(says(world, A, "feed --subscription tool --json", "after.example"));
+    apart(world, B, 5, false);
+    world_run(world, MINUTE);
+    assert_true(says(world, A, "group show op", "contested"));
+    assert_true(world_finds(world, A, "before.example") && world_finds(world, D, "before.example"));
+    assert_false(world_finds(world, A, "after.example") || world_finds(world, D, "after.example"));
+    assert_true(says(world, A, "feed --subscription tool --json", "\"reset\""));
+    assert_true(says(world, C, "status", "did not get 1 object"));
+    world_close(world);
+}
+
 /* A member that one of two concurrent changes removed returns only if an admin adds it explicitly. */
 static void test_added_again(void **state) {
     (void)state;
@@ -167,8 +194,9 @@ static void test_second_signature(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_removals_hold),       world_test(test_added_again),         world_test(test_closing_wins),
-        world_test(test_hidden_closing_wins), world_test(test_hidden_admin_leaves), world_test(test_second_signature),
+        world_test(test_removals_hold),    world_test(test_contested_from_its_time), world_test(test_added_again),
+        world_test(test_closing_wins),     world_test(test_hidden_closing_wins),     world_test(test_hidden_admin_leaves),
+        world_test(test_second_signature),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

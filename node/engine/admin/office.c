@@ -24,7 +24,7 @@
 static uint64_t members_of(const struct group_known *known) {
     uint64_t count = 0;
     for (size_t i = 0; known->group && i < known->group->roster.member_count; i++)
-        count += !known->group->roster.members[i].removed_ms;
+        count += group_place(known->group, known->group->roster.members[i].agency_id) == ROSTER_MEMBER;
     return count;
 }
 

@@ -56,7 +56,8 @@ static struct bytes refused_pack(uint8_t out[static REFUSED_BYTES], const struct
     for (size_t i = 0; known && known->group && i < known->group->roster.member_count && size < REFUSED_BYTES; i++) {
         const struct roster_member *member = &known->group->roster.members[i];
         const uint8_t *id = member->agency_id;
-        if (member->removed_ms != 0 || !engine_agency(engine, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        if (group_place(known->group, id) != ROSTER_MEMBER) continue;
+        if (!engine_agency(engine, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
         if (!exclusion_lets(bytes_of_buf(&draft->withheld), id) || ids_have_agency(bytes_of_buf(&draft->recipients), id) ||
             ids_have_agency(bytes_of_buf(&draft->away), id) ||
             ids_have_agency(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), id))

@@ -45,9 +45,8 @@ bool groups_shut_out(const struct engine *engine, struct bytes group_id, const u
                      uint64_t arrived_ms) {
     if (group_id.size != HASH_BYTES || memcmp(author_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return false;
     const struct group_known *known = groups_find(engine, group_id.data);
-    if (!known || !known->group || group_place(known->group, author_id) != ROSTER_REMOVED) return false;
-    const struct roster_member *row = roster_member(&known->group->roster, author_id);
-    return row && arrived_ms >= row->removed_ms;
+    const uint64_t removed_ms = known && known->group ? group_removed_ms(known->group, author_id) : 0;
+    return removed_ms != 0 && arrived_ms >= removed_ms;
 }
 
 /* The case that the group is linked to, unless the object has one. */

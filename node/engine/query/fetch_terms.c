@@ -34,7 +34,7 @@ static void groups_put(const struct engine *engine, struct buf *out, const struc
         for (size_t j = 0; known && known->group && j < known->group->roster.member_count; j++) {
             const struct roster_member *row = &known->group->roster.members[j];
             buf_put_raw(out, row->agency_id, AGENCY_ID_BYTES);
-            buf_put_u64(out, row->removed_ms);
+            buf_put_u64(out, group_removed_ms(known->group, row->agency_id));
         }
     }
 }

@@ -130,9 +130,9 @@ static void group_put(const struct engine *engine, struct buf *out, const struct
     struct visibility_group group = {.member = group_standing(engine, known, engine->agency_id) != ROSTER_NEVER};
     memcpy(group.id, known->id, HASH_BYTES);
     for (size_t i = 0; known->group && i < known->group->roster.member_count; i++) {
-        const struct roster_member *row = &known->group->roster.members[i];
-        group.removed += row->removed_ms != 0;
-        if (row->removed_ms > group.newest_ms) group.newest_ms = row->removed_ms;
+        const uint64_t removed_ms = group_removed_ms(known->group, known->group->roster.members[i].agency_id);
+        group.removed += removed_ms != 0;
+        if (removed_ms > group.newest_ms) group.newest_ms = removed_ms;
     }
     schema_write(out, visibility_group_schema(), &group);
 }
@@ -178,7 +178,7 @@ static bool came_since(struct engine *engine, const uint8_t *agency_id, uint64_t
 static uint32_t removed_until(const struct group_known *known, uint64_t until_ms) {
     uint32_t count = 0;
     for (size_t i = 0; known && known->group && i < known->group->roster.member_count; i++) {
-        const uint64_t removed_ms = known->group->roster.members[i].removed_ms;
+        const uint64_t removed_ms = group_removed_ms(known->group, known->group->roster.members[i].agency_id);
         count += removed_ms != 0 && removed_ms <= until_ms;
     }
     return count;
@@ -193,9 +193,10 @@ static bool group_differs(struct engine *engine, struct bytes before, struct byt
     if (removed_until(known, was.newest_ms) < was.removed) return true; /* one is back, so what it sent meanwhile is shown */
     if (!known || !known->group || (is.removed == was.removed && is.newest_ms <= was.newest_ms)) return false;
     for (size_t i = 0; i < known->group->roster.member_count; i++) {
-        const struct roster_member *row = &known->group->roster.members[i];
-        bool fresh = row->removed_ms > was.newest_ms || (row->removed_ms != 0 && is.newest_ms <= was.newest_ms);
-        if (fresh && came_since(engine, row->agency_id, row->removed_ms)) return true;
+        const uint8_t *id = known->group->roster.members[i].agency_id;
+        const uint64_t removed_ms = group_removed_ms(known->group, id);
+        bool fresh = removed_ms > was.newest_ms || (removed_ms != 0 && is.newest_ms <= was.newest_ms);
+        if (fresh && came_since(engine, id, removed_ms)) return true;
     }
     return false;
 }

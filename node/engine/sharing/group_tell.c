@@ -297,8 +297,8 @@ void group_again(struct engine *engine, struct group_known *known) {
 void group_changed(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct roster *before) {
     notice_changes(engine, known, before);
     newcomers_note(engine, known, before);
-    const struct roster_member *own = roster_member(&known->group->roster, engine->agency_id);
-    if (own && roster_place(before, engine->agency_id) == ROSTER_MEMBER) known->removed_ms = own->removed_ms;
+    if (roster_place(before, engine->agency_id) == ROSTER_MEMBER)
+        known->removed_ms = group_removed_ms(known->group, engine->agency_id);
     group_again(engine, known);
     if (group_tell(engine, batch, known, before, bytes_of(NULL, 0)) != OK || past_tell(engine, batch, known, before) != OK ||
         losers_tell(engine, batch, known, before) != OK)

@@ -149,10 +149,16 @@ static void share(struct generator *g) {
     step->whom = other_than(g, BIT(author) | BIT(agency_of(step->slot)));
 }
 
-static void roster(struct generator *g) {
+static void roster_change(struct generator *g) {
     unsigned kind = chance(g, 8) ? STEP_CLOSE : ONE_OF(g, STEP_ADMIT, STEP_ADMIT, STEP_ADMIT, STEP_REMOVE, STEP_REMOVE, STEP_LEAVE);
     unsigned whom = other_than(g, BIT(g->admin));
     now(g, (enum step_kind)kind, node_of(g, kind == STEP_LEAVE ? whom : g->admin))->whom = whom;
+}
+
+/* Two changes in a row contradict each other if two nodes of the admin make them. */
+static void roster(struct generator *g) {
+    roster_change(g);
+    if (chance(g, 25)) roster_change(g);
 }
 
 static void pins(struct generator *g) {
