@@ -70,6 +70,29 @@ static void test_recall_removes_the_spare(void **state) {
     world_close(world);
 }
 
+/* Only the author can recall its copy, but the sibling knows what is in it. The rest follows when the author is back. */
+static void test_recalled_spare_is_not_served(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 6);
+    const size_t sibling = sibling_start(world);
+    const char *file = world_file(world, "two.txt", "red.example\nrest.example\n");
+    world_must(world, A, "publish %s --tlp red --to b", file);
+    world_run(world, 5 * SECOND);
+    world_stop(world, C);
+    world_must(world, A, "publish %s --tlp red --to b,c", file);
+    world_run(world, 10 * SECOND);
+    world_crash(world, A);
+    world_must(world, sibling, "recall red.example --reason mistake");
+    world_start(world, C);
+    world_run(world, 5 * MINUTE);
+    assert_false(world_finds(world, C, "red.example"));
+    world_start(world, A);
+    world_run(world, 5 * MINUTE);
+    assert_true(world_finds(world, C, "rest.example"));
+    assert_false(world_finds(world, C, "red.example"));
+    world_close(world);
+}
+
 /* The sibling has the copy's entry from a relay, and no link to the node that could give it the payload. */
 static void test_lacking_spare_is_no_gap(void **state) {
     (void)state;
@@ -123,8 +146,11 @@ static void test_readers_from_the_log(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_copy_is_served), cmocka_unit_test(test_recall_removes_the_spare),
-                                       cmocka_unit_test(test_lacking_spare_is_no_gap), cmocka_unit_test(test_readers_from_memory),
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_copy_is_served),
+                                       cmocka_unit_test(test_recall_removes_the_spare),
+                                       cmocka_unit_test(test_recalled_spare_is_not_served),
+                                       cmocka_unit_test(test_lacking_spare_is_no_gap),
+                                       cmocka_unit_test(test_readers_from_memory),
                                        cmocka_unit_test(test_readers_from_the_log)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

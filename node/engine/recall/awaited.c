@@ -149,6 +149,15 @@ bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
     return false;
 }
 
+bool awaited_in(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    const struct awaited *awaited = awaited_of(engine);
+    for (size_t i = 0; i < awaited->count; i++) {
+        const struct awaited_item *item = &awaited->rows[i].item;
+        if (item->seq == seq && item->since_ms != UNTIL_LINKED && memcmp(item->node_id, node_id, NODE_ID_BYTES) == 0) return true;
+    }
+    return false;
+}
+
 bool awaited_unlinked(const struct engine *engine) {
     const struct awaited *awaited = awaited_of(engine);
     for (size_t i = 0; i < awaited->count; i++) {

@@ -71,7 +71,8 @@ struct copy_visitor;
 void sister_blocks_each(struct engine *engine, const struct copy_visitor *visitor);
 enum err sister_block_take(struct engine *engine, struct store_batch *batch, struct bytes value) MUST_USE;
 enum err sister_blocks_load(struct engine *engine) MUST_USE;
-/* Is this a sibling's block, and `reader` in its audience? False also if that cannot be read: the reader asks again. */
+/* Is this a sibling's block, with `reader` in its audience and no item that waits for its recall? False also if that cannot be
+   read: the reader asks again. */
 bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                   const uint8_t reader[static NODE_ID_BYTES]);
 

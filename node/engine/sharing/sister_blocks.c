@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/base/ids.h"
 #include "node/engine/memory/address.h"
+#include "node/engine/recall/awaited.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/common_records.h"
 #include "node/engine/policy/groups.h"
@@ -88,6 +89,7 @@ bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
                   const uint8_t reader[static NODE_ID_BYTES]) {
     if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || !agency_node_find(gossip_agency(engine->gossip, 0), node_id))
         return false;
+    if (awaited_in(engine, node_id, seq)) return false;
     return sent_to_node(&address_of(engine, node_id, seq)->readers, reader) || was_told(engine, node_id, seq, reader);
 }
 
