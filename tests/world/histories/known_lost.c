@@ -381,6 +381,9 @@ const struct known lost_histories[] = {
     {"a revoked node's copy is recalled in part by a node that lacks the originals",
      "add a3 empty; publish a2 o34 amber c plain; settle; stop b1; resend a2 o34 bc newest; revoke-apart a2; days 1; recall "
      "a3 o4 id", CURED},
+    {"a member that is added again gets what remains of a lost node's history copy",
+     "group a1 history; admit a1 c; publish a1 o02 red group plain; stop b1; admit a1 b; revoke-apart a1; remove a2 b; "
+     "publish a2 o0 red group plain; start b1; settle; admit a2 b", OPEN},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
