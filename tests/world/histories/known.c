@@ -549,7 +549,8 @@ const struct known known_histories[] = {
      "group a1 history; admit a1 c; settle; publish c1 o3 green all plain; settle; stop c1; close a1; start c1; "
      "publish c1 o3 amber group value; publish c1 o3 green abd tied", CURED},
     {"followers lose an object whose author is removed while a sibling closes the group",
-     "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; poll; remove a1 b; close a2", CURED},
+     "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; poll; "
+     "remove a1 b; close a2", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
