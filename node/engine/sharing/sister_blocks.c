@@ -89,7 +89,8 @@ bool sister_reads(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
                   const uint8_t reader[static NODE_ID_BYTES]) {
     if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 || !agency_node_find(gossip_agency(engine->gossip, 0), node_id))
         return false;
-    if (awaited_in(engine, node_id, seq)) return false;
+    /* A restored node does not know at first what has ended since its backup. */
+    if (engine->replaying || engine->unbriefed || awaited_in(engine, node_id, seq)) return false;
     return sent_to_node(&address_of(engine, node_id, seq)->readers, reader) || was_told(engine, node_id, seq, reader);
 }
 
