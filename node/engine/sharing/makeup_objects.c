@@ -195,10 +195,12 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
                           const struct page_head *head, struct bytes withheld, struct span run) {
     const struct group_known *known = groups_find(engine, group_id);
     const uint64_t first = recall_first_block(engine, head->node_id, head->seq, NULL);
-    for (size_t i = 1; known && known->group && i < gossip_agency_count(engine->gossip); i++) {
-        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        const struct roster_member *member = roster_member(&known->group->roster, id);
-        if (!member || !is_member(engine, known, id) || !can_be_served(engine, known, id)) continue;
+    for (size_t i = 0; known && known->group && i < known->group->roster.member_count; i++) {
+        const struct roster_member *member = &known->group->roster.members[i];
+        const uint8_t *id = member->agency_id;
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0 || !is_member(engine, known, id)) continue;
+        /* The queue waits for a member that is not pinned. */
+        if (engine_agency(engine, id) && !can_be_served(engine, known, id)) continue;
         if (!exclusion_lets(withheld, id) || address_refused(&address_of(engine, head->node_id, first)->address, member)) continue;
         const struct addressed *block = address_of(engine, head->node_id, head->seq);
         if (block->has_readers && !sent_to_agency(engine, &block->readers, id))
