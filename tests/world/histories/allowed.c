@@ -227,6 +227,8 @@ const struct known allowed_histories[] = {
      "revoke a1; lose a2", CURED},
     {"`only-node`: a list's value is lost with the block from which another one was recalled in a revoked node's name",
      "backup a2; edition a1 o15 bcd first; edition a1 o5 d first; revoke a1; lose a2; restore a2; edition a2 o1 bd first", CURED},
+    {"a restored only node does not list an unpinned reader of what it published since the backup",
+     "backup b1; publish b1 o3 green all plain; lose b1; restore-alone b1; unpin b1 a; recall b1 o3 id; settle", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

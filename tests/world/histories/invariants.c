@@ -194,8 +194,8 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
     const unsigned new_listed = new_nodes_listed(run);
     if (at_rest && new_listed) run_fault(run, FAULT_NEVER, "%s o%u: a node stays new", slot_names[slot], number);
     for (unsigned reader = 0; reader < SLOTS; reader++) {
-        if (unpinned_listed && model_belief(&run->model, slot, TOPIC_PIN(object->author, agency_of(reader))) != SURELY_ON) continue;
-        if (HAS(new_listed, reader)) continue;
+        const bool pinned = model_belief(&run->model, slot, TOPIC_PIN(object->author, agency_of(reader))) == SURELY_ON;
+        if ((unpinned_listed && !pinned) || HAS(new_listed, reader)) continue;
         const struct place *place = &run->places[reader];
         if (!HAS(run->model.living & ~slots_of(object->author), reader) || !place->shown.versions[number]) continue;
         bool known = HAS(mesh_running(run), reader) ? check_node(run, reader) : place->looked == mesh_node(run, reader)->writes;
@@ -203,6 +203,10 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
         const struct version *version = &object->versions[newest_in(&place->shown, number)];
         /* A reader that is off drops an expired version when it starts, and gets no recall for it. */
         if (!HAS(mesh_running(run), reader) && version->until_ms && version->until_ms <= world_now_ms(run->world)) continue;
+        if (version->after_backup && !pinned) { /* who got it was lost with the node */
+            run->outcome->exempt[EXEMPT_ONLY_NODE]++;
+            continue;
+        }
         const struct claim *claim = &version->claims[agency_of(reader)];
         const bool admin_unpinned =
             unpinned_listed && model_belief(&run->model, slot, TOPIC_PIN(object->author, run->model.group.admin)) != SURELY_ON;
