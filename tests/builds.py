@@ -28,9 +28,6 @@ ONLY_PLAIN = {
     "e2e/test_refusals", "e2e/test_roots", "e2e/test_slow_line", "e2e/test_subscribers", "e2e/test_taxii_clients",
     "e2e/console/test_agency_pages",
     "sim/scale", "world/test_clocks", "world/test_histories", "world/test_sisters",
-    # Each takes half a minute to two minutes under the sanitizers, and CI has an hour.
-    "world/test_blocklists", "world/test_common", "world/test_comparison", "world/test_grants", "world/test_memory",
-    "world/test_publications", "world/test_requests", "world/test_verdicts",
     # Real engines, which take long to start. unit/node/sink/ runs the sink's own logic under the sanitizers.
     "e2e/clusters/test_jetstream", "e2e/clusters/test_opensearch", "e2e/tools/test_run",
     # Thousands of rounds over code that world tests run under the sanitizers.
