@@ -36,6 +36,7 @@ LEFT_OUT = re.compile(r"^(?!ok ).*\b(skipped|not installed|not here)\b", re.MULT
 SKIP_FAULTS = {"test_histories"}
 KEPT = ("passed", "failed", "skipped", "used", "whole")
 PRINTING = threading.Lock()
+SHOWN = 120  # lines of a failed test's output
 
 # Stories that take longest by the clock, and world and unit tests that compute longest.
 LONG = {"test_old_stories", "test_histories",
@@ -282,6 +283,12 @@ def run_all(tests, jobs):
         thread.join()
 
 
+def failures(test):
+    """The numbers of the output's lines that tell of a failed check."""
+    results = ((at, RESULT.match(line)) for at, line in enumerate(test.output.splitlines()))
+    return [at for at, result in results if result and result.group(1) != "ok" and not SKIP.search(result.group(2))]
+
+
 def report(test):
     with PRINTING:
         print("%-7s %-56s %4d passed%s%s  %.1f s, computed %.1f s" % (
@@ -289,10 +296,13 @@ def report(test):
             ", %d failed" % test.failed if test.failed else "", ", %d skipped" % test.skipped if test.skipped else "", test.took, test.used))
         if test.failed:
             lines = test.output.splitlines()
-            for line in lines[-120:]:
+            # From just before the first failed check; the end, if it broke off without one.
+            failed = failures(test)
+            start = max(0, failed[0] - 3 if failed else len(lines) - SHOWN)
+            for line in lines[start:start + SHOWN]:
                 print("    " + line)
-            if len(lines) > 120:
-                print("    (the last 120 of %d lines; all of them: %s)" % (len(lines), os.path.relpath(test.log, ROOT)))
+            if len(lines) > SHOWN:
+                print("    (from line %d of %d; all of them: %s)" % (start + 1, len(lines), os.path.relpath(test.log, ROOT)))
             if test.trouble:
                 print("    " + test.name + ": " + test.trouble)
         sys.stdout.flush()
@@ -331,6 +341,9 @@ def main():
     for test in tests:
         if test.failed:
             print("FAILED: %s" % test)
+            lines = test.output.splitlines()
+            for at in failures(test)[:5]:
+                print("    " + lines[at])
     used = sum(test.used for test in tests)
     print("processor time %.0f s: on %d processors no less than %.0f s" % (used, options.jobs, used / max(1, options.jobs)))
     print("%d passed, %d failed%s" % (passed, failed, ", %d skipped" % skipped if skipped else ""))
