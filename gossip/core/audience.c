@@ -72,3 +72,9 @@ bool audience_covered(const struct audience *audience, struct bytes node_ids) {
     }
     return true;
 }
+
+bool audience_withdrawn(const struct audience *audience, const struct gossip *gossip) {
+    for (size_t i = 0; i < audience->count; i++)
+        if (gossip_node_withdrawn(gossip, audience->readers[i].node_id)) return true;
+    return false;
+}

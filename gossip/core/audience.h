@@ -27,5 +27,7 @@ void audience_seal(struct audience *audience);
 
 /* Is every reader of the audience among these node ids (one after the other)? */
 bool audience_covered(const struct audience *audience, struct bytes node_ids);
+/* Has one of its nodes been revoked since it was added, or is that node's agency frozen or no longer pinned? */
+bool audience_withdrawn(const struct audience *audience, const struct gossip *gossip);
 
 #endif

@@ -167,6 +167,8 @@ bool gossip_node_confirmed(const struct gossip *gossip, const uint8_t node_id[st
 void gossip_confirmed_only(struct gossip *gossip, bool only);
 /* Is nothing sealed to it before that (confirmed_only)? */
 bool gossip_node_waits(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Is the node revoked, or its agency frozen or not pinned? */
+bool gossip_node_withdrawn(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
 /* May a node have all that this author wrote, because it belongs to the same agency? Only where that one's root keys certified it, as a charter says,
    and no operator has yet to confirm it. PROTOCOL.md 5.16 */
 bool gossip_gives_back(const struct gossip *gossip, const uint8_t author[static NODE_ID_BYTES],

@@ -167,6 +167,11 @@ bool gossip_node_waits(const struct gossip *gossip, const uint8_t node_id[static
     return gossip->confirmed_only && !gossip_node_confirmed(gossip, node_id);
 }
 
+bool gossip_node_withdrawn(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct peer *peer = peers_find(&gossip->peers, node_id);
+    return !peer || peer->node->revoked || gossip_agency_split(gossip, peer->member);
+}
+
 bool gossip_speaks_for(const struct gossip *gossip, const uint8_t lost[static NODE_ID_BYTES],
                        const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     const struct peer *writer = peers_find(&gossip->peers, lost), *speaker = peers_find(&gossip->peers, node_id);

@@ -18,6 +18,7 @@
 #include "node/engine/server.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/sharing/makeup.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -68,12 +69,14 @@ static void serve(struct engine *engine, struct channel *channel, frame_function
 
 static void on_store(struct engine *engine) {
     uint64_t ticket;
-    enum entry_type type;
+    struct own_entry own;
     enum err err = OK;
     while (!engine->stopping && (err = store_completed(engine->store, &ticket)) == OK) {
         struct event event = {.kind = EVENT_STORED, .stored = {.ticket = ticket}};
         engine_must_step(engine, &event);
-        if (publisher_stored(engine, ticket, &type) && type == ENTRY_PREKEY) upkeep_prekey_stored(engine);
+        const bool is_own = publisher_stored(engine, ticket, &own);
+        if (is_own && own.type == ENTRY_PREKEY) upkeep_prekey_stored(engine);
+        if (is_own && own.type == ENTRY_BLOCK) makeup_block_stored(engine, own.seq, own.returns);
         modules_stored(engine, ticket);
         follow_ups(engine);
     }

@@ -183,6 +183,8 @@ static const char *outdated(const struct engine *engine, const struct publicatio
     if (!publication->open) return NULL;
     const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     if (publication->recipients_changes != engine->recipients_changes) return engine->recipients_changed;
+    if (audience_withdrawn(&publication->audience, engine->gossip) && !publisher_barred(engine))
+        return "a recipient's node was revoked, or its agency frozen, while publishing: publish the rest again";
     return group && group->changes != publication->group_changes
                ? "the group's roster changed while publishing: publish the rest again"
                : NULL;

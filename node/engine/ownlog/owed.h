@@ -108,6 +108,7 @@ struct owed_sending {
     char refused_why[POLICY_REASON_BYTES];
     struct spans barred; /* the cursors of the current batch that the policy has refused */
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
+    uint64_t returns;    /* publisher->returns when those were chosen */
     struct publication publication;
 };
 

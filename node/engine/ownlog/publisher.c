@@ -268,6 +268,7 @@ static enum err block_draft(struct engine *engine, struct publication *publicati
             buf_put(&draft->away, bytes_of_buf(&publication->away));
             draft->exception = publication->exception;
             draft->list = publication->list;
+            draft->returns = publication->returns;
             memcpy(draft->group_id, publication->group_id, HASH_BYTES);
             draft->for_siblings = publication->for_siblings;
             draft->named = publication->named, draft->everybody = publication->everybody, draft->copy = publication->copy;
@@ -567,13 +568,13 @@ static void audience_tell(struct engine *engine, const struct draft *draft) {
     if (engine_step(engine, &event) != OK) engine_fail(engine, "out of memory for an audience");
 }
 
-bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type) {
+bool publisher_stored(struct engine *engine, uint64_t ticket, struct own_entry *out) {
     struct publisher *publisher = publisher_of(engine);
     if (ticket == 0 || publisher->count == 0) return false;
     struct draft *draft = draft_at(publisher, 0);
     if (!draft->given || draft->ticket != ticket) return false;
     if (draft->type == ENTRY_EPOCH) audience_tell(engine, draft);
-    *type = draft->type;
+    *out = (struct own_entry){draft->type, draft->seq, draft->returns};
     publisher->durable = draft->seq;
     publisher_block_give(engine, draft->block);
     draft->block = NULL;

@@ -58,6 +58,7 @@ struct draft {
     bool named, everybody, copy, for_siblings;
     bool exception;      /* as in struct publication */
     struct list_id list; /* likewise */
+    uint64_t returns;    /* likewise */
     bool given;          /* the entry has been passed to the gossip core */
     bool waits;          /* the entry is signed, and waits to be passed to the gossip core */
     bool joined;         /* this new entry of the node's own log must be stored atomically with the entry that follows it */
@@ -161,6 +162,7 @@ struct publication {
     struct list_id list;   /* to which its objects belong */
     uint64_t valid_for_ms; /* the client has given its indicators an end so far ahead; 0: it has not */
     struct audience audience;
+    uint64_t returns;        /* publisher->returns when the audience was chosen */
     unsigned needs;          /* the kinds of keys (ML-KEM, pre-shared) that must protect the publication's blocks */
     struct sender user;      /* the user who publishes; unset if the node itself publishes items again that were approved before */
     struct rank rank;        /* of the current item, if that was published before */
@@ -207,6 +209,7 @@ struct publisher {
     uint8_t head_id[HASH_BYTES];
     uint64_t shared_seq; /* sequence number of the last drafted entry with ML-KEM ciphertexts (KEM_TEXTS) */
     uint64_t durable;    /* sequence number of this node's last entry that is synced to disk */
+    uint64_t returns;    /* how often since the start a node has become one that can be sealed to (sharing/makeup.h) */
     uint64_t joined_tickets[PUBLISHER_DRAFTS_MAX];
     /* number of drafted log entries that were passed to the gossip core and are about to be stored atomically, in one batch */
     size_t joined_count;
@@ -276,8 +279,12 @@ void publisher_key_restarted(struct engine *engine);
 struct draft *publisher_store_payload(struct engine *engine, const struct action *action, struct page_head *head);
 const struct draft *publisher_store_entries(struct engine *engine, const struct action *action, struct store_batch **batch);
 /* Call when the store commit `ticket` is on disk, after telling the gossip core. If the commit stored an entry of this node's log,
-   releases the entry's draft, sets `type` to the entry's type, and returns true. */
-bool publisher_stored(struct engine *engine, uint64_t ticket, enum entry_type *type);
+   releases the entry's draft, describes the entry in `out`, and returns true. */
+struct own_entry {
+    enum entry_type type;
+    uint64_t seq, returns; /* as in struct draft */
+};
+bool publisher_stored(struct engine *engine, uint64_t ticket, struct own_entry *out);
 /* May this node append entries to its own log now? If not, *why gets the reason. */
 bool publisher_open(const struct engine *engine, const char **why);
 /* The same for entries without content. A restored node writes those while it catches up, which may depend on them. */

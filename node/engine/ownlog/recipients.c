@@ -103,6 +103,7 @@ void recipients_close(struct engine *engine, struct publication *publication) {
     slots_apart(engine, &publication->audience, &publication->away);
     if (publication->away.failed) engine_fail(engine, "out of memory for a publication");
     audience_seal(&publication->audience);
+    publication->returns = publisher_of(engine)->returns;
 }
 
 /* --- expressions --- */

@@ -314,6 +314,7 @@ static bool record_put(struct engine *engine) {
         buf_put(&waiting->readers, record.head.readers);
         waiting->carriage = record.head.carriage;
         waiting->publication.needs = record.head.needs;
+        waiting->publication.returns = publisher_of(engine)->returns;
         waiting->open = true;
     } else if (record.head.carriage != waiting->carriage || record.head.needs != waiting->publication.needs ||
                !bytes_equal(record.head.readers, bytes_of_buf(&waiting->readers))) {

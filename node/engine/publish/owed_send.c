@@ -42,6 +42,7 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
     audience_free(&sending->all);
     free(sending->lacks);
     sending->lacks = NULL;
+    sending->returns = publisher_of(engine)->returns;
     if (sealing_awaits_key(engine, sending->agency_id)) return false;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, sending->agency_id, AGENCY_ID_BYTES) != 0) continue;
@@ -254,6 +255,7 @@ static enum err readers_choose(struct engine *engine) {
     audience_seal(&chosen);
     audience_free(&sending->publication.audience);
     sending->publication.audience = chosen;
+    sending->publication.returns = sending->returns;
     return OK;
 }
 

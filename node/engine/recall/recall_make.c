@@ -408,6 +408,7 @@ static enum err entries_draft(struct making *making) {
     struct builder *builder = &publication.builders[making->body.carriage];
     publication.list = list_of_block(engine, engine->node_id, making->place.holder);
     audience_again(making, &publication.audience);
+    publication.returns = publisher_of(engine)->returns;
     exclusion_of(engine->store, making->place.holder, &publication.withheld);
     builder->block = replacement_make(making, &rest, &err);
     ledger_basis_add(&making->cause, NULL, "recall");

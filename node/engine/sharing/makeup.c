@@ -16,6 +16,7 @@
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/announced.h"
 
+#include <stdlib.h>
 #include <string.h>
 
 #define LOOK_MS      5000
@@ -32,6 +33,7 @@ enum err makeup_load(struct engine *engine) {
 
 void makeup_free(struct engine *engine) {
     records_free(&makeup_of(engine)->readers);
+    free(makeup_of(engine)->returns);
     spans_free(&makeup_of(engine)->unreviewed);
     spans_free(&makeup_of(engine)->undecided);
 }
@@ -111,7 +113,7 @@ static void lapsed_compare(struct engine *engine, struct store_batch *batch, con
         uint64_t since_ms = get_be64(row + NODE_ID_BYTES);
         if (sent_heir_since(engine, row, &since_ms) != OK) /* it may have left while it recovered */
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
-        makeup_returned(engine, batch, agency, row, since_ms);
+        makeup_reachable(engine, batch, agency, row, since_ms);
     }
 }
 
@@ -160,7 +162,7 @@ static enum err reader_compare(struct engine *engine, struct store_batch *batch,
     for (size_t i = before.nodes; before.nodes > 0 && i < now.nodes; i++) {
         const struct agency_node *node = &agency->nodes[i];
         if (!node->revoked && gossip_prekey(engine->gossip, node->id))
-            makeup_returned(engine, batch, agency, node->id, unknown_since(engine, node));
+            makeup_reachable(engine, batch, agency, node->id, unknown_since(engine, node));
     }
     if (now.terms == 0) now.unpinned_ms = before.unpinned_ms;
     return records_keep(readers, batch, at, makeup_reader_schema(), &now, &(struct records_cause){.agency_id = agency->id});

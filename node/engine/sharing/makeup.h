@@ -30,7 +30,17 @@ struct makeup_reader {
 };
 SCHEMA_FOR(makeup_reader);
 
+/* A node that has become one that can be sealed to. Publications that had chosen their readers by then still leave it out. They
+   end with the process, so this is in memory only. */
+struct makeup_return {
+    uint8_t agency_id[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES];
+    uint64_t since_ms;
+    uint64_t number; /* publisher->returns, with this one */
+};
+
 struct makeup {
+    struct makeup_return *returns; /* the last of each node */
+    size_t return_count, return_capacity;
     struct records readers;
     uint64_t changes; /* the engine's counters of changed facts and recipients at the last comparison, added up */
     uint64_t terms;   /* a hash of all readers' terms at the last complete comparison */
@@ -81,6 +91,11 @@ bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64
    what it can no longer fetch, recalls in a lost node's place among it. A null `node_id`: the latter alone, for all its nodes. */
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
                      uint64_t since_ms);
+/* Like makeup_returned, for a node that could not be sealed to until now. It also gets what publications that are under way go on
+   to write: call makeup_block_stored when an own block is on disk, with the `returns` of its publication. */
+void makeup_reachable(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
+void makeup_block_stored(struct engine *engine, uint64_t seq, uint64_t returns);
 /* After a recall in an own block: queues its remaining objects for each reader whose nodes differ in the replacement. */
 void makeup_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Queues what a reader that was unpinned at `unpinned_ms` can no longer fetch. */

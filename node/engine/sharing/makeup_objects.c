@@ -305,24 +305,29 @@ static bool is_replaced(struct engine *engine, const uint8_t *node_id, uint64_t 
     return recall_row_get(engine, node_id, seq, &row) == OK && row.recall.replacement != 0;
 }
 
-bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context) {
-    struct gossip_log_view log;
+/* Visits the blocks from `last` down to `first`, as makeup_blocks does. False: an entry cannot be read. */
+static bool blocks_visit(struct engine *engine, const uint8_t *node_id, uint64_t first, uint64_t last, uint64_t since_ms,
+                         makeup_visit *visit, void *context) {
     struct block_body body;
     struct entry entry;
     struct buf bytes = {0};
     bool verified, read = true;
-    if (!gossip_log_find(engine->gossip, node->id, &log)) return false;
-    const uint64_t last = node->revoked ? node->revoked_seq : log.head_durable;
-    for (uint64_t seq = MIN(last, log.head_durable); seq > 0 && !engine->stopping; seq--) {
+    for (uint64_t seq = last; seq >= first && !engine->stopping; seq--) {
         buf_clear(&bytes);
-        read =
-            store_entry(engine->store, node->id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
+        read = store_entry(engine->store, node_id, seq, &bytes, &verified) == OK && entry_parse(&entry, bytes_of_buf(&bytes)) == OK;
         if (!read || entry.time_ms < since_ms) break;
         if (entry.type != ENTRY_BLOCK || block_body_read(&body, entry.body) != OK || block_has_texts(&body, seq)) continue;
-        if (!is_replaced(engine, node->id, seq)) visit(context, &entry, &body);
+        if (!is_replaced(engine, node_id, seq)) visit(context, &entry, &body);
     }
     buf_free(&bytes);
-    return read && last <= log.head_durable;
+    return read;
+}
+
+bool makeup_blocks(struct engine *engine, const struct agency_node *node, uint64_t since_ms, makeup_visit *visit, void *context) {
+    struct gossip_log_view log;
+    if (!gossip_log_find(engine->gossip, node->id, &log)) return false;
+    const uint64_t last = node->revoked ? node->revoked_seq : log.head_durable;
+    return blocks_visit(engine, node->id, 1, MIN(last, log.head_durable), since_ms, visit, context) && last <= log.head_durable;
 }
 
 struct returned {
@@ -378,6 +383,11 @@ static void missed_owe(void *context, const struct entry *entry, const struct bl
     returned->failed |= err != OK && err != ERR_DENIED;
 }
 
+static void partly_tell(struct engine *engine, const uint8_t *agency_id) {
+    engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
+                 engine_agency_name(engine, agency_id));
+}
+
 void makeup_returned(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *node_id,
                      uint64_t since_ms) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
@@ -395,9 +405,44 @@ void makeup_returned(struct engine *engine, struct store_batch *batch, const str
         if (!self && lost_copies_owe(engine, batch, node->id, &returned.elsewhere, agency->id) != OK) whole = false;
         spans_free(&returned.elsewhere);
     }
-    if (!whole || returned.failed)
-        engine_event(engine, LOG_STORE_DAMAGED, NULL, "a node of %s is back, and gets only part of what it has missed",
-                     engine_agency_name(engine, agency->id));
+    if (!whole || returned.failed) partly_tell(engine, agency->id);
+}
+
+void makeup_reachable(struct engine *engine, struct store_batch *batch, const struct agency *agency,
+                      const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+    struct makeup *makeup = makeup_of(engine);
+    size_t at = 0;
+    if (memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+    makeup_returned(engine, batch, agency, node_id, since_ms);
+    while (at < makeup->return_count && memcmp(makeup->returns[at].node_id, node_id, NODE_ID_BYTES) != 0) at++;
+    struct makeup_return *grown = array_room(makeup->returns, at, &makeup->return_capacity, sizeof *grown);
+    if (!grown) {
+        engine_fail(engine, "out of memory for the nodes that are back");
+        return;
+    }
+    makeup->returns = grown;
+    makeup->return_count += at == makeup->return_count;
+    grown[at] = (struct makeup_return){.since_ms = since_ms, .number = ++publisher_of(engine)->returns};
+    memcpy(grown[at].agency_id, agency->id, AGENCY_ID_BYTES);
+    memcpy(grown[at].node_id, node_id, NODE_ID_BYTES);
+}
+
+void makeup_block_stored(struct engine *engine, uint64_t seq, uint64_t returns) {
+    const struct makeup *makeup = makeup_of(engine);
+    if (returns == publisher_of(engine)->returns) return;
+    struct store_batch *batch = store_batch_new(engine->store);
+    for (const struct makeup_return *back = makeup->returns; back < makeup->returns + makeup->return_count; back++) {
+        struct returned returned = {
+            .engine = engine, .batch = batch, .agency_id = back->agency_id, .node_id = back->node_id, .since_ms = back->since_ms};
+        if (back->number <= returns || !recipients_reach_node(engine, back->agency_id, back->node_id)) continue;
+        if (!batch || !blocks_visit(engine, engine->node_id, seq, seq, back->since_ms, missed_owe, &returned) || returned.failed)
+            partly_tell(engine, back->agency_id);
+        spans_free(&returned.elsewhere);
+    }
+    if (batch && store_batch_bytes(batch) > 0)
+        store_commit(engine->store, batch, 0);
+    else if (batch)
+        store_batch_free(batch);
 }
 
 enum err makeup_repinned(struct engine *engine, struct store_batch *batch, const struct agency *agency, uint64_t unpinned_ms) {
