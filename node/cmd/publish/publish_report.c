@@ -205,8 +205,8 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         buf_put_format(&out, " NOT confirmed to be on disk: publish again, %s.\n",
                        work->task->whole ? "unless `comity feed --type file` lists it" : "which creates no duplicates");
     if (!work->complete && !part)
-        buf_put_format(&out, "%s was not read to its end: correct it and publish again, which creates no duplicates.\n",
-                       work->path);
+        buf_put_format(&out, "%s was not read to its end%s.\n", work->path,
+                       committed ? ": correct it and publish again, which creates no duplicates" : "");
     command_print_buf(&out);
     buf_free(&out);
 }
