@@ -538,6 +538,26 @@ static void test_a_copy_is_two_steps_behind(void **state) {
     world_close(world);
 }
 
+static uint64_t log_end(struct world *world, size_t node) { return publisher_of(at(world, node))->durable; }
+
+/* With so long a reason most of the ends do not fit into the news, and are fetched. */
+static void test_many_fetched_ends_rewrite_a_block_once(void **state) {
+    (void)state;
+    static char values[4000 * 16];
+    struct world *world = world_open(2, 41);
+    const size_t second = joined(world);
+    for (size_t i = 0, size = 0; i < 4000; i++) size += (size_t)snprintf(values + size, sizeof values - size, "v%zu.example\n", i);
+    world_must(world, A, "publish %s --format list --tlp amber --to b", world_file(world, "values.txt", values));
+    world_run(world, MINUTE);
+    const uint64_t before = log_end(world, A);
+    world->nodes[A].slow_ms = 100;
+    world_must(world, second, "publication recall v1.example --reason %01000d", 0);
+    world_run(world, MINUTE);
+    assert_string_equal(world_must(world, B, "feed"), "");
+    assert_in_range(log_end(world, A) - before, 1, 20);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_table),
@@ -560,6 +580,7 @@ int main(void) {
         world_test(test_changed_while_stopped),
         world_test(test_noted_but_not_told),
         world_test(test_a_copy_is_two_steps_behind),
+        world_test(test_many_fetched_ends_rewrite_a_block_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

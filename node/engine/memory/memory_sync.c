@@ -16,6 +16,7 @@
 #define QUEUED_MAX   256   /* messages for one node; it fetches the facts that do not fit */
 #define FEW_FACTS    32    /* a shelf with no more is sent whole, which costs less than comparing its buckets */
 #define REST_MS      500   /* facts that are under way may explain a difference for this long */
+#define PART_MS      2000  /* a fetch whose next part takes longer has stalled */
 #define PAUSE_MS     10000 /* a message without an answer is repeated */
 #define PAUSE_MS_MAX 3600000
 #define EXPIRY_MS    600000  /* of a queued message, so that no hint waits on disk for long */
@@ -63,6 +64,15 @@ size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[
         count++;
     }
     return count;
+}
+
+uint64_t memory_next_part_ms(const struct engine *engine) {
+    uint64_t due_ms = 0;
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        const struct memory_sibling *sibling = &memory_sync_of(engine)->siblings[i];
+        if (sibling->fetching != 0) due_ms = MAX(due_ms, sibling->moved_ms + PART_MS);
+    }
+    return due_ms > engine_monotonic_ms(engine) ? due_ms : 0;
 }
 
 static bool is_over_limit(const struct engine *engine, const struct memory_sibling *sibling) {

@@ -32,6 +32,8 @@ enum memory_lag {
 };
 /* Counts the unrevoked siblings that lag in one of these ways, and writes their ids unless `nodes` is null. */
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]);
+/* While a fetch of several parts is coming further: the monotonic time by which its next part is expected. Otherwise 0. */
+uint64_t memory_next_part_ms(const struct engine *engine);
 /* For a restored node: is a sibling that can be reached still unheard? */
 bool memory_awaited(const struct engine *engine);
 /* May a revoked node's objects have been recalled unknown to this node? Such recalls travel in payloads. So that is possible if

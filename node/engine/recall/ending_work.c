@@ -3,6 +3,7 @@
 #include "node/engine/recall/ending.h"
 
 #include "gossip/records/features.h"
+#include "node/engine/memory/memory_sync.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/prove.h"
@@ -308,6 +309,12 @@ static void own_end(struct engine *engine) {
 static void search_go_on(struct engine *engine) {
     struct ending *ending = ending_of(engine);
     struct object_view view;
+    /* A fetch brings ends in small parts, and in no order. A search after each part would rewrite every block each time. */
+    const uint64_t part_ms = ending->search_at == 0 ? memory_next_part_ms(engine) : 0;
+    if (part_ms != 0) {
+        engine_wake_at(engine, part_ms);
+        return;
+    }
     if (ending->search_at == 0) {
         engine_settle(engine); /* what arrives from now on is compared on arrival */
         ending->search_again_ms = 0;
