@@ -149,13 +149,38 @@ bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
     return false;
 }
 
-bool awaited_in(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+/* Is one of these items of the block awaited? Null: any. */
+static bool has_row(const struct engine *engine, const uint8_t *node_id, uint64_t seq, const struct recall *items) {
     const struct awaited *awaited = awaited_of(engine);
     for (size_t i = 0; i < awaited->count; i++) {
         const struct awaited_item *item = &awaited->rows[i].item;
-        if (item->seq == seq && item->since_ms != UNTIL_LINKED && memcmp(item->node_id, node_id, NODE_ID_BYTES) == 0) return true;
+        if (item->seq != seq || item->since_ms == UNTIL_LINKED || memcmp(item->node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        if (!items || recall_marked(items, item->index)) return true;
     }
     return false;
+}
+
+struct copy_check {
+    struct engine *engine;
+    uint64_t copy;
+    bool ended;
+};
+
+static void originals_check(void *context, const struct copied_run *run) {
+    struct copy_check *check = context;
+    if (run->copy != check->copy || check->ended) return;
+    const struct recall first = lost_originals(run);
+    struct recall today = first;
+    (void)withdraw_today(check->engine, run->node_id, &today);
+    check->ended = recall_count(&today) < recall_count(&first) || has_row(check->engine, run->node_id, first.block, &first) ||
+                   has_row(check->engine, run->node_id, today.block, &today);
+}
+
+bool awaited_in(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
+    struct copy_check check = {.engine = engine, .copy = seq};
+    if (has_row(engine, node_id, seq, NULL)) return true;
+    /* A copy has no row if its original ended here before the copy was known, or by its own node's RECALL entry. */
+    return copied_block(engine, node_id, seq) && (copied_by(engine, node_id, originals_check, &check) != OK || check.ended);
 }
 
 bool awaited_unlinked(const struct engine *engine) {

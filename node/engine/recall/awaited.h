@@ -43,8 +43,8 @@ void awaited_leaving(struct engine *engine, struct store_batch *batch, const str
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Has that node, which may be this one, yet to recall an item that has ended here? */
 bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Has the sibling yet to recall an item of this block? */
-bool awaited_in(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
+/* Has the sibling yet to recall an item of this block, such as the copy of an ended one? True also if that cannot be read. */
+bool awaited_in(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 /* Does a recall wait for a node that has no link to this one? */
 bool awaited_unlinked(const struct engine *engine);
 void awaited_work(struct engine *engine);

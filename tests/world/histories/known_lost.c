@@ -389,7 +389,7 @@ const struct known lost_histories[] = {
      "expiring", CURED},
     {"a returning reader gets no lost node's copy of a narrowed version",
      "publish a1 o1 red d plain; publish a1 o5 green b plain; stop c1; backup a1; resend a1 o1 cd newest; lose-apart a1; "
-     "publish a2 o1 red b plain; start c1; erase a2 o5 newest", OPEN},
+     "publish a2 o1 red b plain; start c1; erase a2 o5 newest", CURED},
     {"a lost node's history waits for a new member that is not pinned",
      "group a1 hidden-history; admit a1 b; settle; publish a2 o3 amber group plain; admit a1 d; unpin a1 d; "
      "revoke-apart a2", CURED},
