@@ -99,6 +99,7 @@ struct owed_sending {
     struct buf page; /* the store page from which the objects to send are being read */
     /* for each of the agency's nodes (`all`): true if the node lacks the objects that are being sent again, and so gets them */
     bool *lacks;
+    bool doubted;       /* the current object may not have arrived where it was sent */
     struct buf holding; /* ids of the nodes that any of this agency's nodes has sent the current object */
     /* totals of sending an agency the objects that it lacks: stored rows (lists of such objects) that were completed, objects sent,
        and objects refused */

@@ -207,12 +207,24 @@ static void self_add(struct engine *engine, struct audience *audience) {
     audience_free(&own);
 }
 
+/* May the agency lack the item, although a block with it was sealed to its nodes? What the policy refused while a member was
+   removed may have been queued for that reason, so it is in doubt again in the member's next history. */
+static bool is_doubted(struct engine *engine, uint64_t cursor) {
+    const struct owed_sending *sending = &owed_of(engine)->sending;
+    struct page_head head;
+    if (sending->flags & OWED_ANEW) return true;
+    if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
+    const struct item_place first = recall_first_place(engine, item_place_of(&head, cursor));
+    return queued_refused(engine, &first, sending->agency_id, 0);
+}
+
 /* Finds who was sent the item, by this node and by the agency's others. */
-static void sent_find(struct engine *engine, const struct item *item) {
+static void sent_find(struct engine *engine, const struct item *item, uint64_t cursor) {
     struct owed_sending *sending = &owed_of(engine)->sending;
     struct holders holders = {0};
+    sending->doubted = is_doubted(engine, cursor);
     publisher_same(engine, item);
-    if (publisher_of(engine)->hit_count > publisher_of(engine)->same.size / 16 && !(sending->flags & OWED_ANEW))
+    if (publisher_of(engine)->hit_count > publisher_of(engine)->same.size / 16 && !sending->doubted)
         holders_of(engine, held_versions(engine, item->id), item->modified_ms, item, &holders);
     buf_free(&sending->holding);
     sending->holding = holders.nodes;
@@ -222,7 +234,7 @@ static void sent_find(struct engine *engine, const struct item *item) {
 
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     const struct owed_sending *sending = &owed_of(engine)->sending;
-    return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->flags & OWED_ANEW) &&
+    return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->doubted) &&
            !ids_have_node(bytes_of_buf(&sending->holding), node_id) &&
            !recipients_left_out(engine, sending->publication.list, node_id);
 }
@@ -315,7 +327,7 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err == OK) buf_put(&copy, encoded); /* its page may leave the cache */
     if (err == OK) err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
-    if (err == OK) sent_find(engine, &item);
+    if (err == OK) sent_find(engine, &item, cursor);
     if (err == OK) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
     buf_free(&copy);
     return err;
@@ -381,7 +393,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     enum err err = held_rivals(engine, item.id).err; /* one of them may have replaced it */
     if (err != OK || was_kept_from(engine, &item, cursor)) return err;
-    sent_find(engine, &item);
+    sent_find(engine, &item, cursor);
     if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));

@@ -383,7 +383,7 @@ const struct known lost_histories[] = {
      "a3 o4 id", CURED},
     {"a member that is added again gets what remains of a lost node's history copy",
      "group a1 history; admit a1 c; publish a1 o02 red group plain; stop b1; admit a1 b; revoke-apart a1; remove a2 b; "
-     "publish a2 o0 red group plain; start b1; settle; admit a2 b", OPEN},
+     "publish a2 o0 red group plain; start b1; settle; admit a2 b", CURED},
     {"a restored node serves no copy that a sibling has narrowed",
      "publish a1 o1 amber+strict bd plain; stop c1; backup a1; resend a1 o1 bcd newest; lose-apart a1; publish a2 o1 green d "
      "expiring", CURED},
