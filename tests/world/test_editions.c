@@ -423,6 +423,27 @@ static void test_recalled_in_the_end(void **state) {
     world_close(world);
 }
 
+/* Its writer is off for longer than such an end is usually remembered. */
+static void test_left_while_its_node_is_off(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 21);
+    const size_t second = sibling_add(world, A);
+    edition(world, second, "daily", "--tlp green --to b", "stays.example\nleaves.example\nthird.example\n");
+    world_stop(world, second);
+    edition(world, A, "daily", "--tlp green --to b", "stays.example\nthird.example\n");
+    for (int i = 0; i < 17; i++) world_sleep(world, 5 * DAY);
+    world_run(world, 15 * MINUTE);
+    world_stop(world, A);
+    world_start(world, A);
+    assert_false(blocks(world, A, "leaves.example"));
+    world_start(world, second);
+    world_run(world, 15 * MINUTE);
+    const size_t nodes[] = {A, B, second};
+    for (size_t i = 0; i < 3; i++)
+        assert_true(blocks(world, nodes[i], "stays.example") && !blocks(world, nodes[i], "leaves.example"));
+    world_close(world);
+}
+
 static void test_bad_editions_change_nothing(void **state) {
     (void)state;
     static const struct {
@@ -558,6 +579,7 @@ int main(int argc, char **argv) {
         world_test(test_a_small_change_costs_little),
         world_test(test_older_readers_get_a_recall),
         world_test(test_recalled_in_the_end),
+        world_test(test_left_while_its_node_is_off),
         world_test(test_bad_editions_change_nothing),
         world_test(test_a_misp_feed_as_an_edition),
         world_test(test_editions_that_wait),

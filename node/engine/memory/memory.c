@@ -258,6 +258,7 @@ static bool sweep_visit(void *context, const struct memory_fact *fact) {
     if (fact->until_ms == 0) return true;
     if (fact->until_ms < sweep->before_ms && unwritten_set(&memory->unwritten, NULL, key.text, NULL)) {
         fact_count(memory, &place, fact, false);
+        memory->ended++;
         return unwritten_set(&memory->unwritten, NULL, list_key.text, NULL);
     }
     if (fact->until_ms < memory->until_ms) memory->until_ms = fact->until_ms;

@@ -71,6 +71,7 @@ struct memory {
     uint64_t counts[UINT8_MAX + 1]; /* by kind */
     uint64_t count, sum;
     uint64_t changes; /* facts that were added or replaced since the start */
+    uint64_t ended;   /* facts that were swept since the start */
     struct unwritten unwritten;
     struct buf fresh;                         /* this node's new facts with their hints, until memory_sync.c takes them */
     uint64_t until_ms;                        /* no fact ends earlier, apart from those that a sweep has yet to reach */

@@ -342,8 +342,8 @@ static bool erasing_takes_two(const struct engine *engine) {
     return policy_names_has(&engine->policy.two_persons, bytes_of_text("erase"));
 }
 
-void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
-                struct bytes hint) {
+static void share_until(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                        struct bytes hint, uint64_t until_ms) {
     const bool of_one = !author_is_ours(engine, name.author) && !erasing_takes_two(engine);
     uint8_t hash[END_HASH_BYTES];
     struct buf value = {0};
@@ -354,9 +354,18 @@ void ends_share(struct engine *engine, struct store_batch *batch, struct object_
         table_put(engine, batch, hash, end, HOME_FACT, NULL);
     if (end_write(&value, end) != OK) engine_fail(engine, NO_MEMORY);
     const struct memory_fact fact = {
-        .kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .until_ms = until_of(end), .hint = hint};
+        .kind = of_one ? MEMORY_END_OF_ONE : MEMORY_END, .value = bytes_of_buf(&value), .until_ms = until_ms, .hint = hint};
     fact_put(engine, batch, fact, bytes_of(hash, sizeof hash));
     buf_free(&value);
+}
+
+void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
+                struct bytes hint) {
+    share_until(engine, batch, name, end, hint, until_of(end));
+}
+
+void ends_keep(struct engine *engine, struct store_batch *batch, struct object_name name, struct end end) {
+    share_until(engine, batch, name, &end, bytes_of(NULL, 0), 0);
 }
 
 bool ends_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
@@ -425,10 +434,17 @@ static bool sweep_visit(void *context, const char *key, struct bytes value) {
     return true;
 }
 
+static void slots_empty(struct engine *engine) {
+    struct end_table *table = end_table_of(engine);
+    for (size_t i = 0; table->slots && i < END_SLOTS; i++) table->slots[i].whole = false;
+    table->facts_ended = memory_of(engine)->ended;
+}
+
 /* A sweep begins a day after the first row's time, so there is at most one a day. */
 void ends_work(struct engine *engine) {
     struct end_table *table = end_table_of(engine);
     char from[sizeof table->swept];
+    if (table->facts_ended != memory_of(engine)->ended) slots_empty(engine);
     if (table->swept[0] == 0 && table->until_ms == 0) return;
     struct sweep sweep = {engine, clock_earliest_ms(engine), SWEEP_ROWS};
     if (table->swept[0] == 0 && table->until_ms + DAY_MS >= sweep.now_ms) return;
@@ -436,7 +452,7 @@ void ends_work(struct engine *engine) {
     memcpy(from, table->swept, sizeof from);
     table->swept[0] = 0;
     if (rows_each(engine, META_END, from, sweep_visit, &sweep) != OK) table->until_ms = sweep.now_ms;
-    for (size_t i = 0; table->slots && i < END_SLOTS; i++) table->slots[i].whole = false;
+    slots_empty(engine);
     engine_wake_at(engine, 0);
 }
 

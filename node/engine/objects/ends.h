@@ -56,8 +56,9 @@ struct end_table {
     uint64_t count;         /* of the ends that were put into the filter */
     uint8_t keys[END_KEYS_MAX][END_KEY_BYTES];
     size_t key_count;
-    bool old;         /* some ends stand under this store's own hash of the id: old_recalls.c */
-    uint64_t changes; /* counts added ends, and failed reads: who has asked before must ask again */
+    bool old;             /* some ends stand under this store's own hash of the id: old_recalls.c */
+    uint64_t changes;     /* counts added ends, and failed reads: who has asked before must ask again */
+    uint64_t facts_ended; /* memory->ended when the slots were last emptied */
     struct end_list found;
     uint64_t until_ms; /* no end of this node's own is over earlier, apart from those that a sweep has yet to reach; 0: none is */
     char swept[STORE_META_KEY_BYTES_MAX + 1]; /* where the sweep goes on; empty: none is under way */
@@ -76,6 +77,8 @@ void ends_add(struct engine *engine, struct store_batch *batch, struct object_na
 /* The same for all nodes of the agency. Those that are linked get `hint` with it. */
 void ends_share(struct engine *engine, struct store_batch *batch, struct object_name name, const struct end *end,
                 struct bytes hint);
+/* Has all nodes of the agency remember this END_LEFT for good. */
+void ends_keep(struct engine *engine, struct store_batch *batch, struct object_name name, struct end end);
 /* Takes a sibling's fact of one of the kinds above. True: more versions may have ended. */
 bool ends_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
 

@@ -4,6 +4,7 @@
 #include "gossip/records/features.h"
 #include "gossip/statements/left.h"
 #include "node/engine/memory/sent.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/recipients.h"
@@ -166,8 +167,16 @@ static bool item_hide(struct telling *telling, uint64_t cursor, struct buf *copy
     if (copy->size == 0 || item_decode(&item, bytes_of_buf(copy)) != OK) return false;
     const struct end *end = end_of(engine, &head, cursor, &item);
     if (!end) return false;
-    telling->failed |= telling->carried_ms >= end->at_ms;
-    telling_add(telling, item.id, end->at_ms);
+    const struct end left = *end;
+    /* The end must last until the item's node has recalled it. That node may be off for any time, or get the end late. */
+    const bool late = left.at_ms + END_LEFT_KEPT_MS < engine_wall_ms(engine) + DAY_MS * 2 * AGE_DAYS;
+    if (!is_here(engine, head.node_id) && (late || !sibling_linked(engine, head.node_id))) {
+        uint8_t author[AGENCY_ID_BYTES];
+        kept_author(author, engine, &item);
+        ends_keep(engine, telling->batch, (struct object_name){author, item.id}, left);
+    }
+    telling->failed |= late || telling->carried_ms >= left.at_ms;
+    telling_add(telling, item.id, left.at_ms);
     tombstones_note(engine, telling->batch, &head, cursor, &item, TOMBSTONE_EXPIRY);
     return true;
 }

@@ -551,6 +551,9 @@ const struct known known_histories[] = {
     {"followers lose an object whose author is removed while a sibling closes the group",
      "group a1 history; admit a1 b; admit a1 c; settle; publish b1 o0 amber group plain; settle; poll; "
      "remove a1 b; close a2", CURED},
+    {"all nodes forget alike that a value had left its list",
+     "edition a2 o12 cd first; edition a1 o12 bc first; stop a1; edition a2 o2 bcd first; days 76; days 76; edition a2 o1 "
+     "b first", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
