@@ -1,6 +1,7 @@
 #include "node/engine/recall/awaited.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
@@ -16,7 +17,7 @@
 
 #define LATE_MS      (10ull * 60 * 1000) /* a node that has not recalled after this long is reported */
 #define LOOK_MS      10000
-#define UNTIL_LINKED INT64_MAX /* as `since_ms`: see awaited_leaving */
+#define UNTIL_LINKED INT64_MAX /* as `since_ms`: see struct awaited_end */
 
 SCHEMA(awaited_item, IS(1), FIXED(node_id), UINT(seq), UINT(index, 0, BLOCK_ITEMS_MAX - 1), UINT(id_mark), UINT(since_ms),
        UINT(expires_ms), UINT(cause, RECALL_BY_AUTHOR, RECALL_BY_ERASURE), RECORD(source, secrecy),
@@ -65,9 +66,27 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
     item_add(engine, batch, place, object, cause, reason, engine_wall_ms(engine));
 }
 
-void awaited_leaving(struct engine *engine, struct store_batch *batch, const struct item_place *place, const struct item *object) {
-    if (!sibling_linked(engine, place->node_id))
-        item_add(engine, batch, place, object, RECALL_BY_EXPIRY, bytes_of_text(RECALL_REASON_LEFT), UNTIL_LINKED);
+enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct held_versions held,
+                        const struct held_version *version, struct awaited_end end) {
+    struct buf places = {0};
+    struct item_place place;
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    if (!holders_own(engine, version)) return OK;
+    enum err err = holders_copies(engine, held, version, &places);
+    if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
+    for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
+        memcpy(&place, places.data + at, sizeof place);
+        if (!end.left || lost_recall_of(engine, place.node_id)) {
+            recalled_item_ended(engine, batch, &place, &item);
+            awaited_add(engine, batch, &place, &item, end.cause, end.reason);
+        } else if (!sibling_linked(engine, place.node_id)) {
+            item_add(engine, batch, &place, &item, RECALL_BY_EXPIRY, bytes_of_text(RECALL_REASON_LEFT), UNTIL_LINKED);
+        }
+    }
+    buf_free(&places);
+    return err;
 }
 
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {

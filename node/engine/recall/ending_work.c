@@ -159,31 +159,6 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     return OK;
 }
 
-/* The copies that other nodes have made of the version are not stored here, and are awaited like their other items. */
-static enum err copies_await(struct step *step, const struct ending_job *job, struct held_versions held,
-                             const struct held_version *version, enum fate fate) {
-    struct engine *engine = step->engine;
-    struct buf places = {0};
-    struct item_place place;
-    struct page_head head;
-    struct item item;
-    struct bytes encoded;
-    if (job->cursor != 0 || !holders_own(engine, version)) return OK;
-    enum err err = holders_copies(engine, held, version, &places);
-    if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
-    for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
-        memcpy(&place, places.data + at, sizeof place);
-        if (fate == FATE_HIDDEN && !lost_recall_of(engine, place.node_id)) {
-            awaited_leaving(engine, step->batch, &place, &item);
-            continue;
-        }
-        recalled_item_ended(engine, step->batch, &place, &item);
-        awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
-    }
-    buf_free(&places);
-    return err;
-}
-
 /* Each version that comes after its end makes a job, and the first of them does the work of all. */
 static bool is_repeat(struct step *step, const struct ending_job *job) {
     const uint64_t mark = store_id_mark(step->engine->store, job->id) ^ get_be64(job->author);
@@ -204,7 +179,9 @@ static bool others_find(void *context, const char *key, struct bytes value) {
         const enum fate fate = fate_of(step->engine, &job, each, &held);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
-        if (fate != FATE_STAYS && copies_await(step, &job, held, each, fate) != OK) held.err = ERR_CORRUPT;
+        const struct awaited_end end = {job.cause, job.reason, fate == FATE_HIDDEN};
+        if (fate != FATE_STAYS && job.cursor == 0 && awaited_copies(step->engine, step->batch, held, each, end) != OK)
+            held.err = ERR_CORRUPT;
         if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
     }
     if (held.err != OK) job_failed(step->engine, job_number(key));

@@ -77,6 +77,23 @@ static void sibling_await(struct engine *engine, struct store_batch *batch, cons
     buf_free(&reason);
 }
 
+static void copies_await(struct engine *engine, struct store_batch *batch, const struct group_known *known, uint64_t cursor) {
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct buf reason = {0};
+    if (memory_count(engine, FACT_COPIED) == 0 || store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
+    const uint64_t modified_ms = item.modified_ms;
+    const struct held_versions held = held_versions(engine, item.id);
+    const struct held_version *version = held_at(held, modified_ms, cursor);
+    reason_put(&reason, known);
+    const struct awaited_end end = {.cause = RECALL_BY_AUTHOR, .reason = bytes_of_buf(&reason)};
+    const enum err err = version ? awaited_copies(engine, batch, held, version, end) : held.err;
+    if (err != OK)
+        engine_tell(engine, LOG_RECALL_FAILED, NULL, "other nodes' copies of a group's object cannot be found: %s", err_text(err));
+    buf_free(&reason);
+}
+
 /* Purges another author's block in one step: the items, their proofs, and the payload, which the node's prekeys can open for up to
    75 days. A later recall by the author has the same effect. */
 static void block_purge(struct engine *engine, struct store_batch *batch, struct group_known *known, const struct page_head *head) {
@@ -118,6 +135,7 @@ static void page_purge(struct engine *engine, struct store_batch *batch, struct 
     for (uint32_t i = 0; i < head.item_count && memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0; i++) {
         if (!recall_marked(marked, head.item_first + i)) continue;
         replaced_bar(engine, batch, head.cursor + i);
+        copies_await(engine, batch, known, head.cursor + i);
         if (here && recall_task_add(engine, &group_errands_of(engine)->purge, head.cursor + i) == ERR_MEMORY)
             engine_fail(engine, "out of memory while a group's objects are recalled");
     }

@@ -393,6 +393,9 @@ const struct known lost_histories[] = {
     {"a lost node's history waits for a new member that is not pinned",
      "group a1 hidden-history; admit a1 b; settle; publish a2 o3 amber group plain; admit a1 d; unpin a1 d; "
      "revoke-apart a2", CURED},
+    {"the end of a group recalls a lost node's history copy",
+     "group b1 history; admit b1 a; settle; publish a2 o1 red group plain; stop d1; backup a2; admit b1 d; lose-apart a2; "
+     "close b1; settle", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;
