@@ -40,6 +40,8 @@ static void line_apply(struct run *run, unsigned slot, struct view *view, const 
     }
     (void)snprintf(run->ids[object], ID_TEXT, "indicator--%.36s", id);
     view->versions[object] |= BIT(index);
+    /* Of two forms with one `modified`, a reader keeps the one that it gets last. */
+    if (version[1].how == HOW_TIED) view->versions[object] &= ~BIT(index + 1);
     const struct claim *claim = &version->claims[agency_of(slot)];
     if (!claim->ways && !claim->earlier) run_fault(run, FAULT_UNSENT, "%s has o%uv%u", slot_names[slot], object, index);
     unsigned shown = 0;

@@ -554,6 +554,9 @@ const struct known known_histories[] = {
     {"all nodes forget alike that a value had left its list",
      "edition a2 o12 cd first; edition a1 o12 bc first; stop a1; edition a2 o2 bcd first; days 76; days 76; edition a2 o1 "
      "b first", CURED},
+    {"a follower keeps the form that it gets last",
+     "group a1 history; admit a1 c; publish a1 o0 amber group plain; settle; crash a1 6; publish a2 o0 green all tied; "
+     "wait 15; poll; start a1; withdraw a1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
