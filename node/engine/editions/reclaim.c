@@ -8,10 +8,10 @@
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/table/generate.h"
-#include "node/store/keys.h"
-#include "node/engine/runtime/records.h"
 
 #define SAMPLE 8 /* objects of a block that are tried: a person does not show its list */
+/* A block could be fetched for that long, and an edition may take as long again. */
+#define BACK_MS (2 * PUBLISHER_EXPIRE_MS)
 
 static enum err block_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id, uint64_t seq) {
     char text[ITEM_ID_BYTES_MAX + 1];
@@ -31,12 +31,14 @@ static enum err block_reclaim(struct engine *engine, struct list_id list, const 
 }
 
 /* Goes back to the last block of which the agency's memory knows. */
-static enum err log_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id, uint64_t since_ms) {
+static enum err log_reclaim(struct engine *engine, struct list_id list, const uint8_t *node_id) {
     struct gossip_log_view log;
     enum err err = OK;
     if (!inherited_from(engine, node_id) || !gossip_log_find(engine->gossip, node_id, &log)) return OK;
     for (uint64_t seq = log.head_durable; err == OK && seq > 0; seq--) {
-        if (address_of(engine, node_id, seq)->has_address || object_written_ms(engine, node_id, seq, 0) < since_ms) break;
+        if (address_of(engine, node_id, seq)->has_address ||
+            object_written_ms(engine, node_id, seq, 0) + BACK_MS < engine_wall_ms(engine))
+            break;
         err = block_reclaim(engine, list, node_id, seq);
     }
     return err;
@@ -44,10 +46,7 @@ static enum err log_reclaim(struct engine *engine, struct list_id list, const ui
 
 enum err reclaim_blocks(struct engine *engine, struct list_id list) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    uint64_t restored_ms;
-    enum err err = meta_numbers(engine->store, META_LOST_EPOCHS, &restored_ms, 1);
-    if (err == ERR_NOT_FOUND || (err == OK && restored_ms + PUBLISHER_EXPIRE_MS < engine_wall_ms(engine))) return OK;
-    for (size_t i = 0; err == OK && i < own->node_count; i++)
-        err = log_reclaim(engine, list, own->nodes[i].id, restored_ms - PUBLISHER_EXPIRE_MS);
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < own->node_count; i++) err = log_reclaim(engine, list, own->nodes[i].id);
     return err;
 }

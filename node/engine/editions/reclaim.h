@@ -1,5 +1,5 @@
-/* reclaim: a restored node gets back the blocks that the lost one wrote since the backup, but not which list each belongs to. No
-   edition would ever end their objects. The id of a plain value tells its list (recall/relatives.h). */
+/* reclaim: a lost node's last blocks come back from partners, but the facts of their lists may be lost with it. No edition would
+   ever end their objects. The id of a plain value tells its list (recall/relatives.h). */
 #ifndef NODE_RECLAIM_H
 #define NODE_RECLAIM_H
 
@@ -7,7 +7,7 @@
 
 struct engine;
 
-/* Records the list's blocks among them. Does nothing unless this node was restored in the last 75 days. */
+/* Records the list's blocks among them. */
 enum err reclaim_blocks(struct engine *engine, struct list_id list) MUST_USE;
 
 #endif

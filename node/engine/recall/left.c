@@ -14,7 +14,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
-#include "node/engine/recall/inherited.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -254,8 +253,8 @@ enum err left_again(struct engine *engine, struct store_batch *batch) {
 void left_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct left_told told;
     uint64_t cursor;
-    /* This agency's nodes have the ends from its memory, unless those were lost with their node. */
-    if (memcmp(seen->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !inherited_from(engine, seen->node_id)) return;
+    /* A sibling's word counts like a partner's, because its facts may be lost with it. */
+    if (is_here(engine, seen->node_id)) return;
     if (!left_told_read(&told, seen->item->text)) return;
     if (told.at_ms == END_UNDATED || revocation_hides(engine, seen->node_id, seen->seq)) return;
     const uint64_t latest_ms = seen->arrived_ms + DAY_MS;

@@ -194,11 +194,14 @@ bool step_add(struct run *run, const struct step *step) {
     return true;
 }
 
-/* A node ends only after it has caught up, and all others have had what it wrote; if `apart`, its siblings. */
-static void node_lose(struct run *run, unsigned slot, bool apart) {
+/* A node ends only after it has caught up, and all others have had what it wrote: if it is `apart` its siblings, if `unheard` its
+   partners. */
+static void node_lose(struct run *run, unsigned slot, enum step_kind how) {
     const unsigned agency = run->model.living & slots_of(agency_of(slot));
     const bool only = agency == BIT(slot);
-    if (apart && !only)
+    if (how == STEP_REVOKE_UNHEARD)
+        gather(run, (run->model.living & ~agency) | BIT(slot));
+    else if ((how == STEP_REVOKE_APART || how == STEP_LOSE_APART) && !only)
         gather(run, agency);
     else
         run_calm(run);
@@ -234,7 +237,8 @@ static void node_revoke(struct run *run, unsigned slot, unsigned revoked) {
 bool step_revoke(struct run *run, const struct step *step) {
     unsigned others = run->model.living & slots_of(agency_of(step->slot)) & ~BIT(step->slot) & ~BIT(A3) & ~BIT(B2);
     if (!HAS(run->model.living, step->slot) || !others || has_lost(run, BIT(SLOTS) - 1)) return false;
-    node_lose(run, step->slot, step->kind == STEP_REVOKE_APART);
+    node_lose(run, step->slot, step->kind);
+    if (step->kind == STEP_REVOKE_UNHEARD) gather(run, run->model.living);
     node_revoke(run, first_of(others), step->slot);
     return true;
 }
@@ -252,7 +256,7 @@ bool step_backup(struct run *run, const struct step *step) {
 
 bool step_lose(struct run *run, const struct step *step) {
     if (!HAS(run->model.living, step->slot) || run->places[step->slot].backups == 0 || has_lost(run, BIT(SLOTS) - 1)) return false;
-    node_lose(run, step->slot, step->kind == STEP_LOSE_APART);
+    node_lose(run, step->slot, step->kind);
     run->places[step->slot].lost = true;
     return true;
 }

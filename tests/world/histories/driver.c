@@ -109,6 +109,7 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_ADD] = step_add,
     [STEP_REVOKE] = step_revoke,
     [STEP_REVOKE_APART] = step_revoke,
+    [STEP_REVOKE_UNHEARD] = step_revoke,
     [STEP_BACKUP] = step_backup,
     [STEP_BACKUP_ANEW] = step_backup,
     [STEP_LOSE] = step_lose,

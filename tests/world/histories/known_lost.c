@@ -396,6 +396,12 @@ const struct known lost_histories[] = {
     {"the end of a group recalls a lost node's history copy",
      "group b1 history; admit b1 a; settle; publish a2 o1 red group plain; stop d1; backup a2; admit b1 d; lose-apart a2; "
      "close b1; settle", CURED},
+    {"a value leaves its list while the sibling is off, and its node is lost",
+     "edition a1 o012 bc first; settle; stop a2; edition a1 o123 bc first; revoke-unheard a1; settle", CURED},
+    {"an edition ends a value that a lost node added while the sibling was off",
+     "edition a1 o012 bc first; settle; stop a2; edition a1 o0123 bc first; revoke-unheard a1; edition a2 o012 bc first", CURED},
+    {"a recall holds that a lost node made while the sibling was off",
+     "publish a1 o01 amber bc plain; settle; stop a2; recall a1 o0 id; revoke-unheard a1; resend a2 o0 bc first", CURED},
 };
 /* clang-format on */
 const size_t lost_count = sizeof lost_histories / sizeof *lost_histories;

@@ -59,7 +59,8 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(PLANT, "plant", "n") /* a thief's token and user */                                                                          \
     X(ADD, "add", "nh")                                                                                                            \
     X(REVOKE, "revoke", "n")                                                                                                       \
-    X(REVOKE_APART, "revoke-apart", "n") /* other agencies stay as they are: off, cut off or unpinned */                           \
+    X(REVOKE_APART, "revoke-apart", "n")     /* other agencies stay as they are: off, cut off or unpinned */                       \
+    X(REVOKE_UNHEARD, "revoke-unheard", "n") /* its siblings are off, and get its last entries from partners */                    \
     X(BACKUP, "backup", "n")                                                                                                       \
     X(BACKUP_ANEW, "backup-anew", "n") /* also if it has a backup */                                                               \
     X(LOSE, "lose", "n")                                                                                                           \
