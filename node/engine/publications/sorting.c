@@ -3,6 +3,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/held.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/ownlog/recipients.h"
@@ -230,13 +231,27 @@ static size_t standing_each(struct engine *engine, struct bytes id, struct buf *
     return out->size / 8;
 }
 
+/* Does the object count here? An own one counts where its node first sent the current form: under 0.3.0 a sibling also got the
+   history for a new member, which joins several publications in one block. */
+static bool is_placed(const struct sight *sight, const struct object_view *view) {
+    if (!is_own(sight->engine, view->author)) return sight_shows(sight, view);
+    const struct held_versions held = held_rivals(sight->engine, view->item.id);
+    const struct held_version *current = held_current(held, view->author), *first = current;
+    if (!current || held.err != OK) return sight_shows(sight, view);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->shown && !each->version.passed_on && each->form == current->form && each->seq < first->seq &&
+            memcmp(each->node_id, current->node_id, NODE_ID_BYTES) == 0)
+            first = each;
+    return first->cursor == view->cursor && sight_allows(sight, view);
+}
+
 static enum err object_take(struct sorting *sorting, const struct sight *sight, const struct object_view *view, struct buf *ids) {
     const size_t count = sorting->own ? standing_each(sorting->engine, view->item.id, ids) : 0;
     bool wanted = count == 0 ? sorting->only == 0 : !sorting->single;
     for (size_t i = 0; i < count; i++) wanted |= get_be64(ids->data + 8 * i) == sorting->only;
     struct run *run = wanted && count == 0 ? run_of(sorting, &view->head) : NULL;
     if (!wanted || (count == 0 && !run)) return OK;
-    const bool shown = sight_shows(sight, view);
+    const bool shown = count == 0 ? is_placed(sight, view) : sight_shows(sight, view);
     sorting->hidden |= !shown && !sight_allows(sight, view);
     if (!shown) return OK;
     struct row object = row_of_object(sorting, view);
@@ -318,7 +333,7 @@ static enum err object_find(struct engine *engine, const struct principal *princ
     walk_find(&walk, found_id(id));
     while (walk_next(&walk, out)) {
         const bool meant = author ? memcmp(author, out->author, AGENCY_ID_BYTES) == 0 : cursor == 0 || is_own(engine, out->author);
-        if (meant && bytes_equal(out->item.id, id) && sight_shows(&sight, out)) cursor = out->cursor;
+        if (meant && bytes_equal(out->item.id, id) && is_placed(&sight, out)) cursor = out->cursor;
     }
     const enum err err = walk_end(&walk);
     return err != OK ? err : cursor == 0 ? ERR_NOT_FOUND : object_view_at(engine, out, cursor);
