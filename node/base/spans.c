@@ -28,6 +28,12 @@ bool spans_has(const struct spans *spans, uint64_t number) {
     return at < spans->count && spans->list[at].from <= number;
 }
 
+uint64_t spans_next(const struct spans *spans, uint64_t number) {
+    const size_t at = place(spans, number + 1);
+    if (at == spans->count) return UINT64_MAX;
+    return spans->list[at].from > number ? spans->list[at].from : number;
+}
+
 /* Makes room for one more span. */
 static bool grow(struct spans *spans) {
     struct span *grown = array_room(spans->list, spans->count, &spans->capacity, sizeof *grown);

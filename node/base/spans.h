@@ -22,6 +22,7 @@ struct spans {
 
 void spans_free(struct spans *spans);
 bool spans_has(const struct spans *spans, uint64_t number);
+uint64_t spans_next(const struct spans *spans, uint64_t number); /* its first number from this one on; UINT64_MAX: none */
 /* Adds the numbers from `from` up to, but excluding, `until` to the set. On ERR_MEMORY the set is unchanged. */
 enum err spans_add(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;
 enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) MUST_USE;

@@ -115,6 +115,7 @@
 #include "node/engine/blocking/stale.h"
 #include "node/engine/query/blocklist_ask.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/objects/old_copies.h"
 #include "node/engine/publish/recall_ask.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/secondhand.h"
@@ -231,6 +232,7 @@ static const struct module list[] = {
     {.name = "agreements", STATE(agreements), .load = agreements_load, .free = agreements_free, .matters = agreement_matters},
     {.name = "common records", .load = common_records_load, .free = common_records_free},
     {.name = "owed", STATE(owed), .matters = delivery_matters},
+    {.name = "copies of earlier releases", STATE(old_copies), .load = old_copies_load, .work = old_copies_work},
     {.name = "revocation", .work = revocation_pump},
     {.name = "revoked nodes", STATE(node_cuts)},
     {.name = "visibility", STATE(tombstones), .work = visibility_pump, .free = tombstones_free},

@@ -157,6 +157,8 @@
 #define META_RECALL_ENDED      "ended/"
 /* per number of a partly recalled block of this node: the number of the later block that now carries its remaining objects */
 #define META_RECALL_CARRIER    "recall-now/"
+/* the cursor below which the copies of releases up to 0.3.0 have yet to become facts; 0: none has */
+#define META_COPIES_UNTOLD     "copies-untold"
 /* a flag that the next four keys and META_LOST_RECALLED, which only releases up to 0.3.0 wrote, have become facts */
 #define META_RECALLS_SHARED    "recalls-shared"
 /* followed by a keyed hash of an object's id and a block number; stores when and why this agency recalled that object from that

@@ -160,7 +160,8 @@ def sealed_with(author, readers, partner, prefix):
 
 @story
 def copy_before_the_upgrade(place):
-    """Release 0.3.0 has told its sibling of no copy, so the sibling does not deny one."""
+    """Release 0.3.0 has told its sibling of no copy. It does so after its upgrade, and the sibling recalls the copy in its name.
+    The history that the sibling got with a new member does not join two publications."""
     old = Version(place, "old", builds([COMMIT])[0])
     first, later = [Version(place, name, COMITY) for name in ("first", "later")]
     sibling = Version(place, "sibling", COMITY, old)
@@ -173,7 +174,16 @@ def copy_before_the_upgrade(place):
     for node in (sibling, first, later):
         node.publish_good([indicator(node.name + ".example")], "TLP:GREEN", [first if node is sibling else old])
         must(lambda: old.finds(node.name + ".example"), 60, "the old node has its log, and so its keys", old.log_tail)
-    made = indicator("copied.example")
+    check_equal(old("group", "create", "ring", "--history", "all").code, OK, "a group is made")
+    check_equal(old("group", "add", "ring", first.name).code, OK, "with one member")
+    parts = [indicator("part-%d.example" % number) for number in range(2)]
+    for part in parts:
+        old.publish_good([part], "TLP:GREEN", ["group:ring"])
+        must(lambda: part["id"] in first.feed_ids(), 60, "a publication arrives", old.log_tail)
+    check_equal(old("group", "add", "ring", later.name).code, OK, "a member is added")
+    must(lambda: parts[1]["id"] in later.feed_ids(), 60, "and gets the history", old.log_tail)
+    made, single = indicator("copied.example"), indicator("single.example")
+    old.publish_good([single], "TLP:GREEN", [first])
     for partner in (first, later):
         old.publish_good([made], "TLP:GREEN", [partner])
         must(lambda: partner.finds("copied.example") and sibling.finds("copied.example"), 60, "it arrives", old.log_tail)
@@ -181,8 +191,19 @@ def copy_before_the_upgrade(place):
     old.program = COMITY
     old.start()
     must(lambda: "Published to" in sibling("why", made["id"], first.name).text, 60, "the sibling learns the first reader")
-    said = sibling("why", made["id"], later.name, "--json")
-    check("sent_known_at" in said.text, "and names the node that knows of others", said)
+    must(lambda: "Published to" in sibling("why", made["id"], later.name).text, 60, "and the reader of the copy")
+    said = sibling("why", single["id"], later.name, "--json")
+    check("sent_known_at" in said.text, "for other objects it names the node that knows of all copies", said)
+    retired = old("status", "--json").value["node"]
+    old.stop()
+    check_equal(sibling("node", "revoke", retired, "--key", os.path.join(old.dir, "root.key")).code, OK, "the node is revoked")
+    said = sibling("publication", "recall", parts[0]["id"], "--reason", "a mistake")
+    check_equal(said.code, OK, "the sibling recalls one publication", said)
+    check_equal(sibling("recall", made["id"], "--reason", "a mistake").code, OK, "and the copied object")
+    must(lambda: not {made["id"], parts[0]["id"]} & set(later.feed_ids()), 60, "the copies end", sibling.log_tail)
+    check(parts[1]["id"] in sibling.feed_ids() and parts[1]["id"] in later.feed_ids(), "the other publication stays")
+    said = sibling("recall", "status", made["id"])
+    check("may have sent copies" not in said.text, "no copy is in doubt", said)
 
 
 @story
@@ -281,6 +302,10 @@ def narrowing_outlives_an_older_node(place):
     check_equal(revoked.code, OK, "the older node is revoked", revoked)
     must(lambda: not dropped.finds("narrowed.example"), 30, "the reader that was left out loses the first", newest.log_tail)
     check(stays.finds("later.example") and dropped.finds("other.example"), "and nothing else ends")
+    other = indicator("other.example")["id"]
+    check_equal(newest("recall", other, "--reason", "a mistake").code, OK, "another object is recalled")
+    said = newest("recall", "status", other)
+    check("revoked: may have sent copies" in said.text, "the status says what only the older node knew", said)
 
 
 @story

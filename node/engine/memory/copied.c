@@ -40,18 +40,6 @@ static void short_put(uint8_t *out, size_t node_bytes, const uint8_t *node_id, u
     memcpy(out + node_bytes, number + 2, 6);
 }
 
-/* One item, where a node has it and where it also stands. */
-struct twin {
-    struct item_place known, other;
-};
-
-static struct twin twin_at(const struct engine *engine, const struct draft *draft, size_t index) {
-    struct item_place original, copy = {.seq = draft->seq, .index = (uint32_t)index};
-    memcpy(copy.node_id, engine->node_id, NODE_ID_BYTES);
-    memcpy(&original, draft->originals.data + index * sizeof original, sizeof original);
-    return draft->for_siblings ? (struct twin){copy, original} : (struct twin){original, copy};
-}
-
 static bool is_later(const struct item_place *place, const struct item_place *before) {
     return place->seq == before->seq && place->index > before->index && memcmp(place->node_id, before->node_id, NODE_ID_BYTES) == 0;
 }
@@ -61,33 +49,44 @@ static bool follows(struct twin twin, struct twin before) {
            twin.other.index == before.other.index + 1;
 }
 
-static enum err run_put(struct engine *engine, struct store_batch *batch, const struct draft *draft, size_t first, size_t end) {
-    const struct twin twin = twin_at(engine, draft, first);
+static enum err run_put(struct engine *engine, struct store_batch *batch, const struct twin *first, const struct twin *end) {
     uint8_t key[KEY_BYTES], map[MAP_BYTES] = {0};
-    struct copied copied = {.seq = twin.other.seq,
-                            .first = twin.other.index,
-                            .map = bytes_of(map, twin_at(engine, draft, end - 1).known.index / 8 + 1)};
-    memcpy(copied.node_id, twin.other.node_id, NODE_ID_BYTES);
-    for (size_t i = first; i < end; i++) {
-        const uint32_t index = twin_at(engine, draft, i).known.index;
-        map[index / 8] |= (uint8_t)(1u << index % 8);
-    }
-    short_put(key, 6, twin.known.node_id, twin.known.seq);
-    short_put(key + PREFIX_BYTES, 4, twin.other.node_id, twin.other.seq);
-    put_be16(key + KEY_BYTES - 2, (uint16_t)twin.other.index);
+    struct copied copied = {
+        .seq = first->other.seq, .first = first->other.index, .map = bytes_of(map, end[-1].known.index / 8 + 1)};
+    memcpy(copied.node_id, first->other.node_id, NODE_ID_BYTES);
+    for (const struct twin *twin = first; twin < end; twin++) map[twin->known.index / 8] |= (uint8_t)(1u << twin->known.index % 8);
+    short_put(key, 6, first->known.node_id, first->known.seq);
+    short_put(key + PREFIX_BYTES, 4, first->other.node_id, first->other.seq);
+    put_be16(key + KEY_BYTES - 2, (uint16_t)first->other.index);
     return memory_put_record(engine, batch, FACT_COPIED, bytes_of(key, sizeof key), copied_schema(), &copied);
 }
 
-void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
-    const size_t count = draft->originals.size / sizeof(struct item_place);
+enum err copied_put(struct engine *engine, struct store_batch *batch, const struct buf *twins, bool for_partner) {
+    const struct twin *list = (const void *)twins->data;
+    const size_t count = twins->size / sizeof *list;
     uint8_t key[KEY_BYTES];
-    const struct memory_fact fact = {.kind = FACT_COPY, .key = copy_key(key, engine->node_id, draft->seq)};
-    if (count == 0 || (draft->for_siblings && gossip_agency(engine->gossip, 0)->node_count < 2)) return;
-    enum err err = draft->for_siblings ? OK : memory_put(engine, batch, &fact);
+    enum err err = buf_result(twins);
     for (size_t first = 0, end = 1; err == OK && first < count; first = end++) {
-        while (end < count && follows(twin_at(engine, draft, end), twin_at(engine, draft, end - 1))) end++;
-        err = run_put(engine, batch, draft, first, end);
+        const struct memory_fact copy = {.kind = FACT_COPY, .key = copy_key(key, list[first].other.node_id, list[first].other.seq)};
+        while (end < count && follows(list[end], list[end - 1])) end++;
+        if (for_partner) err = memory_put(engine, batch, &copy);
+        if (err == OK) err = run_put(engine, batch, list + first, list + end);
     }
+    return err;
+}
+
+void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft) {
+    struct item_place original, copy = {.seq = draft->seq};
+    struct buf twins = {0};
+    if (draft->for_siblings && gossip_agency(engine->gossip, 0)->node_count < 2) return;
+    memcpy(copy.node_id, engine->node_id, NODE_ID_BYTES);
+    for (; copy.index < draft->originals.size / sizeof original; copy.index++) {
+        memcpy(&original, draft->originals.data + copy.index * sizeof original, sizeof original);
+        const struct twin twin = draft->for_siblings ? (struct twin){copy, original} : (struct twin){original, copy};
+        buf_put_raw(&twins, &twin, sizeof twin);
+    }
+    const enum err err = copied_put(engine, batch, &twins, !draft->for_siblings);
+    buf_free(&twins);
     if (err != OK)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "the agency's other nodes will not know of the copies in block %llu: %s",
                      (unsigned long long)draft->seq, err_text(err));

@@ -21,6 +21,12 @@ struct item_place {
 };
 struct item_place item_place_of(const struct page_head *head, uint64_t cursor);
 
+/* One item, where the siblings have it and where it also stands. */
+struct twin {
+    struct item_place known, other;
+};
+/* Records the array of these. `for_partner`: `other` is the copy. */
+enum err copied_put(struct engine *engine, struct store_batch *batch, const struct buf *twins, bool for_partner) MUST_USE;
 /* Records the originals of an own block's items, in the batch that stores it. */
 void copied_keep(struct engine *engine, struct store_batch *batch, const struct draft *draft);
 /* Appends a struct item_place for each block of another node that has the item too, as far as one fact tells. */

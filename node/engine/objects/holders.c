@@ -75,20 +75,20 @@ static bool is_stored(struct held_versions held, const struct item_place *place)
     return false;
 }
 
-static struct item_place first_place(const struct engine *engine, const struct held_version *version) {
+struct item_place holders_first_place(const struct engine *engine, const struct held_version *version) {
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
     return recall_first_place(engine, place);
 }
 
 bool holders_refused(const struct engine *engine, const struct held_version *version, const uint8_t *agency_id) {
-    const struct item_place first = first_place(engine, version);
+    const struct item_place first = holders_first_place(engine, version);
     return queued_refused(engine, &first, agency_id, 0);
 }
 
 enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
                         struct buf *places) {
-    struct item_place place = first_place(engine, version);
+    struct item_place place = holders_first_place(engine, version);
     struct buf all = {0};
     enum err err = copied_to(engine, &place, &all);
     /* A copy leads to its original, that to the copies for partners, and these to the copies that were made of them. */
@@ -159,7 +159,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
     for (size_t i = first_from(held, modified_ms); i < held.count && held.list[i].version.modified_ms == modified_ms; i++) {
         const struct held_version *version = &held.list[i];
         if (!holders_own(engine, version) || (like && !is_like(engine, version, like))) continue;
-        const struct item_place first = first_place(engine, version);
+        const struct item_place first = holders_first_place(engine, version);
         if (first.seq != version->seq) readers_add(engine, out, address_of(engine, version->node_id, version->seq));
         const struct addressed *block = address_of(engine, version->node_id, first.seq);
         out->unknown |= !block->has_readers;

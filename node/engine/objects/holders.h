@@ -31,6 +31,8 @@ enum err holders_copies(const struct engine *engine, struct held_versions held, 
    read, so `like` must be in the caller's memory. */
 void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,
                 struct holders *out);
+/* Where the version was first published, also if this node has it from a replacement. */
+struct item_place holders_first_place(const struct engine *engine, const struct held_version *version);
 /* Has the policy refused a copy of this version that waited for the agency? */
 bool holders_refused(const struct engine *engine, const struct held_version *version, const uint8_t *agency_id);
 bool holders_agency(const struct holders *holders, const uint8_t *agency_id);

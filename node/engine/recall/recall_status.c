@@ -1,8 +1,10 @@
 /* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or
    names the nodes whose part it lacks. */
 #include "node/control/requests_publish.h"
+#include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/objects/recall_rows.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/recall/parts.h"
 #include "node/engine/recall/receipts.h"
@@ -45,20 +47,36 @@ static void row_put(void *context, const struct recall_reader *reader) {
     status->waiting += reader->outlook == OUTLOOK_AWAITED;
 }
 
+static void own_row_put(struct status *status, const uint8_t *node_id, struct recall_reader reader) {
+    reader.receipt.index = RECEIPT_DIRECT;
+    reader.agency = status->engine->own_name;
+    memcpy(reader.receipt.node_id, node_id, NODE_ID_BYTES);
+    row_put(status, &reader);
+}
+
 /* Adds a row for a node of this agency that keeps the recall from being complete. */
 static void own_node_put(struct status *status, const uint8_t *node_id, const char *state) {
-    struct recall_reader reader = {
-        .receipt.index = RECEIPT_DIRECT, .state = state, .agency = status->engine->own_name, .outlook = OUTLOOK_AWAITED};
-    memcpy(reader.receipt.node_id, node_id, NODE_ID_BYTES);
     status->block = 0;
-    row_put(status, &reader);
+    own_row_put(status, node_id, (struct recall_reader){.state = state, .outlook = OUTLOOK_AWAITED});
+}
+
+/* A revoked node that has not told a block's readers has not told of its copies either. No recall reaches those. */
+static void copies_doubt(struct status *status, struct own_block block) {
+    struct engine *engine = status->engine;
+    if (!address_retired(engine, block.node_id)) return;
+    if (address_of(engine, block.node_id, recall_first_block(engine, block.node_id, block.seq, NULL))->has_readers) return;
+    own_row_put(status, block.node_id,
+                (struct recall_reader){.state = "revoked: may have sent copies", .outlook = OUTLOOK_DOUBTED});
 }
 
 static enum err block_put(struct status *status, struct own_block block, uint64_t time_ms) {
     if (status->since_ms == 0 || time_ms < status->since_ms) status->since_ms = time_ms;
     status->blocks++;
     status->block = block.seq;
-    return recall_is_void(status->engine, block) ? OK : recall_readers(status->engine, block, row_put, status);
+    if (recall_is_void(status->engine, block)) return OK;
+    const enum err err = recall_readers(status->engine, block, row_put, status);
+    copies_doubt(status, block);
+    return err;
 }
 
 static void lagging_put(struct status *status, unsigned lags) {

@@ -15,6 +15,7 @@ static void check(const struct spans *spans, const bool *set) {
     uint64_t total = 0;
     for (uint64_t i = 0; i < NUMBERS; i++) {
         assert_int_equal(spans_has(spans, i), set[i]);
+        assert_int_equal(spans_next(spans, i), set[i] ? i : spans_next(spans, i + 1));
         total += set[i];
     }
     assert_int_equal(spans->total, total);
