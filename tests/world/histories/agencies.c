@@ -194,8 +194,8 @@ bool step_add(struct run *run, const struct step *step) {
     return true;
 }
 
-/* A node ends only after it has caught up, and all others have had what it wrote: if it is `apart` its siblings, if `unheard` its
-   partners. */
+/* A node ends only after it has caught up, and all others have had what it wrote. With `apart` only its siblings must have had it,
+   and with `unheard` only its partners. */
 static void node_lose(struct run *run, unsigned slot, enum step_kind how) {
     const unsigned agency = run->model.living & slots_of(agency_of(slot));
     const bool only = agency == BIT(slot);
