@@ -3,6 +3,7 @@
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
+#include "node/engine/runtime/runtime.h"
 
 #include <string.h>
 
@@ -27,6 +28,17 @@ struct rank ranks_unstated(struct engine *engine, const uint8_t node_id[static N
 
 struct rank ranks_of_page(struct engine *engine, const struct page_head *head) {
     return head->rank.seq != 0 ? head->rank : ranks_unstated(engine, head->node_id, head->seq, NULL);
+}
+
+struct rank ranks_of_older(struct engine *engine, const struct item *item) {
+    const struct held_versions held = held_versions(engine, item->id);
+    const struct held_version *later = held_current(held, engine->agency_id);
+    if (!later || later->version.passed_on || later->version.modified_ms <= item->modified_ms) return (struct rank){0};
+    for (const struct held_version *each = held.list; each < later; each++)
+        if (each->version.modified_ms == item->modified_ms && each->version.tlp < item->tlp) return (struct rank){0};
+    const struct rank rank = later->rank.seq != 0 ? later->rank : ranks_unstated(engine, later->node_id, later->seq, NULL);
+    const struct version version = {.modified_ms = item->modified_ms, .written_ms = rank.written_ms, .tlp = item->tlp};
+    return standing_ended(ends_of(engine, (struct object_name){engine->agency_id, item->id}), &version) ? (struct rank){0} : rank;
 }
 
 struct rank ranks_of_statement(struct engine *engine, const struct item *statement) {

@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/ranks.h"
 #include "node/engine/ownlog/owed.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/sealing.h"
@@ -349,6 +350,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     if (publication->lacks.size > 0 || verdict->ends) return OK;
     struct buf version = {0};
     if ((flags & CONTROL_ITEM_GENERATED) && publisher_of(engine)->before != 0) version_begin(engine, &version, &item, encoded);
+    publication->rank = verdict->older ? ranks_of_older(engine, &item) : (struct rank){0};
     err = item_put(engine, publication, &item, version.size > 0 ? bytes_of_buf(&version) : encoded, flags, carriage, verdict);
     if (err == OK && verdict->err == OK) {
         struct builder *builder = &publication->builders[carriage];

@@ -559,7 +559,7 @@ const struct known known_histories[] = {
      "wait 15; poll; start a1; withdraw a1 o0", CURED},
     {"an old file that crosses a sibling's narrowing brings no older version back",
      "publish a1 o0 amber b plain; publish a1 o0 green b plain; settle; cut a1 a2; publish a1 o0 red c plain; wait 1; "
-     "resend a2 o0 b first; wait 15; wait 5", OPEN},
+     "resend a2 o0 b first; wait 15; wait 5", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
