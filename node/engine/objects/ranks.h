@@ -16,9 +16,9 @@ struct rank ranks_stated(const struct page_head *head, const struct share_facts 
 struct rank ranks_unstated(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint32_t *index);
 /* The rank of the items of a page that came from their author. Reads no page. */
 struct rank ranks_of_page(struct engine *engine, const struct page_head *head);
-/* The rank to state with a version that is published after the one that has replaced it: that one's. So it is no news to a reader
-   that has lost the later one meanwhile. None if it must count from now on: it has a stricter label than before, or an end would
-   cover it. Reads pages. */
+/* The rank for an old version that is published late: the rank of the current version. A recall of the current version then covers
+   the old one too. Returns no rank if the old version has a stricter label than before, or if a known end would cover it with that
+   rank. Reads pages. */
 struct rank ranks_of_older(struct engine *engine, const struct item *item);
 /* The rank to state with a statement: that of a copy which it passes on. Reads pages. */
 struct rank ranks_of_statement(struct engine *engine, const struct item *statement);
