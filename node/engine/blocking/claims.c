@@ -17,7 +17,8 @@
 
 SCHEMA(claim_row, UINT(cursor), BIN(page), UINT(tlp, 0, TLP_RED), BOOL(passed_on), UINT(modified_ms), UINT(valid_until_ms),
        UINT(from_ms), UINT(until_ms), BIN(id, 0, ITEM_ID_BYTES_MAX), BIN(marks), BIN(values));
-SCHEMA_OF(claim_page, page_head, FIXED(node_id), FIXED(agency_id), UINT(seq), UINT(arrived_ms), UINT(cursor), UINT(item_first));
+SCHEMA_OF(claim_page, page_head, FIXED(node_id), FIXED(agency_id), UINT(seq), UINT(arrived_ms), UINT(cursor), UINT(item_first),
+          FIXED(rank.node_id), UINT(rank.seq), UINT(rank.written_ms));
 
 /* --- one object --- */
 

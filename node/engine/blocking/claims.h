@@ -11,7 +11,7 @@
 
 /* version of the stored summaries of indicators; summaries of another version are rebuilt, so raise it when the results of
    claim_read change */
-#define CLAIMS_VERSION 2
+#define CLAIMS_VERSION 3
 /* flag in claim.says: the indicator calls the value benign or revokes it, which may cancel other reports of that value */
 #define CLAIM_OVERRULES 0x80
 
@@ -51,7 +51,7 @@ struct claim_row {
     struct bytes values;
 };
 SCHEMA_FOR(claim_row);
-/* The members of a struct page_head that the policy, the quarantine and the renewals read. */
+/* The members of a struct page_head that an object's standing, the policy, the quarantine and the renewals read. */
 SCHEMA_AS(claim_page, page_head);
 
 /* An iterator over the stored indicators in one span of store positions. Zero-initialise it; release it with claims_free. */
