@@ -231,7 +231,7 @@ static void audience_again(struct making *making, struct audience *audience) {
 /* Decides whether one item of a page remains. Items that are already removed, an earlier notice, expired items, those
    that have left their list and those that a stricter copy has replaced (successors_overrule) do not remain. */
 static void item_sort(struct making *making, const struct page_head *head, uint32_t held, uint32_t index, struct bytes encoded) {
-    const uint64_t now_ms = making->now_ms;
+    const uint64_t now_ms = making->now_ms, cursor = making->place.cursor + held;
     struct item item;
     if (item_decode(&item, encoded) != OK || bytes_equal_text(item.type, RECALL_NOTICE_TYPE)) return;
     if (recall_marked(&making->recall, index)) {
@@ -240,8 +240,8 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
         secrecy_join(&making->source, secrecy_of_item(making->engine, &item, making->engine->agency_id, NULL));
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
-    if (left_ended(making->engine, head, making->place.cursor + held, &item)) return;
-    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->place.holder)) return;
+    if (left_ended(making->engine, head, cursor, &item)) return;
+    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->place.holder, cursor)) return;
     making->stay[index] = true;
     making->outdated = making->outdated || successors_outdate_share(making->engine, &item);
     ledger_basis_add(&making->cause, &item, NULL);

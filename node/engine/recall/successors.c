@@ -165,15 +165,20 @@ static bool has_other_readers(struct engine *engine, const struct item *item, ui
     return false;
 }
 
-bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block) {
+bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block, uint64_t cursor) {
     if (!last_differs(engine, item)) return false;
     const struct successors later = successors_of(engine, item, NULL);
     if (!later.same_date || !successors_stand_in(engine, item, later) || has_other_readers(engine, item, block)) return false;
-    for (size_t index = 0; index < gossip_agency_count(engine->gossip); index++) {
+    struct holders holders = {0};
+    bool overruled = true;
+    if (!owed_is_copy(engine, cursor)) holders_of(engine, held_versions(engine, item->id), item->modified_ms, item, &holders);
+    for (size_t index = 0; index < gossip_agency_count(engine->gossip) && overruled; index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
-        if (sealed_to(engine, engine->node_id, block, agency) && successors_of(engine, item, agency).read == 0) return false;
+        if (sealed_to(engine, engine->node_id, block, agency) || holders_agency(&holders, agency->id))
+            overruled = successors_of(engine, item, agency).read != 0;
     }
-    return true;
+    holders_free(&holders);
+    return overruled;
 }
 
 bool successors_outdate_share(struct engine *engine, const struct item *item) {

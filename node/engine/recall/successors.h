@@ -24,9 +24,10 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
    A node that was added meanwhile then has only that. So the item is queued for the agencies that were sent both. */
 void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor);
 
-/* Have all agencies that read the item in `block` been sent the same version under other terms? Sealing the item again could
-   then only undo those terms. `block` is the first, because a replacement may have left readers out. */
-bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block);
+/* Have all readers of the item at `cursor` been sent the same version under other terms? Sealing the item again could then only
+   undo those terms. The readers of its copies count too, because a correction reaches them through the original. `block` is the
+   item's first block, because a replacement may have left readers out. */
+bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block, uint64_t cursor);
 /* For a later form with the item's date: can those who have it do without the item? */
 bool successors_stand_in(struct engine *engine, const struct item *item, struct successors later);
 
