@@ -46,8 +46,25 @@ static void failure_tell(struct engine *engine, enum err err) {
                     "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
 }
 
-/* Ends the versions before a share whose author has recalled it. A forged share must not end anything. */
-static void older_end(struct engine *engine, struct store_batch *batch, uint64_t cursor) {
+/* Tells consumers and blocklists of the shares of this version that its author's recall has hidden, apart from one that `leaves`.
+   The agency in between may be off for days. */
+static void shares_tell(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t modified_ms,
+                        uint64_t leaves) {
+    const struct held_versions held = held_versions(engine, name.id);
+    struct buf cursors = {0}; /* telling reads other versions */
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        const struct version *version = &each->version;
+        if (!version->passed_on || version->modified_ms != modified_ms || each->cursor == leaves) continue;
+        if (memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
+        if (reshare_was_recalled(engine, version->node_id, version->seq, version->index)) buf_put_u64(&cursors, each->cursor);
+    }
+    if (cursors.failed) engine_fail(engine, "out of memory for a recall");
+    for (size_t at = 0; at < cursors.size; at += 8) tombstones_hidden(engine, batch, get_be64(cursors.data + at), TOMBSTONE_RECALL);
+    buf_free(&cursors);
+}
+
+/* Ends a share whose author has recalled it, and the versions before. A forged share must not end anything. */
+static void share_end(struct engine *engine, struct store_batch *batch, uint64_t cursor, bool leaves) {
     struct object_view view;
     struct item original;
     uint8_t id[ITEM_ID_BYTES_MAX]; /* other pages are read */
@@ -60,6 +77,7 @@ static void older_end(struct engine *engine, struct store_batch *batch, uint64_t
     memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
     const struct object_name name = {last.author, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size)};
     if (original.modified_ms != 0 && !generate_made(last.author, &original)) ending_follows_share(engine, batch, name.id, &last);
+    shares_tell(engine, batch, name, last.version.modified_ms, leaves ? cursor : 0);
     if (lost_recall_node(engine_agency(engine, view.head.agency_id), view.head.node_id))
         ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
 }
@@ -70,7 +88,7 @@ void secondhand_leaves(struct engine *engine, struct store_batch *batch, const s
     const bool stands = key_today(engine, key, share);
     if (meta_numbers(engine->store, key, &last, 1) != OK || last != cursor) return;
     store_batch_meta_delete(batch, key);
-    if (!stands) older_end(engine, batch, cursor); /* both recalls have come together */
+    if (!stands) share_end(engine, batch, cursor, true); /* both recalls have come together */
 }
 
 struct following {
@@ -89,7 +107,7 @@ static enum err row_follow(void *context, const char *key, struct bytes value) {
     if (!recall_marked(recall, index) && recall->replacement == 0) return OK;
     store_batch_meta_delete(following->batch, key);
     if (recall_marked(recall, index)) {
-        older_end(following->engine, following->batch, get_be64(value.data));
+        share_end(following->engine, following->batch, get_be64(value.data), false);
         return OK;
     }
     key_of(moved, following->node_id, recall->replacement, recall_index_behind(recall, index));

@@ -1,5 +1,6 @@
 /* secondhand: leads from an author's block to the shares in which this node got its items. The author's recall hides such a share
-   at once, before the agency in between has recalled it. The older versions have to end in that moment too (ending.h).
+   at once, before the agency in between has recalled it. In that moment consumers have to be told, and the older versions have to
+   end too (ending.h).
 
    Meta key "second/NODE/BLOCK/INDEX", for the item's place in the author's log today: the cursor of its last share. */
 #ifndef NODE_SECONDHAND_H

@@ -202,31 +202,36 @@ static void row_add(struct engine *engine, struct store_batch *batch, const stru
     if (rows->size >= ROWS_BYTES || rows->failed) rows_put(engine, batch);
 }
 
-void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
-                     const struct item *item, enum tombstone_cause cause) {
+/* `stays`: the item is only hidden, and stays in its page. */
+static void end_tell(struct engine *engine, struct store_batch *batch, const struct arrived *stored, enum tombstone_cause cause,
+                     bool stays) {
+    const struct item *item = stored->item;
     struct share_facts facts;
     struct item original;
     const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE);
-    if (owed_is_copy(engine, cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
-    struct page_head own = *head;
+    if (owed_is_copy(engine, stored->cursor) || (passed_on && share_read(&facts, &original, item->text) != OK)) return;
+    struct page_head own = *stored->head;
     kept_head(engine, &own, item);
-    const struct withdrawn object = {&own, passed_on ? facts.object.entry.agency_id : own.agency_id, cursor,
+    const struct withdrawn object = {&own, passed_on ? facts.object.entry.agency_id : own.agency_id, stored->cursor,
                                      passed_on ? &original : item};
-    modules_withdrawn(engine, batch, &object);
+    (stays ? modules_hidden : modules_withdrawn)(engine, batch, &object);
     if (!statement_is(object.item->type))
         row_add(engine, batch, &object, passed_on && facts.permitted ? &facts.grant : NULL, cause);
 }
 
+void tombstones_note(struct engine *engine, struct store_batch *batch, const struct page_head *head, uint64_t cursor,
+                     const struct item *item, enum tombstone_cause cause) {
+    end_tell(engine, batch, &(struct arrived){head, cursor, item}, cause, false);
+}
+
 void tombstones_hidden(struct engine *engine, struct store_batch *batch, uint64_t cursor, enum tombstone_cause cause) {
-    struct object_view view;
     struct buf copy = {0};
     struct page_head head;
+    struct item item;
     struct bytes encoded;
-    const char *why;
-    if (store_item(engine->store, cursor, &head, &view.item, &encoded) == OK) buf_put(&copy, encoded); /* other pages are read */
-    if (copy.size > 0 && object_view_of(engine, &view, &head, cursor, bytes_of_buf(&copy), &why) == OK)
-        row_add(engine, batch, &(struct withdrawn){&head, view.author, cursor, &view.item},
-                view.via && view.facts.permitted ? &view.facts.grant : NULL, cause);
+    if (store_item(engine->store, cursor, &head, &item, &encoded) == OK) buf_put(&copy, encoded); /* other pages are read */
+    if (copy.size > 0 && item_decode(&item, bytes_of_buf(&copy)) == OK)
+        end_tell(engine, batch, &(struct arrived){&head, cursor, &item}, cause, true);
     buf_free(&copy);
 }
 

@@ -147,7 +147,7 @@ unsigned tombstones_exits(struct engine *engine, const struct page_head *head, c
 void tombstones_seal(struct engine *engine, struct store_batch *batch);
 /* call if the batch with the new withdrawal records was not committed */
 void tombstones_dropped(struct engine *engine);
-/* Like tombstones_note for a version that is about to be hidden, and stays in its page. */
+/* Like tombstones_note for a version that is hidden from now on, and stays in its page. Its removal adds a second row. */
 void tombstones_hidden(struct engine *engine, struct store_batch *batch, uint64_t cursor, enum tombstone_cause cause);
 /* call when the batch with the new withdrawal records is on disk */
 void tombstones_stored(struct engine *engine);

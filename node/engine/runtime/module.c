@@ -105,6 +105,11 @@ void modules_withdrawn(struct engine *engine, struct store_batch *batch, const s
         if (module->withdrawn) module->withdrawn(engine, batch, object);
 }
 
+void modules_hidden(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    for (const struct module *module = first(engine); module->name; module++)
+        if (module->hidden) module->hidden(engine, batch, object);
+}
+
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
     for (const struct module *module = first(engine); module->name; module++)
         if (module->recalled) module->recalled(engine, batch, node_id, recall);

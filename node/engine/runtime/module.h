@@ -61,6 +61,8 @@ struct module {
     void (*arrived)(struct engine *engine, struct store_batch *batch, const struct arrived *object);
     void (*page_arrived)(struct engine *engine, struct store_batch *batch);
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+    /* The same for an object that is no longer shown, but stays in its page. `withdrawn` follows when it is removed. */
+    void (*hidden)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
     /* Called after a recall of objects in a block of node `node_id` was carried out. */
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
     /* Called once it is known whether this node can decrypt the epoch. */
@@ -119,6 +121,7 @@ void modules_stored(struct engine *engine, uint64_t ticket);
 void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void modules_page_arrived(struct engine *engine, struct store_batch *batch);
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+void modules_hidden(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void modules_epoch_known(struct engine *engine, const struct epoch *epoch);
 void modules_matters(struct engine *engine, const struct matter_visitor *visitor);
