@@ -74,6 +74,8 @@ static bool step_time(struct run *run, const struct step *step) {
     if (step->kind != STEP_SETTLE) return true;
     mesh_settle(run);
     check_changed(run);
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        if (mesh_links(run, slot)) exits_agree(run, slot);
     for (unsigned object = 0; object < OBJECTS; object++)
         for (unsigned slot = 0; slot < SLOTS && run->model.objects[object].count > 0; slot++)
             if (run->model.objects[object].author == agency_of(slot)) check_recall_status(run, slot, object, false);
@@ -83,8 +85,10 @@ static bool step_time(struct run *run, const struct step *step) {
 
 static bool step_poll(struct run *run, const struct step *step) {
     (void)step;
-    for (unsigned slot = 0; slot < SLOTS; slot++)
+    for (unsigned slot = 0; slot < SLOTS; slot++) {
         if (HAS(mesh_running(run), slot)) exits_poll(run, slot);
+        if (run->settled && mesh_links(run, slot)) exits_followed(run, slot);
+    }
     return true;
 }
 
@@ -194,6 +198,7 @@ bool run_step(struct run *run, struct step step) {
     const bool done = functions[step.kind](run, &step);
     if (!done && run->trace) printf("      skipped\n");
     if (done) check_changed(run);
+    if (done) run->settled = step.kind == STEP_SETTLE;
     return done;
 }
 

@@ -26,9 +26,9 @@ void exits_make(struct run *run, unsigned slot) {
     }
 }
 
-/* Returns the body, which is empty unless the answer is 200, and valid until the next call. `position` may be null. */
-static const char *get(struct run *run, unsigned slot, unsigned level, const char *path, struct site_query query,
-                       char position[64]) {
+/* Returns the body, which is valid until the next call; null unless the answer is 200. `position` may be null. */
+static const char *get_body(struct run *run, unsigned slot, unsigned level, const char *path, struct site_query query,
+                            char position[64]) {
     static struct site_answer answer;
     struct world_node *node = mesh_node(run, slot);
     struct buf token = {0};
@@ -44,9 +44,16 @@ static const char *get(struct run *run, unsigned slot, unsigned level, const cha
     const char *body = answer.body.data ? (const char *)answer.body.data : "";
     if (run->trace > 999 || (run->trace && answer.status != 200))
         printf("      %s GET %s -> %u %.*s\n", slot_names[slot], path, answer.status, run->trace, body);
-    if (answer.status != 200) return "";
+    if (answer.status != 200) return NULL;
     if (position) memcpy(position, answer.position, sizeof answer.position);
     return body;
+}
+
+/* The same, but empty in place of null. */
+static const char *get(struct run *run, unsigned slot, unsigned level, const char *path, struct site_query query,
+                       char position[64]) {
+    const char *body = get_body(run, slot, level, path, query, position);
+    return body ? body : "";
 }
 
 bool exits_admit(struct run *run, unsigned slot, const char *token_file) {
@@ -162,4 +169,33 @@ void exits_check(struct run *run, unsigned slot) {
         values_check(run, slot, level, "/lists", true, page_of(run, slot, level, "/lists/all.txt"));
         values_check(run, slot, level, "TAXII", false, page_of(run, slot, level, "/taxii2/api/collections/all/objects/"));
     }
+}
+
+/* The node keeps its blocklist up to date by changes, from summaries of the pages. An export reads the pages anew. A refusal is
+   no fault here: the store may be unreadable, or the node still catching up. */
+void exits_agree(struct run *run, unsigned slot) {
+    const unsigned level = FOLLOWERS - 1;
+    char line[64];
+    (void)snprintf(line, sizeof line, "export list --tlp-max %s", tlp_names[ceilings[level]]);
+    if (mesh_look(run, slot, line) != 0) return;
+    const char *listed = get_body(run, slot, level, "/lists/all.txt", (struct site_query){0}, NULL);
+    for (unsigned number = 0; listed && number < OBJECTS; number++)
+        for (unsigned value = 0; value < run->model.objects[number].count; value++) {
+            const bool exported = mesh_said(run, value_text(number, value));
+            if (exported != (strstr(listed, value_text(number, value)) != NULL))
+                run_fault(run, FAULT_EXIT, "%s o%u: /lists %s x%u, unlike the export", slot_names[slot], number,
+                          exported ? "lacks" : "has", value);
+        }
+}
+
+void exits_followed(struct run *run, unsigned slot) {
+    const struct place *place = &run->places[slot];
+    if (disk_harmed(run, slot) || !check_node(run, slot)) return;
+    for (unsigned level = 0; level < FOLLOWERS; level++)
+        for (unsigned object = 0; object < OBJECTS; object++) {
+            const int kept = newest_in(&place->followers[level].feed, object);
+            if (kept != NOTHING && kept != newest_in(&place->shown, object))
+                run_fault(run, FAULT_FOLLOWER, "%s o%u: /feed.jsonl up to %s keeps v%d, which the node does not show",
+                          slot_names[slot], object, tlp_names[ceilings[level]], kept);
+        }
 }

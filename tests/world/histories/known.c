@@ -560,6 +560,14 @@ const struct known known_histories[] = {
     {"an old file that crosses a sibling's narrowing brings no older version back",
      "publish a1 o0 amber b plain; publish a1 o0 green b plain; settle; cut a1 a2; publish a1 o0 red c plain; wait 1; "
      "resend a2 o0 b first; wait 15; wait 5", CURED},
+    {"a blocklist that is made anew leaves out an old file that has crossed a narrowing",
+     "publish a1 o0 green bc plain; publish a1 o0 green bc plain; settle; publish a1 o0 amber b plain; stop a1; stop b1; "
+     "resend a2 o0 bc first; settle; stop a2; start a1; crash c1 0; start c1; settle", CURED},
+    {"a correction reaches a new member after a neighbour's recall, if the other members also got the object by name",
+     "group b1 history; admit b1 a; admit b1 d; settle; publish a2 o02 amber group plain; remove b1 d; admit b1 c; "
+     "resend a1 o0 bd newest; settle; correct a2 o2; correct a2 o0", CURED},
+    {"blocklists and followers lose a share when its author recalls it, although the sharer is off",
+     "publish b1 o0 green c plain; settle; share c1 o0 d; settle; poll; stop c1; recall b1 o0 id; settle; poll", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;

@@ -85,6 +85,7 @@ struct filed {
 
 struct run {
     bool twin;
+    bool settled;               /* the last step was `settle` */
     const struct outcome *calm; /* for the second of two twins: how the first has ended */
     struct outcome *outcome;
     const char *folder;
@@ -198,7 +199,10 @@ void feed_apply(struct run *run, unsigned slot, struct view *view, const char *l
 void exits_make(struct run *run, unsigned slot); /* the agency's tokens */
 void exits_poll(struct run *run, unsigned slot); /* its followers fetch what is new */
 bool exits_admit(struct run *run, unsigned slot, const char *token_file);
-void exits_check(struct run *run, unsigned slot);
+void exits_check(struct run *run, unsigned slot); /* at the end */
+/* On the way, while other nodes may be off. These compare the node with itself, so they need no model. */
+void exits_agree(struct run *run, unsigned slot);    /* after it has settled */
+void exits_followed(struct run *run, unsigned slot); /* after its followers have then polled */
 
 /* --- stored.c: looks into the stores --- */
 /* Blocks and recalls in the running nodes' own logs, but for those in which siblings compare their records, which the clock
