@@ -272,9 +272,8 @@ def hits_and_older_nodes(place):
     check(not os.path.exists(os.path.join(older.dir, "policy.yaml")), "which has not got the policy")
 
 
-@story
-def narrowing_outlives_an_older_node(place):
-    """Only an own node of 0.3.0 knows to whom it sent a version. Once it is revoked, a later version ends that one."""
+def published_at_an_older_node(place):
+    """An own node of 0.3.0 has published two objects for two partners. Returns it, its sibling and the partners."""
     older = Version(place, "older", builds([COMMIT])[0])
     stays, dropped = Version(place, "stays", COMITY), Version(place, "dropped", COMITY)
     older.trust(stays, dropped)
@@ -293,6 +292,38 @@ def narrowing_outlives_an_older_node(place):
     must(reaches_all, 60, "the older node has everybody's keys")
     older.publish_good([indicator("narrowed.example"), indicator("other.example")], "TLP:AMBER", [stays, dropped])
     must(lambda: all(node.finds("narrowed.example") for node in (newest, stays, dropped)), 60, "all have the first version")
+    return older, newest, stays, dropped
+
+
+@story
+def narrowing_beside_an_older_node(place):
+    """Told to recall its older version, 0.3.0 would recall the newest one too. It recalls its own alone after its upgrade."""
+    older, newest, stays, dropped = published_at_an_older_node(place)
+    wide = indicator("wide.example", key="narrowed.example", modified="2026-02-01T00:00:00.000Z")
+    narrow = indicator("narrow.example", key="narrowed.example", modified="2026-03-01T00:00:00.000Z")
+    newest.publish_good([wide], "TLP:AMBER", [stays, dropped])
+    must(lambda: dropped.finds("wide.example"), 60, "both readers have the second version")
+    newest.publish_good([narrow], "TLP:AMBER", [stays])
+    must(lambda: older.finds("narrow.example") and not dropped.finds("wide.example"), 60, "the third leaves one of them out")
+    # Orders are carried out in turn, so this one shows that none is still on its way.
+    other = indicator("other.example")["id"]
+    check_equal(newest("recall", other, "--reason", "a mistake").code, OK, "another object is recalled")
+    must(lambda: not stays.finds("other.example"), 60, "the older node has carried that out", older.log_tail)
+    said = newest("recall", "status", narrow["id"])
+    check("not reached" in said.text, "the recall of the older versions waits for that node", said)
+    older.stop()
+    older.program = COMITY
+    older.start()
+    must(lambda: newest("recall", "status", narrow["id"], "--json").value["complete"], 60, "the upgrade completes it",
+         older.log_tail)
+    check(all(node.finds("narrow.example") for node in (older, newest, stays)), "and the newest version stays")
+    check(narrow["id"] not in dropped.feed_ids(), "the reader that was left out has none")
+
+
+@story
+def narrowing_outlives_an_older_node(place):
+    """Only an own node of 0.3.0 knows to whom it sent a version. Once it is revoked, a later version ends that one."""
+    older, newest, stays, dropped = published_at_an_older_node(place)
     retired = older("status", "--json").value["node"]
     older.stop()
     later = indicator("later.example", key="narrowed.example", modified="2026-02-01T00:00:00.000Z")

@@ -2,7 +2,7 @@
 
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
@@ -118,6 +118,24 @@ static struct around around_of(struct engine *engine, struct bytes object_id, ui
     return around;
 }
 
+/* When release 0.3.0 recalls the last version that it has published itself, it orders the recall of all later ones too. Would an
+   order destroy a version in that way? */
+static bool endangers_later(struct engine *engine, struct bytes object_id, uint64_t modified_ms) {
+    uint8_t older[AGENCY_NODES_MAX][NODE_ID_BYTES];
+    const size_t count = memory_lagging(engine, MEMORY_OLDER, older);
+    const struct held_versions held = held_versions(engine, object_id);
+    for (size_t i = 0; i < count; i++) {
+        bool later = false, its_own = false;
+        for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+            if (!each->shown || !holders_own(engine, each) || each->version.modified_ms <= modified_ms) continue;
+            later = true;
+            its_own |= memcmp(each->node_id, older[i], NODE_ID_BYTES) == 0;
+        }
+        if (later && !its_own) return true;
+    }
+    return false;
+}
+
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
                  struct bytes reason) {
     uint8_t id[ITEM_ID_BYTES_MAX] = {0}; /* the caller's may be in a page */
@@ -125,7 +143,7 @@ void orders_give(struct engine *engine, struct store_batch *batch, struct bytes 
     if (memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET | MEMORY_UNLINKED, NULL) == 0) return;
     memcpy(id, object_id.data, object_id.size);
     const struct around around = around_of(engine, order.object_id, modified_ms);
-    if (!bars(kind) && around.sibling_ms == 0) return;
+    if (bars(kind) ? endangers_later(engine, order.object_id, modified_ms) : around.sibling_ms == 0) return;
     const size_t at = find(engine, order.object_id, &held);
     if (at != SIZE_MAX && held.modified_ms >= modified_ms) {
         /* A sibling has published the object again since, or may do so. It takes only a later `modified` for a new order. */

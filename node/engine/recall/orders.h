@@ -14,7 +14,8 @@ struct engine;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or
    all of them get the end over their link. In an earlier release every order bars the object. So unless the end is meant to do
-   that, one is given only for a version that a sibling has published. Views end. */
+   that, one is given only for a version that a sibling has published. None is given if such a release would recall a later version
+   too: its items are then awaited until its upgrade (awaited.h). Views end. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
                  struct bytes reason);
 

@@ -221,6 +221,10 @@ export const sentences = {
   "sibling.recall":
     "Der eigene Knoten {1} hat Objekte ({2}) noch nicht zurückgerufen, die ein anderer zurückrief: Partner haben vielleicht " +
     "noch Kopien. Er holt es nach, sobald er verbunden ist. Ist er verloren, widerrufen Sie ihn",
+  "sibling.recall-older":
+    "Der eigene Knoten {1} hat Objekte ({2}) noch nicht zurückgerufen, die ein anderer zurückrief: Partner haben vielleicht " +
+    "noch Kopien. Seine frühere Programmversion kann eine ältere Fassung nicht allein zurückrufen: Aktualisieren Sie ihn. " +
+    "Ist er verloren, widerrufen Sie ihn",
   "sibling.standings":
     "Auf dem Knoten {1} dieser Behörde läuft eine frühere Version, die ausgesetzte Partner und Drittstaaten wie Mitglieder " +
     "behandelt. Aktualisieren oder stoppen Sie ihn",
