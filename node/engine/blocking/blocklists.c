@@ -8,7 +8,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/lifetime.h"
-#include "node/engine/recall/recalls.h"
+#include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/ledger/ledger.h"
@@ -233,8 +233,9 @@ static uint64_t terms_now(const struct engine *engine) {
     /* A change of the never-block lists or the quarantine takes effect at once, even before the fence (the record that announces it
        to consumers) is written. */
     const unsigned pending = (neverblock_of(engine)->anew ? 2u : 0u) | (quarantine_of(engine)->fence ? 1u : 0u);
-    return ((overrules_other_fence(engine) + overrules_of(engine)->lapses) << 2 | pending) ^
-           get_be64(ledger_of(engine)->policy_hash);
+    /* After a failed read it is not known which values a change or an end concerns. */
+    const uint64_t lapses = overrules_of(engine)->lapses + ending_of(engine)->untold;
+    return ((overrules_other_fence(engine) + lapses) << 2 | pending) ^ get_be64(ledger_of(engine)->policy_hash);
 }
 
 static uint64_t conditions_now(struct engine *engine) {

@@ -35,6 +35,7 @@ struct ending {
     uint64_t removed;  /* the jobs below have removed the other nodes' items */
     uint64_t recalled; /* the jobs below have also recalled this node's, or failed to */
     uint64_t failed;   /* the last job that failed; 0: none */
+    uint64_t untold;   /* the highest job of this run that could not read its versions, so their values were not announced */
     uint64_t retry_ms; /* when failed jobs are tried again; 0: none has failed */
     struct recall_task task;
     uint64_t task_end;   /* the task does the jobs from `recalled` up to this one, which it excludes */

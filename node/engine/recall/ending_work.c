@@ -184,7 +184,10 @@ static bool others_find(void *context, const char *key, struct bytes value) {
             held.err = ERR_CORRUPT;
         if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
     }
-    if (held.err != OK) job_failed(step->engine, job_number(key));
+    if (held.err != OK) {
+        job_failed(step->engine, job_number(key));
+        ending_of(step->engine)->untold = MAX(ending_of(step->engine)->untold, job_number(key));
+    }
     if (held.err == OK && !own) job_delete(step->batch, job_number(key), job.cause);
     return true;
 }

@@ -568,6 +568,8 @@ const struct known known_histories[] = {
      "resend a1 o0 bd newest; settle; correct a2 o2; correct a2 o0", CURED},
     {"blocklists and followers lose a share when its author recalls it, although the sharer is off",
      "publish b1 o0 green c plain; settle; share c1 o0 d; settle; poll; stop c1; recall b1 o0 id; settle; poll", CURED},
+    {"a blocklist does not keep a recalled value while the index cannot be read",
+     "publish a2 o0 amber b plain; settle; unreadable a2 index; recall a1 o0 value; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
