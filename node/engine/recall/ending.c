@@ -219,7 +219,7 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     if ((ending->recall_for_lost || ending->recall_written_ms != 0) && !statement_is(item->type))
         lost_end_renew(engine, batch, object);
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
-    if (passed_on) secondhand_leaves(engine, batch, &facts, object->cursor);
+    if (passed_on) secondhand_leaves(engine, batch, &facts, inside.id, object->cursor);
     if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;

@@ -23,12 +23,15 @@ static void key_of(char key[static RECALL_META_BYTES], const uint8_t *node_id, u
 static uint32_t index_of(const char *key) { return (uint32_t)strtoul(strrchr(key, '/') + 1, NULL, 16); }
 
 /* False: the author has recalled the item. */
-static bool key_today(struct engine *engine, char key[static RECALL_META_BYTES], const struct share_facts *share) {
-    uint64_t block = share->object.entry.seq;
-    uint32_t index = share->item_index;
-    const bool stands = recall_item_follow(engine, share->object.entry.node_id, &block, &index);
-    key_of(key, share->object.entry.node_id, block, index);
+static bool key_follow(struct engine *engine, char key[static RECALL_META_BYTES], const uint8_t *node_id, uint64_t block,
+                       uint32_t index) {
+    const bool stands = recall_item_follow(engine, node_id, &block, &index);
+    key_of(key, node_id, block, index);
     return stands;
+}
+
+static bool key_today(struct engine *engine, char key[static RECALL_META_BYTES], const struct share_facts *share) {
+    return key_follow(engine, key, share->object.entry.node_id, share->object.entry.seq, share->item_index);
 }
 
 void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
@@ -82,12 +85,30 @@ static void share_end(struct engine *engine, struct store_batch *batch, uint64_t
         ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
 }
 
-void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor) {
+/* The cursor of another share with the item that `key` names; 0: there is none. */
+static uint64_t other_share(struct engine *engine, const char *key, struct bytes id, uint64_t cursor) {
+    const struct held_versions held = held_rivals(engine, id);
+    char its[RECALL_META_BYTES];
+    for (size_t i = held.count; i-- > 0;) {
+        const struct version *version = &held.list[i].version;
+        if (!version->passed_on || held.list[i].cursor == cursor) continue;
+        if (key_follow(engine, its, version->node_id, version->seq, version->index) && strcmp(its, key) == 0)
+            return held.list[i].cursor;
+    }
+    return 0;
+}
+
+void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, struct bytes id,
+                       uint64_t cursor) {
     char key[RECALL_META_BYTES];
     uint64_t last;
     const bool stands = key_today(engine, key, share);
     if (meta_numbers(engine->store, key, &last, 1) != OK || last != cursor) return;
-    store_batch_meta_delete(batch, key);
+    const uint64_t other = stands ? other_share(engine, key, id, cursor) : 0;
+    if (other != 0)
+        meta_numbers_put(batch, key, &other, 1);
+    else
+        store_batch_meta_delete(batch, key);
     if (!stands) share_end(engine, batch, cursor, true); /* both recalls have come together */
 }
 

@@ -15,7 +15,8 @@ void secondhand_arrived(struct engine *engine, struct store_batch *batch, const 
 /* Can the shares of the recalled items be read, and their other versions? The recall stays open until then. */
 bool secondhand_readable(struct engine *engine, const uint8_t *node_id, const struct recall *recall);
 void secondhand_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
-/* Call before a share leaves its page. */
-void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, uint64_t cursor);
+/* Call before a share leaves its page. `id` is that of the object inside. Views end. */
+void secondhand_leaves(struct engine *engine, struct store_batch *batch, const struct share_facts *share, struct bytes id,
+                       uint64_t cursor);
 
 #endif

@@ -570,6 +570,9 @@ const struct known known_histories[] = {
      "publish b1 o0 green c plain; settle; share c1 o0 d; settle; poll; stop c1; recall b1 o0 id; settle; poll", CURED},
     {"a blocklist does not keep a recalled value while the index cannot be read",
      "publish a2 o0 amber b plain; settle; unreadable a2 index; recall a1 o0 value; settle", CURED},
+    {"the author's recall reaches the blocklist through the first of two shares, when the second has gone",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 green group plain; settle; poll; "
+     "recall b1 o0 value; stop b1; start b1; wait 15; stop a1; settle", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
