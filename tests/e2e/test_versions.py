@@ -311,13 +311,19 @@ def narrowing_beside_an_older_node(place):
     must(lambda: not stays.finds("other.example"), 60, "the older node has carried that out", older.log_tail)
     said = newest("recall", "status", narrow["id"])
     check("not reached" in said.text, "the recall of the older versions waits for that node", said)
+    late = indicator("late.example")
+    newest.publish_good([late], "TLP:AMBER", [stays, dropped])
+    newest.publish_good([indicator("kept.example", key="late.example", modified=narrow["modified"])], "TLP:AMBER", [stays])
+    must(lambda: "complete: yes" in newest("recall", "status", late["id"]).text, 60, "a second object is narrowed")
+    older.publish_good([late], "TLP:AMBER", [stays, dropped])
+    must(lambda: "not reached" in newest("recall", "status", late["id"]).text, 60, "and waits too once its old file goes out there")
     older.stop()
     older.program = COMITY
     older.start()
     must(lambda: newest("recall", "status", narrow["id"], "--json").value["complete"], 60, "the upgrade completes it",
          older.log_tail)
     check(all(node.finds("narrow.example") for node in (older, newest, stays)), "and the newest version stays")
-    check(narrow["id"] not in dropped.feed_ids(), "the reader that was left out has none")
+    must(lambda: not {narrow["id"], late["id"]} & set(dropped.feed_ids()), 60, "the reader that was left out has neither object")
 
 
 @story

@@ -1,9 +1,11 @@
 /* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or
    names the nodes whose part it lacks. */
+#include "gossip/records/features.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/memory/siblings.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/recall/orders.h"
 #include "node/engine/recall/parts.h"
@@ -109,10 +111,12 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
     const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         *ended |= end->kind == END_RECALLED || end->kind == END_ERASED || end->kind == END_DROPPED;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
-        if (!each->version.passed_on && memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
-            !revocation_hides(engine, each->node_id, each->seq) && standing_removal(ends, &each->version, false))
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        /* An earlier release gets no order beside a later version, so it also leaves what it wrote after the end (orders.h). */
+        const bool unordered = !each->current && sibling_lacks(engine, each->node_id, FEATURE_MEMORY);
+        if (holders_own(engine, each) && standing_removal(ends, &each->version, unordered))
             object_recall_await(recall, each->node_id);
+    }
     return held.err != OK ? held.err : ends.err;
 }
 
