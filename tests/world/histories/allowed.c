@@ -229,6 +229,9 @@ const struct known allowed_histories[] = {
      "backup a2; edition a1 o15 bcd first; edition a1 o5 d first; revoke a1; lose a2; restore a2; edition a2 o1 bd first", CURED},
     {"a restored only node does not list an unpinned reader of what it published since the backup",
      "backup b1; publish b1 o3 green all plain; lose b1; restore-alone b1; unpin b1 a; recall b1 o3 id; settle", CURED},
+    {"a follower that polls in the second of an object's end is told at its next poll",
+     "wait 250; wait 1500; stop a2; start a2; crash d1 1; settle; wait 250; publish b1 o2 green all retained; cut d1 a1; "
+     "start d1; unpin b1 a; settle; settle; pin b1 a; poll; settle; poll", CURED},
 };
 /* clang-format on */
 const size_t allowed_count = sizeof allowed_histories / sizeof *allowed_histories;

@@ -188,13 +188,22 @@ void exits_agree(struct run *run, unsigned slot) {
         }
 }
 
+/* An object is hidden at its end, and followers are told at the node's next pass, within a second. */
+static bool just_expired(const struct run *run, unsigned number) {
+    const struct object *object = &run->model.objects[number];
+    const uint64_t now_ms = world_now_ms(run->world);
+    for (const struct version *version = object->versions; version < object->versions + object->count; version++)
+        if (version->until_ms <= now_ms && now_ms <= version->until_ms + SECOND) return true;
+    return false;
+}
+
 void exits_followed(struct run *run, unsigned slot) {
     const struct place *place = &run->places[slot];
     if (disk_harmed(run, slot) || !check_node(run, slot)) return;
     for (unsigned level = 0; level < FOLLOWERS; level++)
         for (unsigned object = 0; object < OBJECTS; object++) {
             const int kept = newest_in(&place->followers[level].feed, object);
-            if (kept != NOTHING && kept != newest_in(&place->shown, object))
+            if (kept != NOTHING && kept != newest_in(&place->shown, object) && !just_expired(run, object))
                 run_fault(run, FAULT_FOLLOWER, "%s o%u: /feed.jsonl up to %s keeps v%d, which the node does not show",
                           slot_names[slot], object, tlp_names[ceilings[level]], kept);
         }
