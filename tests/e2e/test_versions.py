@@ -335,6 +335,8 @@ def narrowing_outlives_an_older_node(place):
     later = indicator("later.example", key="narrowed.example", modified="2026-02-01T00:00:00.000Z")
     newest.publish_good([later], "TLP:AMBER", [stays])
     must(lambda: stays.finds("later.example"), 60, "one reader has the second")
+    said = newest("recall", "status", later["id"])
+    check("one may be due: node " + retired[:8] in str(said), "the status names the node that knows the other readers", said)
     revoked = newest("node", "revoke", retired, "--key", os.path.join(older.dir, "root.key"))
     check_equal(revoked.code, OK, "the older node is revoked", revoked)
     must(lambda: not dropped.finds("narrowed.example"), 30, "the reader that was left out loses the first", newest.log_tail)

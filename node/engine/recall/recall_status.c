@@ -182,7 +182,21 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     return err;
 }
 
-static enum err unknown_refuse(const struct engine *engine, struct client *client, struct bytes id) {
+/* A sibling of an earlier release that has published an older version, and alone knows to whom. False: there is none. */
+static bool readers_untold(struct engine *engine, struct bytes id, char hex[static 9]) {
+    const struct held_versions held = held_versions(engine, id);
+    const struct held_version *current = held_current(held, engine->agency_id);
+    for (const struct held_version *each = held.list; current && each < held.list + held.count; each++) {
+        if (!each->shown || !holders_own(engine, each) || each->version.modified_ms >= current->version.modified_ms) continue;
+        if (memcmp(each->node_id, current->node_id, NODE_ID_BYTES) == 0 || !sibling_lacks(engine, each->node_id, FEATURE_MEMORY))
+            continue;
+        hex_encode(hex, bytes_of(each->node_id, 4));
+        return true;
+    }
+    return false;
+}
+
+static enum err unknown_refuse(struct engine *engine, struct client *client, struct bytes id) {
     uint8_t nodes[AGENCY_NODES_MAX][NODE_ID_BYTES];
     char list[AGENCY_NODES_MAX * 9 + 1] = "";
     if (stixid_type(id).size == 0)
@@ -190,6 +204,12 @@ static enum err unknown_refuse(const struct engine *engine, struct client *clien
             client, ERR_NOT_FOUND,
             "give the whole id, which `comity recall` printed: a recalled object is no longer stored, so its value or "
             "the beginning of its id finds nothing. For a whole publication, give no id");
+    if (readers_untold(engine, id, list))
+        return server_refuse(client, ERR_NOT_FOUND,
+                             "no recall of this object by this agency is known here, but one may be due: node %s runs an earlier "
+                             "release, and only it knows who got its older version. A reader that the later version leaves out "
+                             "keeps that one until you upgrade or revoke the node",
+                             list);
     const size_t count = memory_lagging(engine, MEMORY_UNHEARD | MEMORY_UNLINKED, nodes);
     for (size_t i = 0; i < count; i++) {
         list[9 * i] = ' ';
