@@ -195,7 +195,7 @@ static const struct module list[] = {
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "ending", STATE(ending), .load = ending_load, .free = ending_free, .work = ending_work, .arrived = ending_arrived},
-    {.name = "second-hand", .arrived = secondhand_arrived, .recalled = secondhand_recalled},
+    {.name = "second-hand", .load = secondhand_load, .arrived = secondhand_arrived, .recalled = secondhand_recalled},
     {.name = "objects that have left lists", STATE(left), .work = left_work, .free = left_free},
     {.name = "recalls of other nodes",
      STATE(awaited),

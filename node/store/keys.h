@@ -178,6 +178,7 @@
 #define META_PASSED_ON "passed-on/"
 #define META_PASSED_ON_DOUBT "passed-doubt/" /* followed by NODE/BLOCK; a further reader of that recalled block has not answered */
 #define META_SECONDHAND "second/" /* followed by NODE/BLOCK/INDEX; stores the cursor of a share with that item */
+#define META_SECONDHAND_SOUGHT "second-sought" /* a flag that the search for the shares of earlier releases has begun */
 #define META_RECALL_NOTICE     "secret/notice/"           /* followed by a serial number; stores who recalled an object, and why */
 /* followed by a serial number; stores a recall that another node of this agency has to carry out */
 #define META_RECALL_ORDER      "secret/order/"
@@ -199,6 +200,8 @@
 #define META_RECALLED_IMPORTED "returning"
 /* per node id, block number and keyed hash: a recall of objects in a lost node's block, kept until that block arrives here */
 #define META_LOST_RECALL       "lost/"
+/* followed by NODE/BLOCK; stores such a recall once it is carried out, if this node only relays the block and keeps its payload */
+#define META_LOST_RELAYED      "lost-relayed/"
 /* per keyed hash: the node id and number of a lost node's block from which this node recalled objects */
 #define META_LOST_RECALLED     "lost-recalled/"
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */

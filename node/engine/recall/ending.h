@@ -4,7 +4,7 @@
 
    Meta key "secret/ending/NUMBER": a struct ending_job, written with the end and deleted when nothing is left to do.
    "ending-search": all stored items have to be compared with the ends, because a sibling's end has come without its object's id,
-   or a node was revoked. */
+   a node was revoked, or the store is that of an earlier release (secondhand.h). */
 #ifndef NODE_ENDING_H
 #define NODE_ENDING_H
 

@@ -12,6 +12,7 @@
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/secondhand.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
@@ -301,9 +302,13 @@ static void search_go_on(struct engine *engine) {
     }
     struct store_batch *batch = store_batch_new(engine->store);
     struct walk walk = {.engine = engine, .after = ending->search_at, .past_damage = true, .items_max = SEARCH_ITEMS};
-    const uint64_t jobs = ending->next;
+    const uint64_t withdrawals = tombstones_of(engine)->next;
     if (!batch) return;
-    while (walk_next(&walk, &view)) ending_arrived(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
+    while (walk_next(&walk, &view)) {
+        const struct arrived object = {&view.head, view.cursor, &view.item};
+        ending_arrived(engine, batch, &object);
+        secondhand_found(engine, batch, &object);
+    }
     if (walk.missed != 0 && ending->search_again_ms == 0) {
         ending->search_pause_ms = MIN(2 * ending->search_pause_ms + RETRY_MS, PAUSE_MAX_MS);
         ending->search_again_ms = engine_monotonic_ms(engine) + ending->search_pause_ms;
@@ -316,8 +321,8 @@ static void search_go_on(struct engine *engine) {
         store_batch_meta_delete(batch, META_ENDING_SEARCH);
         ending->search_pause_ms = 0;
     }
-    if (over || ending->next > jobs)
-        store_commit(engine->store, batch, 0);
+    if (over || store_batch_bytes(batch) > 0 || tombstones_of(engine)->next > withdrawals)
+        withdraw_commit(engine, batch);
     else
         store_batch_free(batch);
     engine_wake_at(engine, 0);
@@ -354,7 +359,7 @@ void ending_work(struct engine *engine) {
         ending->retry_ms = ending->failed = ending->removed = ending->recalled = 0;
     if (ending->search_again_ms > now_ms) engine_wake_at(engine, ending->search_again_ms);
     if (ending->searches == 0 && ending->search_again_ms != 0 && ending->search_again_ms <= now_ms) ending->searches = 1;
-    if (ending->searches > 0) search_go_on(engine);
+    if (ending->searches > 0 && !recalls_of(engine)->writing) search_go_on(engine);
     if ((ending->fence_due || ending->uncovered.size > 0) && !recalls_of(engine)->writing) fence_set(engine);
     if (ending->removed < ending->next && !recalls_of(engine)->writing) {
         if (store_terms_ready(engine->store)) others_remove(engine);

@@ -376,7 +376,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
         /* If a relay's request for the payload fails, only this recall ends it. */
         const bool asked = gossip_payload_coming(engine->gossip, lost.node_id, recall.block);
         done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine, lost.node_id, recall.block));
-        if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, recall.block);
+        if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, &recall);
     }
     if (done) {
         store_batch_meta_delete(looking->batch, key);

@@ -147,17 +147,15 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
-/* A recall in a lost node's name went to the agencies that were pinned then, which need not be all readers of the block. */
-static enum err unpinned_readers_add(struct listing *listing, struct own_block block) {
+/* A recall in a lost node's name went to the nodes that were pinned and valid then, which need not be all readers of the block. */
+static enum err untold_readers_add(struct listing *listing, struct own_block block) {
     struct sent_readers sent = {0};
     enum err err = sent_readers(listing->engine, block.node_id, block.seq, &sent);
     if (err == ERR_NOT_FOUND) /* a replacement that was made after the backup has the readers of its first block */
         err = sent_readers(listing->engine, block.node_id, recall_first_block(listing->engine, block.node_id, block.seq, NULL),
                            &sent);
     for (const struct sent_reader *reader = sent.list; err == OK && reader < sent.list + sent.count; reader++) {
-        const struct agency *agency = agency_of(listing->engine, reader->node_id);
-        const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
-        if (!(node && node->revoked) && !sent_to_node(&listing->readers, reader->node_id))
+        if (memcmp(reader->node_id, block.node_id, NODE_ID_BYTES) != 0 && !sent_to_node(&listing->readers, reader->node_id))
             err = sent_reader_add(&listing->readers, reader->node_id, reader->agency_id, reader->heir);
     }
     sent_readers_free(&sent);
@@ -199,7 +197,7 @@ enum err recall_readers(struct engine *engine, struct own_block block, recall_re
                                                 : sent_readers(engine, block.node_id, block.seq, &listing.readers);
     if (found != ERR_NOT_FOUND && err == OK) err = found;
     if (err == OK && found == OK)
-        err = listing.recalled.told.count > 0 ? unpinned_readers_add(&listing, block) : first_readers_add(&listing, block);
+        err = listing.recalled.told.count > 0 ? untold_readers_add(&listing, block) : first_readers_add(&listing, block);
     if (err == OK && found == OK) {
         reader_tell(&listing, receipt_of(&listing, listing.recalled.by));
         readers_tell(&listing);

@@ -34,13 +34,33 @@ static bool key_today(struct engine *engine, char key[static RECALL_META_BYTES],
     return key_follow(engine, key, share->object.entry.node_id, share->object.entry.seq, share->item_index);
 }
 
-void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    char key[RECALL_META_BYTES];
+enum err secondhand_load(struct engine *engine) {
+    uint64_t sought, newest, added_us;
+    const enum err err = meta_numbers(engine->store, META_SECONDHAND_SOUGHT, &sought, 1);
+    if (err != ERR_NOT_FOUND) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    if (store_newest(engine->store, &newest, &added_us) != OK || newest != 0) ending_search(engine, batch);
+    meta_numbers_put(batch, META_SECONDHAND_SOUGHT, &(uint64_t){1}, 1);
+    store_commit(engine->store, batch, 0);
+    return OK;
+}
+
+/* Writes the row of a partner's share. True: it is one, but its author has recalled the item that `key` names. */
+static bool row_put(struct engine *engine, struct store_batch *batch, const struct arrived *object,
+                    char key[static RECALL_META_BYTES]) {
     struct share_facts share;
     struct item inside;
-    if (!bytes_equal_text(object->item->type, SHARE_TYPE) || author_is_ours(engine, object->head->agency_id)) return;
-    if (share_read(&share, &inside, object->item->text) == OK && key_today(engine, key, &share))
-        meta_numbers_put(batch, key, &object->cursor, 1);
+    if (!bytes_equal_text(object->item->type, SHARE_TYPE) || author_is_ours(engine, object->head->agency_id)) return false;
+    if (share_read(&share, &inside, object->item->text) != OK) return false;
+    if (!key_today(engine, key, &share)) return true;
+    meta_numbers_put(batch, key, &object->cursor, 1);
+    return false;
+}
+
+void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    char key[RECALL_META_BYTES];
+    (void)row_put(engine, batch, object, key);
 }
 
 static void failure_tell(struct engine *engine, enum err err) {
@@ -49,17 +69,19 @@ static void failure_tell(struct engine *engine, enum err err) {
                     "older versions of a recalled object may be shown until they are recalled too: %s", err_text(err));
 }
 
-/* Tells consumers and blocklists of the shares of this version that its author's recall has hidden, apart from one that `leaves`.
-   The agency in between may be off for days. */
+/* Tells consumers and blocklists of the shares of this version that its author's recall hides, apart from one that `leaves`. The
+   agency in between may be off for days. `key` names the item of a recall that may not be stored yet. */
 static void shares_tell(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t modified_ms,
-                        uint64_t leaves) {
+                        const char *key, uint64_t leaves) {
     const struct held_versions held = held_versions(engine, name.id);
     struct buf cursors = {0}; /* telling reads other versions */
+    char its[RECALL_META_BYTES];
     for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
         const struct version *version = &each->version;
         if (!version->passed_on || version->modified_ms != modified_ms || each->cursor == leaves) continue;
         if (memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
-        if (reshare_was_recalled(engine, version->node_id, version->seq, version->index)) buf_put_u64(&cursors, each->cursor);
+        if (!key_follow(engine, its, version->node_id, version->seq, version->index) || strcmp(its, key) == 0)
+            buf_put_u64(&cursors, each->cursor);
     }
     if (cursors.failed) engine_fail(engine, "out of memory for a recall");
     for (size_t at = 0; at < cursors.size; at += 8) tombstones_hidden(engine, batch, get_be64(cursors.data + at), TOMBSTONE_RECALL);
@@ -67,7 +89,7 @@ static void shares_tell(struct engine *engine, struct store_batch *batch, struct
 }
 
 /* Ends a share whose author has recalled it, and the versions before. A forged share must not end anything. */
-static void share_end(struct engine *engine, struct store_batch *batch, uint64_t cursor, bool leaves) {
+static void share_end(struct engine *engine, struct store_batch *batch, const char *key, uint64_t cursor, bool leaves) {
     struct object_view view;
     struct item original;
     uint8_t id[ITEM_ID_BYTES_MAX]; /* other pages are read */
@@ -80,9 +102,14 @@ static void share_end(struct engine *engine, struct store_batch *batch, uint64_t
     memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
     const struct object_name name = {last.author, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size)};
     if (original.modified_ms != 0 && !generate_made(last.author, &original)) ending_follows_share(engine, batch, name.id, &last);
-    shares_tell(engine, batch, name, last.version.modified_ms, leaves ? cursor : 0);
+    shares_tell(engine, batch, name, last.version.modified_ms, key, leaves ? cursor : 0);
     if (lost_recall_node(engine_agency(engine, view.head.agency_id), view.head.node_id))
         ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
+}
+
+void secondhand_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    char key[RECALL_META_BYTES];
+    if (row_put(engine, batch, object, key)) share_end(engine, batch, key, object->cursor, false);
 }
 
 /* The cursor of another share with the item that `key` names; 0: there is none. */
@@ -109,7 +136,7 @@ void secondhand_leaves(struct engine *engine, struct store_batch *batch, const s
         meta_numbers_put(batch, key, &other, 1);
     else
         store_batch_meta_delete(batch, key);
-    if (!stands) share_end(engine, batch, cursor, true); /* both recalls have come together */
+    if (!stands) share_end(engine, batch, key, cursor, true); /* both recalls have come together */
 }
 
 struct following {
@@ -128,7 +155,7 @@ static enum err row_follow(void *context, const char *key, struct bytes value) {
     if (!recall_marked(recall, index) && recall->replacement == 0) return OK;
     store_batch_meta_delete(following->batch, key);
     if (recall_marked(recall, index)) {
-        share_end(following->engine, following->batch, get_be64(value.data), false);
+        share_end(following->engine, following->batch, key, get_be64(value.data), false);
         return OK;
     }
     key_of(moved, following->node_id, recall->replacement, recall_index_behind(recall, index));
