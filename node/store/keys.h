@@ -200,8 +200,8 @@
 #define META_RECALLED_IMPORTED "returning"
 /* per node id, block number and keyed hash: a recall of objects in a lost node's block, kept until that block arrives here */
 #define META_LOST_RECALL       "lost/"
-/* followed by NODE/BLOCK; stores such a recall once it is carried out, if this node only relays the block and keeps its payload */
-#define META_LOST_RELAYED      "lost-relayed/"
+/* followed by NODE/BLOCK; stores the items of such recalls while this node does not hold the block */
+#define META_LOST_UNHELD       "lost-unheld/"
 /* per keyed hash: the node id and number of a lost node's block from which this node recalled objects */
 #define META_LOST_RECALLED     "lost-recalled/"
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */

@@ -100,6 +100,21 @@ static void test_sharer_has_left(void **state) {
     world_close(world);
 }
 
+/* After its start the reader asks for the lost node's payload, as a relay. The share does not wait for the answer. */
+static void test_reader_was_off(void **state) {
+    struct world *world = *state = shared_from_a_lost_node(4, true);
+    world_stop(world, SHARER);
+    world_stop(world, READER);
+    recall(world);
+    world_start(world, READER);
+    world_run(world, 20 * SECOND);
+    recalled_alone(world);
+    world_start(world, SHARER);
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, AUTHOR, "recall status %s", id), "complete: yes"));
+    world_close(world);
+}
+
 static bool row_forget(void *batch, const char *key, struct bytes value) {
     (void)value;
     store_batch_meta_delete(batch, key);
@@ -111,9 +126,29 @@ static void rows_forget(struct world *world) {
     struct store *store = world->nodes[READER].engine->store;
     struct store_batch *batch = store_batch_new(store);
     assert_int_equal(store_meta_each(store, META_SECONDHAND, row_forget, batch), OK);
+    assert_int_equal(store_meta_each(store, META_LOST_UNHELD, row_forget, batch), OK);
     store_batch_meta_delete(batch, META_SECONDHAND_SOUGHT);
     store_commit(store, batch, 0);
     world_run(world, SECOND);
+}
+
+static void upgrade(struct world *world) {
+    world_stop(world, READER);
+    world_start(world, READER);
+    world_run(world, MINUTE);
+}
+
+static void test_lost_recall_from_before_the_upgrade(void **state) {
+    struct world *world = *state = shared_from_a_lost_node(5, true);
+    world_stop(world, SHARER);
+    rows_forget(world);
+    recall(world);
+    world_stop(world, AUTHOR);
+    rows_forget(world);
+    assert_true(world_finds(world, READER, "recalled.example"));
+    upgrade(world);
+    recalled_alone(world);
+    world_close(world);
 }
 
 static void test_share_from_before_the_upgrade(void **state) {
@@ -123,9 +158,7 @@ static void test_share_from_before_the_upgrade(void **state) {
         world_stop(world, SHARER);
         rows_forget(world);
         if (recalled_before) recall(world);
-        world_stop(world, READER);
-        world_start(world, READER);
-        world_run(world, MINUTE);
+        upgrade(world);
         if (!recalled_before) recall(world);
         recalled_alone(world);
         world_close(world);
@@ -136,6 +169,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_recall_for_a_lost_node),
         world_test(test_sharer_has_left),
+        world_test(test_reader_was_off),
+        world_test(test_lost_recall_from_before_the_upgrade),
         world_test(test_share_from_before_the_upgrade),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

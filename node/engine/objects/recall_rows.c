@@ -47,26 +47,24 @@ void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE
     buf_free(&value);
 }
 
-void recall_relayed_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall *out) {
+enum err recall_unheld_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall *out) {
     struct buf value = {0};
     char name[RECALL_META_BYTES];
-    recall_meta_name(name, META_LOST_RELAYED, node_id, block);
-    if (store_meta(engine->store, name, &value) != OK || recall_read(out, INT64_MAX, bytes_of_buf(&value)) != OK)
-        *out = (struct recall){.block = block};
+    recall_meta_name(name, META_LOST_UNHELD, node_id, block);
+    enum err err = store_meta(engine->store, name, &value);
+    if (err == OK && recall_read(out, INT64_MAX, bytes_of_buf(&value)) != OK) err = ERR_CORRUPT;
+    if (err != OK) *out = (struct recall){.block = block};
     buf_free(&value);
+    return err == ERR_NOT_FOUND ? OK : err;
 }
 
-void recall_relayed_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                        const struct recall *recall) {
+void recall_unheld_put(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       const struct recall *recall) {
     struct buf value = {0};
-    struct recall all;
     char name[RECALL_META_BYTES];
-    recall_relayed_get(engine, node_id, recall->block, &all);
-    for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
-        if (recall_marked(recall, i)) recall_mark(&all, i);
-    recall_write(&value, &all);
+    recall_write(&value, recall);
     if (value.failed) engine_fail(engine, "out of memory for a recall");
-    recall_meta_name(name, META_LOST_RELAYED, node_id, recall->block);
+    recall_meta_name(name, META_LOST_UNHELD, node_id, recall->block);
     store_batch_meta(batch, name, bytes_of_buf(&value));
     buf_free(&value);
 }
@@ -206,7 +204,7 @@ bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGEN
 bool recall_item_follow(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *seq, uint32_t *index) {
     struct recall_row row;
     for (;;) {
-        recall_relayed_get(engine, node_id, *seq, &row.recall);
+        (void)recall_unheld_get(engine, node_id, *seq, &row.recall);
         if (recall_marked(&row.recall, *index)) return false;
         if (recall_row_get(engine, node_id, *seq, &row) != OK) return true;
         if (recall_marked(&row.recall, *index)) return false;

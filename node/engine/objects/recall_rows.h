@@ -34,11 +34,11 @@ enum err recall_row_get(struct engine *engine, const uint8_t node_id[static NODE
                         struct recall_row *out) MUST_USE;
 void recall_row_put(struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block,
                     const struct recall_row *row);
-/* A recall in a lost node's name has no such record at a node that only relays the block, because the payload stays there. Its
-   items are kept all the same, for their shares. Without any, `out` marks nothing. */
-void recall_relayed_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall *out);
-void recall_relayed_add(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                        const struct recall *recall);
+/* A recall in a lost node's name has no such record while this node awaits the block, or only relays it: the payload stays. Its
+   items are noted all the same, for their shares. `out` marks nothing if there are none, or after an error. */
+enum err recall_unheld_get(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block, struct recall *out);
+void recall_unheld_put(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                       const struct recall *recall);
 /* Builds the store's metadata key for data about a block: `prefix` (node/store/keys.h), then NODE/BLOCK. */
 void recall_meta_name(char out[static RECALL_META_BYTES], const char *prefix, const uint8_t *node_id, uint64_t block);
 /* Gets the concatenated ids of the nodes that a block of this node was encrypted for. Fails with ERR_NOT_FOUND or a store error. */

@@ -12,7 +12,6 @@
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
-#include "node/engine/recall/secondhand.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
@@ -304,11 +303,7 @@ static void search_go_on(struct engine *engine) {
     struct walk walk = {.engine = engine, .after = ending->search_at, .past_damage = true, .items_max = SEARCH_ITEMS};
     const uint64_t withdrawals = tombstones_of(engine)->next;
     if (!batch) return;
-    while (walk_next(&walk, &view)) {
-        const struct arrived object = {&view.head, view.cursor, &view.item};
-        ending_arrived(engine, batch, &object);
-        secondhand_found(engine, batch, &object);
-    }
+    while (walk_next(&walk, &view)) modules_found(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
     if (walk.missed != 0 && ending->search_again_ms == 0) {
         ending->search_pause_ms = MIN(2 * ending->search_pause_ms + RETRY_MS, PAUSE_MAX_MS);
         ending->search_again_ms = engine_monotonic_ms(engine) + ending->search_pause_ms;

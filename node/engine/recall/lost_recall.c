@@ -265,6 +265,24 @@ void lost_recall_take(struct engine *engine, struct store_batch *batch, const st
     waiting_put(engine, batch, seen->node_id, seen->seq, lost.node_id, recall.block, seen->item->text);
 }
 
+/* Gets the block's unheld items, together with those of `recall`. ERR_EXISTS: it adds none. */
+static enum err unheld_with(struct engine *engine, const uint8_t *node_id, const struct recall *recall, struct recall *all) {
+    const enum err err = recall_unheld_get(engine, node_id, recall->block, all);
+    const size_t before = recall_count(all);
+    for (uint32_t i = 0; i < 8u * recall->map_bytes; i++)
+        if (recall_marked(recall, i)) recall_mark(all, i);
+    return err == OK && recall_count(all) == before ? ERR_EXISTS : err;
+}
+
+void lost_recall_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    struct lost_recall lost;
+    struct recall recall, all;
+    if (!bytes_equal_text(object->item->type, LOST_RECALL_TYPE) || !text_read(&lost, &recall, object->item->text)) return;
+    if (!lost_recall_node(engine_agency(engine, object->head->agency_id), lost.node_id)) return;
+    if (withdraw_today(engine, lost.node_id, &recall) && unheld_with(engine, lost.node_id, &recall, &all) == OK)
+        statement_arrived(engine, batch, object);
+}
+
 struct looking {
     struct engine *engine;
     /* collects the store changes from carrying out recalls of a lost node's objects; null until the first such recall is carried
@@ -345,7 +363,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     struct looking *looking = context;
     struct engine *engine = looking->engine;
     struct lost_recall lost;
-    struct recall recall;
+    struct recall recall, all;
     struct gossip_log_view log;
     uint64_t seq;
     if (!row_read(&lost, &recall, &seq, value)) return true;
@@ -368,7 +386,14 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     const uint64_t written_ms = object_written_ms(engine, value.data, seq, engine_wall_ms(engine));
     if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause, written_ms);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);
-    if (!done) {
+    const enum err unheld = done ? ERR_EXISTS : unheld_with(engine, lost.node_id, &recall, &all);
+    if (unheld == OK) { /* shares end now, whatever becomes of the block; the row is looked at again after the commit */
+        recall_unheld_put(engine, looking->batch, lost.node_id, &all);
+        modules_recalled(engine, looking->batch, lost.node_id, &recall);
+        return false;
+    }
+    looking->unreadable |= unheld != ERR_EXISTS;
+    if (!done && unheld == ERR_EXISTS) {
         /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then, but
            a node that is being restored may have lost those too. */
         const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
@@ -376,7 +401,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
         /* If a relay's request for the payload fails, only this recall ends it. */
         const bool asked = gossip_payload_coming(engine->gossip, lost.node_id, recall.block);
         done = engine->scratch_entry.size > 0 && ((!sealed && !asked) || over(engine, lost.node_id, recall.block));
-        if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, &recall);
+        if (done) withdraw_none(engine, looking->batch, lost.node_id, log.agency_id, recall.block);
     }
     if (done) {
         store_batch_meta_delete(looking->batch, key);

@@ -4,7 +4,8 @@
 
    Meta keys:
      "lost/NODE/BLOCK/TEXT": items to remove once the block is here. Value: the sending node (16 bytes), the statement's text, the
-       number of the entry that carried the statement (8). */
+       number of the entry that carried the statement (8).
+     "lost-unheld/NODE/BLOCK": see recall_unheld_get. */
 #ifndef NODE_LOST_RECALL_H
 #define NODE_LOST_RECALL_H
 
@@ -65,6 +66,8 @@ void lost_recall_work(struct engine *engine);
 /* call when a received block is read: if a recall made on behalf of a lost node waits for that block, the recall is scheduled */
 void lost_recall_came(struct engine *engine, const struct page_head *head);
 void lost_recall_again(struct engine *engine); /* call when a chain has come: it may have the revocation that a recall awaits */
+/* Takes a stored statement again if it has left no record, as at a relay of an earlier release. */
+void lost_recall_found(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* Is this a block of that agency's lost node of which nothing is here, and nothing can come any more? */
 bool lost_recall_needless(struct engine *engine, const uint8_t *agency_id, const uint8_t *node_id, uint64_t block);
 statement_handler lost_recall_take;

@@ -231,9 +231,9 @@ bool withdraw_readable(struct engine *engine, const uint8_t node_id[static NODE_
 void withdraw_for(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall, enum recall_cause cause,
                   uint64_t written_ms);
-/* The same at a node that holds none of the block's items, and says so in its receipt. Their shares end, and the payload stays. */
+/* Answers a recall made on behalf of a lost node with a receipt that says that this node holds none of the block's items. */
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall);
+                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block);
 /* Partial recalls move a block's remaining items to a new block. Follows these moves, and updates `recall` to the block that now
    carries its items. False: none of them is left. */
 bool withdraw_today(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], struct recall *recall);

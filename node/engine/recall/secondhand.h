@@ -11,10 +11,10 @@
 
 struct arrived;
 
-/* Earlier releases kept no such rows, so the first start begins a search of the store (ending_search). */
+/* Earlier releases kept no such rows, so the first start searches the store (ending_search). */
 enum err secondhand_load(struct engine *engine) MUST_USE;
 void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
-/* For an item that the search has found. Its author's recall may have come first. */
+/* The same for a stored item, whose author's recall may have come since. */
 void secondhand_found(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* Can the shares of the recalled items be read, and their other versions? The recall stays open until then. */
 bool secondhand_readable(struct engine *engine, const uint8_t *node_id, const struct recall *recall);

@@ -248,11 +248,9 @@ void withdraw_said_again(struct engine *engine, struct store_batch *batch, const
 }
 
 void withdraw_none(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                   const uint8_t agency_id[static AGENCY_ID_BYTES], const struct recall *recall) {
-    struct recall_row row = {.reader = OURS_YES, .recall.block = recall->block};
+                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block) {
+    struct recall_row row = {.reader = OURS_YES, .recall.block = block};
     memcpy(row.agency_id, agency_id, AGENCY_ID_BYTES);
-    recall_relayed_add(engine, batch, node_id, recall);
-    modules_recalled(engine, batch, node_id, recall);
     recall_receipt_say(engine, batch, node_id, &row, RECALL_ERASED);
 }
 

@@ -95,6 +95,11 @@ void modules_arrived(struct engine *engine, struct store_batch *batch, const str
         if (module->arrived) module->arrived(engine, batch, object);
 }
 
+void modules_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    for (const struct module *module = first(engine); module->name; module++)
+        if (module->found) module->found(engine, batch, object);
+}
+
 void modules_page_arrived(struct engine *engine, struct store_batch *batch) {
     for (const struct module *module = first(engine); module->name; module++)
         if (module->page_arrived) module->page_arrived(engine, batch);

@@ -59,6 +59,8 @@ struct module {
        `page_arrived` is called once. Both functions may write to `batch`, but must not commit it or wait for the store (see
        statement_handler). */
     void (*arrived)(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+    /* A search of the whole store (recall/ending.h) has found this item. The module makes up for what it has missed. */
+    void (*found)(struct engine *engine, struct store_batch *batch, const struct arrived *object);
     void (*page_arrived)(struct engine *engine, struct store_batch *batch);
     void (*withdrawn)(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
     /* The same for an object that is no longer shown, but stays in its page. `withdrawn` follows when it is removed. */
@@ -119,6 +121,7 @@ void modules_work(struct engine *engine); /* calls each module's `work`; stops e
 uint64_t modules_due_ms(const struct engine *engine);
 void modules_stored(struct engine *engine, uint64_t ticket);
 void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void modules_found(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void modules_page_arrived(struct engine *engine, struct store_batch *batch);
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_hidden(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
