@@ -297,6 +297,9 @@ def a_new_key(place):
     must(lambda: links(a), 30, "A is linked again", a.log_tail, b.log_tail)
     a.publish_good(more, "TLP:RED", [b])
     must_hold(b, 8, 30, "B has the entries of both keys", b.log_tail)
+    # A revocation that arrives during a publication stops it.
+    must(lambda: any(row["node"] == old and row["revoked"] for row in b("status", "--json").value["logs"]), 30,
+         "B knows of the revocation", b.log_tail)
     back, _ = indicators("back", 4)
     b.publish_good(back, "TLP:RED", [a])
     must_hold(a, 12, 30, "and A reads under its new one", a.log_tail)
