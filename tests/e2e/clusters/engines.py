@@ -145,7 +145,10 @@ class JetStream:
             return None
 
     def documents(self):
-        return self.messages("object")
+        """Waits for a leader: on a busy machine the servers may elect a new one at any time."""
+        answers = []
+        wait_until(lambda: answers.append(self.messages("object")) or answers[-1] is not None, 20)
+        return answers[-1]
 
     def objects(self):
         found = self.documents()

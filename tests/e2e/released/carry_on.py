@@ -10,6 +10,7 @@ import sys
 
 STUCK_SECONDS = 900
 OUTBOX_SECONDS = 20
+LEADER_SECONDS = 20
 
 sys.argv.pop(0)
 sys.path[0:1] = [os.path.dirname(os.path.abspath(sys.argv[0])), os.path.abspath("tests/e2e")]
@@ -40,11 +41,20 @@ def after_outbox(read):
     return patient
 
 
+def documents(stream):
+    """As today's JetStream.documents. The old one gives None while the servers elect a leader."""
+    answers = []
+    lib.wait_until(lambda: answers.append(stream.messages("object")) or answers[-1] is not None, LEADER_SECONDS)
+    return answers[-1]
+
+
 setattr(lib, "check", check)
 lib.Node.feed = after_outbox(lib.Node.feed)
 lib.Node.finds = after_outbox(lib.Node.finds)
 with contextlib.suppress(ImportError):  # without pyzmq those stories skip
     live = importlib.import_module("live")
     live.Session.say = say
+if sys.argv[0].endswith("test_jetstream.py"):
+    importlib.import_module("engines").JetStream.documents = documents
 faulthandler.dump_traceback_later(STUCK_SECONDS, exit=True)
 runpy.run_path(sys.argv[0], run_name="__main__")
