@@ -573,6 +573,9 @@ const struct known known_histories[] = {
     {"the author's recall reaches the blocklist through the first of two shares, when the second has gone",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish b1 o0 green group plain; settle; poll; "
      "recall b1 o0 value; stop b1; start b1; wait 15; stop a1; settle", CURED},
+    {"the correction of a version for fewer readers is not passed on to one that was left out",
+     "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish c1 o0 amber+strict group plain; correct c1 o0; settle; "
+     "publish c1 o0 green a value; correct c1 o0", OPEN},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
