@@ -343,6 +343,7 @@ def yara_rules(place):
     check_equal(scanned(place, path, "invoice due, in a long text"), [], "within their global rule")
     rules_publish(a, "theirs.yar", theirs % "late", b)
     must(lambda: export(b, "yara")[1]["held"] == 1, 45, "a changed rule waits again")
+    export(b, "yara")  # the last one may have taken its rules before the change came, and counted after it
     check_equal(scanned(place, path, "invoice due late")[0][:5], "lure_", "and neither text of it is written")
 
 
