@@ -1,7 +1,6 @@
 /* The recipient's side of corrections.h. */
 #include "node/engine/sharing/corrections.h"
 
-#include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/blocking/egress.h"
@@ -135,10 +134,13 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
     const size_t own = readers.size;
     /* The node that passed it on may be off or lost. */
     if (!passes && row.corrected) reshare_outdated(engine, row.author, row.id, modified_ms, true, &readers);
+    const struct secrecy secrecy = row.secrecy;
     row.kind = CORRECTION_ONWARD;
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
         if (at == own) row.since_ms += CORRECTION_WAIT_MS;
         memcpy(row.reader, readers.data + at, AGENCY_ID_BYTES);
+        row.secrecy = secrecy;
+        secrecy_join(&row.secrecy, reshare_of_reader(engine, row.author, row.id, row.reader).secrecy);
         row_renew(engine, batch, engine->agency_id, row);
     }
     buf_free(&readers);
@@ -173,13 +175,12 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
-/* A share without a permission does not name its reader, so reshare_to cannot tell that it has been made. */
-static bool reader_is_behind(struct engine *engine, const struct correction_row *row, uint64_t modified_ms) {
-    struct buf readers = {0};
-    reshare_outdated(engine, row->author, row->id, modified_ms, true, &readers);
-    const bool behind = readers.failed || ids_have_agency(bytes_of_buf(&readers), row->reader);
-    buf_free(&readers);
-    return behind;
+/* Does this version go to the reader by itself? A later one that is no correction may be meant for fewer readers, and so may one
+   that has left the group in which the reader got the object. */
+static bool follows_to(struct engine *engine, const struct correction_row *row, const struct object_view *view) {
+    const struct secrecy secrecy = object_secrecy(engine, view);
+    return row->corrected && correction_is(view->item.text) && !row->secrecy.any_group &&
+           bytes_equal(secrecy_group(&row->secrecy), secrecy_group(&secrecy));
 }
 
 /* For an agency to which this node passed an object on: if that version was corrected, passes the correction on, or recalls the
@@ -188,14 +189,16 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     struct corrections *corrections = corrections_of(engine);
     struct object_view view;
     const uint64_t now_ms = engine_wall_ms(engine), until_ms = row->since_ms + CORRECTION_WAIT_MS;
+    const struct reshared passed = reshare_of_reader(engine, row->author, row->id, row->reader);
     if (object_view_newest(engine, &view, row->id, row->author) != OK) return true;
     const uint64_t modified_ms = view.item.modified_ms;
-    const bool follows = row->corrected && correction_is(view.item.text); /* a later version may be meant for fewer readers */
+    if (passed.exists && passed.modified_ms >= modified_ms) return true;
+    const bool follows = follows_to(engine, row, &view);
     const bool early = now_ms < row->since_ms;
     const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
     if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
     row->permitted = err != ERR_NOT_FOUND && err != ERR_EXPIRED;
-    if (!row->corrected) return !reader_is_behind(engine, row, modified_ms);
+    if (!row->corrected) return !passed.exists;
     if (row->taken_back) return false;
     if (now_ms < until_ms) {
         corrections->due_ms = MIN(corrections->due_ms, engine_monotonic_ms(engine) + (early ? row->since_ms : until_ms) - now_ms);

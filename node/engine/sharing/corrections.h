@@ -28,10 +28,10 @@ struct correction_row {
     uint64_t since_ms; /* in the future while the sibling that passed the object on has its turn */
     uint8_t author[AGENCY_ID_BYTES], reader[AGENCY_ID_BYTES];
     struct bytes id;
-    struct secrecy secrecy;
-    bool corrected;  /* the new version is a correction, or follows a correction that `reader` has not received */
-    bool permitted;  /* the new version may be passed on to `reader` without a further permission from its author */
-    bool taken_back; /* the reader's earlier version was recalled */
+    struct secrecy secrecy; /* of the new version, and of the one that `reader` has */
+    bool corrected;         /* the new version is a correction, or follows a correction that `reader` has not received */
+    bool permitted;         /* the new version may be passed on to `reader` without a further permission from its author */
+    bool taken_back;        /* the reader's earlier version was recalled */
 };
 SCHEMA_FOR(correction_row);
 

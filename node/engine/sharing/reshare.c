@@ -12,6 +12,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/held.h"
@@ -290,16 +291,16 @@ static void row_take_back(struct engine *engine, struct store_batch *batch, size
     exchange_kept(engine, engine->agency_id, records_keep(share_rows_of(engine), batch, index, share_row_schema(), row, NULL));
 }
 
-/* If the row at `index` is about a version of the object that this node passed on, gets the row, that version's `modified` and the
-   agencies that received it, pinned or not. `any`: also if another own node did. */
+/* If the row at `index` is about a version of the object that this node passed on, gets the row, that version and the agencies
+   that received it, pinned or not. `any`: also if another own node did. */
 static bool row_passed(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, bool any, struct share_row *row,
-                       uint64_t *modified_ms, struct buf *agencies) {
+                       struct reshared *version, struct buf *agencies) {
     struct share_facts facts;
     struct page_head head;
     struct item item, original;
     if (!row_about(engine, index, author, id, row)) return false;
     if (!carrier_find(engine, row, any, &head, &item) || share_read(&facts, &original, item.text) != OK) return false;
-    *modified_ms = original.modified_ms;
+    *version = (struct reshared){true, original.modified_ms, secrecy_of_item(engine, &original, author, NULL)};
     const struct sent_readers *readers = &address_of(engine, head.node_id, head.seq)->readers;
     buf_clear(agencies);
     for (size_t i = 0; i < readers->count; i++) {
@@ -314,10 +315,10 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
                       bool any, struct buf *readers) {
     struct share_row row;
     struct buf agencies = {0}, older = {0}, current = {0};
-    uint64_t passed_ms;
+    struct reshared version;
     for (size_t i = 0; i < share_rows_of(engine)->count; i++)
-        if (row_passed(engine, i, author, id, any, &row, &passed_ms, &agencies))
-            buf_put(passed_ms < modified_ms ? &older : &current, bytes_of_buf(&agencies));
+        if (row_passed(engine, i, author, id, any, &row, &version, &agencies))
+            buf_put(version.modified_ms < modified_ms ? &older : &current, bytes_of_buf(&agencies));
     for (size_t at = 0; at < older.size; at += AGENCY_ID_BYTES) {
         const uint8_t *reader = older.data + at;
         if (memcmp(reader, author, AGENCY_ID_BYTES) == 0 || memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
@@ -329,14 +330,28 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
     buf_free(&current);
 }
 
+struct reshared reshare_of_reader(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id,
+                                  const uint8_t reader[static AGENCY_ID_BYTES]) {
+    struct share_row row;
+    struct buf agencies = {0};
+    struct reshared version, last = {0};
+    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
+        if (!row_passed(engine, i, author, id, true, &row, &version, &agencies)) continue;
+        if (agencies.failed) engine_fail(engine, "out of memory for a correction");
+        if (ids_have_agency(bytes_of_buf(&agencies), reader) && version.modified_ms >= last.modified_ms) last = version;
+    }
+    buf_free(&agencies);
+    return last;
+}
+
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
                        struct bytes id, uint64_t modified_ms, const uint8_t *reader) {
     const bool pinned = reader && engine_agency(engine, reader);
     struct share_row row;
     struct buf agencies = {0};
     for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
-        uint64_t passed_ms;
-        if (!row_passed(engine, i, author, id, true, &row, &passed_ms, &agencies) || passed_ms >= modified_ms) continue;
+        struct reshared version;
+        if (!row_passed(engine, i, author, id, true, &row, &version, &agencies) || version.modified_ms >= modified_ms) continue;
         if (pinned && !ids_have_agency(bytes_of_buf(&agencies), reader)) continue;
         row_take_back(engine, batch, i, &row);
     }

@@ -5,6 +5,7 @@
 
 #include "gossip/policy/policy.h"
 #include "gossip/records/proof.h"
+#include "node/control/secrecy.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/sharing/leaving.h"
@@ -51,6 +52,15 @@ bool reshare_any(struct engine *engine, struct bytes id);
    one, each once. `any`: also those to which another own node did. */
 void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id, uint64_t modified_ms,
                       bool any, struct buf *readers);
+
+struct reshared {
+    bool exists;
+    uint64_t modified_ms;
+    struct secrecy secrecy;
+};
+/* The last version of the object that this agency has passed on to the agency `reader`, and not taken back. Views end. */
+struct reshared reshare_of_reader(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id,
+                                  const uint8_t reader[static AGENCY_ID_BYTES]);
 /* Recalls from the agency `reader` those versions of the object, older than `modified_ms`, that this node passed on to it.
    Null: from all. */
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],

@@ -575,7 +575,10 @@ const struct known known_histories[] = {
      "recall b1 o0 value; stop b1; start b1; wait 15; stop a1; settle", CURED},
     {"the correction of a version for fewer readers is not passed on to one that was left out",
      "group a1 hidden-history; admit a1 b; admit a1 c; settle; publish c1 o0 amber+strict group plain; correct c1 o0; settle; "
-     "publish c1 o0 green a value; correct c1 o0", OPEN},
+     "publish c1 o0 green a value; correct c1 o0", CURED},
+    {"nor is it, to a member that has lost the wrong version because an earlier correction could not follow",
+     "group a1 hidden; admit a1 b; admit a1 c; settle; publish c1 o0 amber group plain; settle; leave c1; settle; correct c1 o0; "
+     "settle; publish c1 o0 green a value; correct c1 o0", CURED},
 };
 /* clang-format on */
 const size_t known_count = sizeof known_histories / sizeof *known_histories;
