@@ -166,6 +166,54 @@ static void test_without_permissions(void **state) {
     world_close(world);
 }
 
+/* a publishes the person's next version. */
+static void version_publish(struct world *world, char year, const char *options) {
+    char text[1000];
+    snprintf(text, sizeof text, "%s",
+             police_read(police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"Old Street 7\"")));
+    strstr(text, "\"modified\":\"2020")[15] = year;
+    world_must(world, A, "publish %s %s", world_file(world, "version.json", text), options);
+    world_run(world, 10 * SECOND);
+}
+
+/* b is the admin of a hidden group with a and d. */
+static struct world *group_begin(uint64_t seed) {
+    struct world *world = world_open(4, seed);
+    world_must(world, B, "group create nightfall --hidden");
+    world_must(world, B, "group add nightfall a d");
+    world_run(world, 5 * SECOND);
+    return world;
+}
+
+/* The admin passes the group's versions on anyway, but not to a reader outside the group. */
+static void test_object_enters_a_group(void **state) {
+    struct world *world = *state = group_begin(7);
+    version_publish(world, '0', "--tlp green --to b");
+    world_must(world, B, "share " ANNA " --to c");
+    world_run(world, 5 * SECOND);
+    version_publish(world, '1', "--tlp green --to group:nightfall");
+    assert_true(shows(world, C, "Old Street"));
+    assert_true(police_says(world, B, "matter", "passed on to c, which still has"));
+    world_must(world, A, CORRECT);
+    world_run(world, 2 * MINUTE);
+    assert_false(shows(world, C, "Street"));
+    assert_true(shows(world, D, "New Street"));
+    assert_true(police_says(world, B, "matter", "passed on to c. The correction could not follow"));
+    assert_false(police_says(world, B, "matter", "passed on to d"));
+    world_close(world);
+}
+
+/* The matter would offer to send the object to the member that its author has just left out. */
+static void test_no_matter_after_a_narrowing(void **state) {
+    struct world *world = *state = group_begin(8);
+    version_publish(world, '0', "--tlp amber --to group:nightfall");
+    assert_true(shows(world, D, "Old Street"));
+    version_publish(world, '1', "--tlp green --to b");
+    assert_false(shows(world, D, "Street"));
+    assert_null(police_offer(world, B, "correction"));
+    world_close(world);
+}
+
 /* The own record from which the object was published is corrected too, but not one that says more. */
 static void test_own_records(void **state) {
     (void)state;
@@ -206,6 +254,8 @@ int main(int count, char **words) {
                                        world_test(test_new_version),
                                        world_test(test_recalled_instead),
                                        world_test(test_without_permissions),
+                                       world_test(test_object_enters_a_group),
+                                       world_test(test_no_matter_after_a_narrowing),
                                        world_test(test_own_records)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

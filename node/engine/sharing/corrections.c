@@ -89,6 +89,9 @@ void corrections_arrived(struct engine *engine, struct store_batch *batch, const
 void corrections_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct correction_row row;
     struct records *rows = &corrections_of(engine)->rows;
+    const bool own = memcmp(object->head->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    /* An own share has ended, so its reader may no longer be behind. */
+    if (own && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0) corrections_of(engine)->due_ms = 0;
     for (size_t i = rows->count; i-- > 0;) {
         if (rows->rows[i].mark == 0 && row_at(engine, i, &row)) rows->rows[i].mark = row.cursor;
         if (rows->rows[i].mark == object->cursor) records_drop(rows, batch, i);
@@ -107,7 +110,11 @@ static void row_renew(struct engine *engine, struct store_batch *batch, const ui
     row_keep(engine, batch, SIZE_MAX, cause_id, &row);
 }
 
-/* The admin of a hidden group passes on every version, as long as it knows that its author is a member. */
+static bool same_group(const struct secrecy *one, const struct secrecy *other) {
+    return one->any_group == other->any_group && bytes_equal(secrecy_group(one), secrecy_group(other));
+}
+
+/* The admin of a hidden group passes on every version within the group, as long as it knows that its author is a member. */
 static bool passed_on_anyway(const struct engine *engine, const struct object_view *view) {
     struct marks marks;
     if (marks_decode(&marks, view->item.marks) != OK || !groups_passes(engine, marks.group, engine->agency_id)) return false;
@@ -130,17 +137,18 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
     if (versions_superseded(engine, &view) && !row.corrected) return;
     row.kind = CORRECTION_UNREAD;
     if (unread && !again) row_renew(engine, batch, sender, row);
-    if (!passes) reshare_outdated(engine, row.author, row.id, modified_ms, false, &readers);
+    reshare_outdated(engine, row.author, row.id, modified_ms, false, &readers);
     const size_t own = readers.size;
     /* The node that passed it on may be off or lost. */
-    if (!passes && row.corrected) reshare_outdated(engine, row.author, row.id, modified_ms, true, &readers);
+    if (row.corrected) reshare_outdated(engine, row.author, row.id, modified_ms, true, &readers);
     const struct secrecy secrecy = row.secrecy;
     row.kind = CORRECTION_ONWARD;
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
         if (at == own) row.since_ms += CORRECTION_WAIT_MS;
         memcpy(row.reader, readers.data + at, AGENCY_ID_BYTES);
-        row.secrecy = secrecy;
-        secrecy_join(&row.secrecy, reshare_of_reader(engine, row.author, row.id, row.reader).secrecy);
+        row.secrecy = reshare_of_reader(engine, row.author, row.id, row.reader).secrecy;
+        if (passes && same_group(&row.secrecy, &secrecy)) continue;
+        secrecy_join(&row.secrecy, secrecy);
         row_renew(engine, batch, engine->agency_id, row);
     }
     buf_free(&readers);
@@ -179,8 +187,7 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
    that has left the group in which the reader got the object. */
 static bool follows_to(struct engine *engine, const struct correction_row *row, const struct object_view *view) {
     const struct secrecy secrecy = object_secrecy(engine, view);
-    return row->corrected && correction_is(view->item.text) && !row->secrecy.any_group &&
-           bytes_equal(secrecy_group(&row->secrecy), secrecy_group(&secrecy));
+    return row->corrected && correction_is(view->item.text) && same_group(&row->secrecy, &secrecy);
 }
 
 /* For an agency to which this node passed an object on: if that version was corrected, passes the correction on, or recalls the

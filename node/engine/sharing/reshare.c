@@ -267,17 +267,21 @@ void reshare_pump(struct engine *engine) {
 
 /* --- later versions --- */
 
-bool reshare_any(struct engine *engine, struct bytes id) {
+/* The first row, from the index `from` on, that may be about an object with this id; SIZE_MAX: there is none. */
+static size_t row_next(struct engine *engine, size_t from, struct bytes id) {
     struct records *records = share_rows_of(engine);
     struct share_row row;
-    if (records->count == 0 || versions_none(engine, id)) return false;
     const uint64_t mark = store_id_mark(engine->store, id);
-    for (size_t i = 0; i < records->count; i++) {
+    for (size_t i = from; i < records->count; i++) {
         if (records->rows[i].mark == 0 && share_row_read(&row, records_at(records, i)))
             records->rows[i].mark = store_id_mark(engine->store, row.object_id);
-        if (records->rows[i].mark == mark) return true;
+        if (records->rows[i].mark == mark) return i;
     }
-    return false;
+    return SIZE_MAX;
+}
+
+bool reshare_any(struct engine *engine, struct bytes id) {
+    return share_rows_of(engine)->count > 0 && !versions_none(engine, id) && row_next(engine, 0, id) != SIZE_MAX;
 }
 
 /* Gets the row at `index` if it is about this object, and not yet taken back. */
@@ -316,7 +320,7 @@ void reshare_outdated(struct engine *engine, const uint8_t author[static AGENCY_
     struct share_row row;
     struct buf agencies = {0}, older = {0}, current = {0};
     struct reshared version;
-    for (size_t i = 0; i < share_rows_of(engine)->count; i++)
+    for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++)
         if (row_passed(engine, i, author, id, any, &row, &version, &agencies))
             buf_put(version.modified_ms < modified_ms ? &older : &current, bytes_of_buf(&agencies));
     for (size_t at = 0; at < older.size; at += AGENCY_ID_BYTES) {
@@ -335,7 +339,7 @@ struct reshared reshare_of_reader(struct engine *engine, const uint8_t author[st
     struct share_row row;
     struct buf agencies = {0};
     struct reshared version, last = {0};
-    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
+    for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++) {
         if (!row_passed(engine, i, author, id, true, &row, &version, &agencies)) continue;
         if (agencies.failed) engine_fail(engine, "out of memory for a correction");
         if (ids_have_agency(bytes_of_buf(&agencies), reader) && version.modified_ms >= last.modified_ms) last = version;
@@ -349,7 +353,7 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     const bool pinned = reader && engine_agency(engine, reader);
     struct share_row row;
     struct buf agencies = {0};
-    for (size_t i = 0; i < share_rows_of(engine)->count; i++) {
+    for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++) {
         struct reshared version;
         if (!row_passed(engine, i, author, id, true, &row, &version, &agencies) || version.modified_ms >= modified_ms) continue;
         if (pinned && !ids_have_agency(bytes_of_buf(&agencies), reader)) continue;
