@@ -48,6 +48,7 @@ void correcting_left(struct engine *engine, struct client *client) {
     free(correcting->forms);
     buf_free(&correcting->item);
     buf_free(&correcting->before);
+    buf_free(&correcting->leaves);
     buf_free(&correcting->readers.values);
     *correcting = (struct correcting){0};
 }
@@ -267,8 +268,37 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
 
 /* --- permissions follow the correction --- */
 
-/* Permits for the new version whatever is permitted for an earlier one. `onward` gets a row for each permission. */
-static enum err permissions_renew(struct engine *engine, const struct item *item, struct document_rows *onward) {
+/* Collects the leaves by which a permission may name the corrected version. Afterwards that version may be recalled. */
+static enum err leaves_find(struct engine *engine, const struct item *before, struct buf *leaves) {
+    struct buf proof = {0};
+    uint64_t *cursors;
+    size_t count;
+    const enum err err = store_find_id_all(engine->store, before->id, &cursors, &count);
+    for (size_t i = 0; err == OK && i < count; i++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        struct proof_facts facts;
+        if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK) continue;
+        if (!author_is_ours(engine, head.agency_id) || item.modified_ms != before->modified_ms) continue;
+        if (!restated_same(item.text, before->text, false) || successors_restricts(&item, before)) continue;
+        if (prove_item(engine, cursors[i], &proof, &facts) == OK) buf_put_raw(leaves, facts.leaf, HASH_BYTES);
+    }
+    free(cursors);
+    buf_free(&proof);
+    return err == OK ? buf_result(leaves) : err;
+}
+
+static bool leaves_have(const struct buf *leaves, const uint8_t leaf[static HASH_BYTES]) {
+    for (size_t at = 0; at < leaves->size; at += HASH_BYTES)
+        if (memcmp(leaves->data + at, leaf, HASH_BYTES) == 0) return true;
+    return false;
+}
+
+/* Permits for the correction whatever is permitted for the corrected version. A permission for an earlier one says nothing of what
+   was added since. `onward` gets a row for each permission. */
+static enum err permissions_renew(struct engine *engine, const struct item *item, const struct buf *leaves,
+                                  struct document_rows *onward) {
     struct permission_row row;
     struct object_view view;
     struct proof_facts facts;
@@ -280,6 +310,7 @@ static enum err permissions_renew(struct engine *engine, const struct item *item
         struct permit grant = {.object_id = item->id, .until_ms = row.permit.until_ms, .codes = row.permit.codes};
         bool again = false;
         if (!row.head.of_us || row.head.state != PERMISSION_GRANTED || !bytes_equal(row.permit.object_id, item->id)) continue;
+        if (!leaves_have(leaves, row.permit.leaf)) continue;
         if (grant.until_ms != 0 && grant.until_ms < engine_wall_ms(engine)) continue;
         memcpy(grant.leaf, facts.leaf, HASH_BYTES);
         memcpy(grant.grantee, row.head.other, AGENCY_ID_BYTES);
@@ -313,7 +344,7 @@ static enum err finish(struct engine *engine, struct client *client) {
     const bool recalled = correcting->recalls;
     engine_settle(engine);
     enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
-    if (err == OK) err = permissions_renew(engine, &item, &onward);
+    if (err == OK) err = permissions_renew(engine, &item, &correcting->leaves, &onward);
     if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->before));
     if (err == OK) err = own_records_correct(engine, client, before.text, &item, &records);
     if (err == OK && !mendings_of(&before, &item, mending_put, &replaced)) err = ERR_MEMORY;
@@ -444,6 +475,7 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     if (err == OK) err = sender_set(client, &user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));
+    if (err == OK) err = leaves_find(engine, &before, &correcting->leaves);
     if (err == OK) err = forms_make(engine, client, &user, &before, node);
     buf_free(&encoded);
     if (err != OK) {

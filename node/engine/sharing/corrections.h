@@ -58,6 +58,7 @@ struct correcting {
     size_t form_count;
     struct buf item;   /* the corrected object in the current form, encoded */
     struct buf before; /* the version that is corrected, encoded */
+    struct buf leaves; /* of that version, in each block that has it */
     struct document_rows readers;
     bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
 };
