@@ -88,6 +88,27 @@ static void test_recall_for_a_lost_node(void **state) {
     }
 }
 
+/* The reader has passed the object on in turn. It hears of the recall while it runs, or together with the sharer's. */
+static void test_third_reader_is_off(void **state) {
+    for (int together = 0; together < 2; together++) {
+        struct world *world = *state = world_open(4, 6);
+        share_both(world, AUTHOR);
+        world_must(world, READER, "share %s --to d", id);
+        world_run(world, MINUTE);
+        world_stop(world, D);
+        if (together) world_stop(world, READER);
+        recall(world);
+        if (together) world_start(world, READER);
+        world_run(world, 60 * MINUTE);
+        assert_non_null(strstr(world_must(world, AUTHOR, "recall status %s", id), "complete: no"));
+        world_start(world, D);
+        world_run(world, MINUTE);
+        assert_false(world_holds(world, D, "recalled.example"));
+        assert_non_null(strstr(world_must(world, AUTHOR, "recall status %s", id), "complete: yes"));
+        world_close(world);
+    }
+}
+
 static void test_sharer_has_left(void **state) {
     struct world *world = *state = shared_from_a_lost_node(2, true);
     world_must(world, SHARER, "node revoke self");
@@ -168,6 +189,7 @@ static void test_share_from_before_the_upgrade(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_recall_for_a_lost_node),
+        world_test(test_third_reader_is_off),
         world_test(test_sharer_has_left),
         world_test(test_reader_was_off),
         world_test(test_lost_recall_from_before_the_upgrade),

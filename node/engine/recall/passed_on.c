@@ -31,6 +31,11 @@ static enum recall_state last_state(struct engine *engine, const uint8_t *node_i
     return has_row(engine, META_PASSED_ON_DOUBT, node_id, block) ? RECALL_DOUBTED : RECALL_ERASED;
 }
 
+enum recall_state passed_on_readers(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
+    if (has_row(engine, META_PASSED_ON, node_id, block)) return RECALL_WITHDRAWN;
+    return has_row(engine, META_PASSED_ON_DOUBT, node_id, block) ? RECALL_DOUBTED : RECALL_ERASED;
+}
+
 enum recall_state passed_on_state(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block) {
     return has_row(engine, META_PASSED_ON, node_id, block) ? RECALL_WITHDRAWN : last_state(engine, node_id, block);
 }
@@ -97,7 +102,18 @@ static enum err row_release(void *context, const char *key, struct bytes value) 
     return OK;
 }
 
-static void rows_visit(struct looking looking, enum err (*visit)(void *context, const char *key, struct bytes value)) {
+static enum err doubts_note(struct looking *looking) {
+    return meta_load(looking->engine->store, META_PASSED_ON, row_doubt, looking);
+}
+
+static enum err own_release(struct looking *looking) {
+    return meta_load(looking->engine->store, META_PASSED_ON, row_release, looking);
+}
+
+static enum err relayed_release(struct looking *looking) { return relayed_receipts_release(looking->engine, looking->batch); }
+
+/* Runs one step on all that is stored, and stores its result. */
+static void step_run(struct looking looking, enum err (*step)(struct looking *looking)) {
     struct engine *engine = looking.engine;
     looking.batch = store_batch_new(engine->store);
     if (!looking.batch) {
@@ -105,7 +121,7 @@ static void rows_visit(struct looking looking, enum err (*visit)(void *context, 
         return;
     }
     store_wait(engine->store);
-    if (meta_load(engine->store, META_PASSED_ON, visit, &looking) != OK)
+    if (step(&looking) != OK)
         engine_tell(engine, LOG_STORE_DAMAGED, NULL, "the receipts that wait for further readers cannot be read");
     if (store_batch_bytes(looking.batch) == 0) {
         store_batch_free(looking.batch);
@@ -115,14 +131,19 @@ static void rows_visit(struct looking looking, enum err (*visit)(void *context, 
     store_wait(engine->store); /* the block may count as erased in this round */
 }
 
-void passed_on_doubt(struct engine *engine, uint64_t recalled_ms) {
-    rows_visit((struct looking){.engine = engine, .doubted_ms = recalled_ms}, row_doubt);
+static void release(struct looking looking) {
+    step_run(looking, own_release);
+    step_run(looking, relayed_release);
 }
 
-void passed_on_recalled(struct engine *engine) { rows_visit((struct looking){.engine = engine, .recalled = true}, row_release); }
+void passed_on_doubt(struct engine *engine, uint64_t recalled_ms) {
+    step_run((struct looking){.engine = engine, .doubted_ms = recalled_ms}, doubts_note);
+}
+
+void passed_on_recalled(struct engine *engine) { release((struct looking){.engine = engine, .recalled = true}); }
 
 void passed_on_work(struct engine *engine) {
     if (!recalls_of(engine)->passed_on_due) return;
     recalls_of(engine)->passed_on_due = false;
-    rows_visit((struct looking){.engine = engine}, row_release);
+    release((struct looking){.engine = engine});
 }

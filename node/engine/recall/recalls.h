@@ -248,6 +248,8 @@ void relayed_receipt_withdrawn(struct engine *engine, struct store_batch *batch,
                                const struct recall *marked);
 /* How far this node has come with its shares of that item. RECALL_WITHDRAWN also if it cannot tell. */
 enum recall_state relayed_receipt_state(struct engine *engine, const struct recall_receipt_ask *ask);
+/* Sends the "erased" receipts that no longer wait for this agency's own readers. */
+enum err relayed_receipts_release(struct engine *engine, struct store_batch *batch) MUST_USE;
 /* Call when the block is erased from the files, apart from what a hold keeps. */
 void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                             uint64_t block, const uint8_t via[static AGENCY_ID_BYTES]);

@@ -2,6 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/holds.h"
+#include "node/engine/recall/passed_on.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
@@ -11,7 +12,8 @@
 #include <string.h>
 
 /* Relayed receipts. A node that got an object from an agency other than its author (PROTOCOL.md 5.10) removes the object when that
-   agency recalls its copy. The node then also sends a receipt to the author, whose proof it checked.
+   agency recalls its copy. The node then also sends a receipt to the author, whose proof it checked. If it has passed the object
+   on in turn, "erased" waits for its own readers (passed_on.h).
 
    Until the node can report "erased", "secret/third/NODE/BLOCK" lists the objects of the recalled block. For each object: the
    author's agency (32 bytes), the author's node (16), the number of the author's block (8), the index in that block (4). */
@@ -35,16 +37,37 @@ static void row_add(struct buf *rows, struct bytes encoded) {
     buf_put_u32(rows, facts.item_index);
 }
 
+struct owed {
+    const uint8_t *author;
+    struct recall_receipt receipt;
+    uint64_t block; /* where the item is today, or was recalled */
+    uint32_t index;
+};
+
+static bool owed_next(struct engine *engine, struct cursor *rows, struct owed *out) {
+    if (rows->left < ROW_BYTES) return false;
+    out->receipt = (struct recall_receipt){.form = RECALL_RECEIPT_PASSED_ON, .count = 1, .time_ms = engine_wall_ms(engine)};
+    out->author = cursor_take(rows, AGENCY_ID_BYTES).data;
+    cursor_copy(rows, out->receipt.node_id, NODE_ID_BYTES);
+    out->block = out->receipt.block = cursor_u64(rows);
+    out->index = out->receipt.index = cursor_u32(rows);
+    (void)recall_item_follow(engine, out->receipt.node_id, &out->block, &out->index);
+    return true;
+}
+
+static bool readers_awaited(struct engine *engine, struct bytes rows) {
+    struct owed owed;
+    for (struct cursor cursor = cursor_of(rows); owed_next(engine, &cursor, &owed);)
+        if (passed_on_readers(engine, owed.receipt.node_id, owed.block) == RECALL_WITHDRAWN) return true;
+    return false;
+}
+
 static void say(struct engine *engine, struct store_batch *batch, struct bytes rows, const uint8_t *via, enum recall_state state) {
-    for (struct cursor cursor = cursor_of(rows); cursor.left >= ROW_BYTES;) {
-        struct recall_receipt receipt = {
-            .form = RECALL_RECEIPT_PASSED_ON, .count = 1, .state = state, .time_ms = engine_wall_ms(engine)};
-        const uint8_t *author = cursor_take(&cursor, AGENCY_ID_BYTES).data;
-        cursor_copy(&cursor, receipt.node_id, NODE_ID_BYTES);
-        receipt.block = cursor_u64(&cursor);
-        receipt.index = cursor_u32(&cursor);
-        memcpy(receipt.via, via, AGENCY_ID_BYTES);
-        recall_receipt_send(engine, batch, &receipt, author, receipt.node_id, false);
+    struct owed owed;
+    for (struct cursor cursor = cursor_of(rows); owed_next(engine, &cursor, &owed);) {
+        owed.receipt.state = state == RECALL_ERASED ? passed_on_readers(engine, owed.receipt.node_id, owed.block) : state;
+        memcpy(owed.receipt.via, via, AGENCY_ID_BYTES);
+        recall_receipt_send(engine, batch, &owed.receipt, owed.author, owed.receipt.node_id, false);
     }
 }
 
@@ -74,12 +97,45 @@ void relayed_receipt_erased(struct engine *engine, struct store_batch *batch, co
     struct buf rows = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     name_of(name, node_id, block);
-    if (store_meta(engine->store, name, &rows) == OK) {
-        const bool kept = holds_have(engine, node_id, block);
+    const bool kept = holds_have(engine, node_id, block);
+    if (store_meta(engine->store, name, &rows) == OK && (kept || !readers_awaited(engine, bytes_of_buf(&rows)))) {
         say(engine, batch, bytes_of_buf(&rows), via, kept ? RECALL_KEPT : RECALL_ERASED);
         if (!kept) store_batch_meta_delete(batch, name);
     }
     buf_free(&rows);
+}
+
+struct recalled_block {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t block;
+    struct recall_row row;
+};
+
+/* How far this node has come with the block of this key. */
+static enum recall_state block_state(struct engine *engine, const char *key, struct recalled_block *out) {
+    out->block = strtoull(strrchr(key, '/') + 1, NULL, 16);
+    if (!hex_decode(out->node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_RECEIPT_OWED), 2ul * NODE_ID_BYTES)) ||
+        recall_row_get(engine, out->node_id, out->block, &out->row) != OK || out->row.state != RECALL_ERASED)
+        return RECALL_WITHDRAWN;
+    return holds_have(engine, out->node_id, out->block) ? RECALL_KEPT : RECALL_ERASED;
+}
+
+struct releasing {
+    struct engine *engine;
+    struct store_batch *batch;
+};
+
+static enum err rows_release(void *context, const char *key, struct bytes rows) {
+    const struct releasing *releasing = context;
+    struct recalled_block block;
+    (void)rows;
+    if (block_state(releasing->engine, key, &block) == RECALL_ERASED)
+        relayed_receipt_erased(releasing->engine, releasing->batch, block.node_id, block.block, block.row.agency_id);
+    return OK;
+}
+
+enum err relayed_receipts_release(struct engine *engine, struct store_batch *batch) {
+    return meta_load(engine->store, META_RECEIPT_OWED, rows_release, &(struct releasing){engine, batch});
 }
 
 struct search {
@@ -88,26 +144,16 @@ struct search {
     bool kept;
 };
 
-/* Is the block of this row erased, apart from what a hold keeps? */
-static bool is_kept(struct engine *engine, const char *key) {
-    uint8_t node_id[NODE_ID_BYTES];
-    struct recall_row row;
-    const uint64_t block = strtoull(strrchr(key, '/') + 1, NULL, 16);
-    return hex_decode(node_id, NODE_ID_BYTES, bytes_of(key + strlen(META_RECEIPT_OWED), 2ul * NODE_ID_BYTES)) &&
-           recall_row_get(engine, node_id, block, &row) == OK && row.state == RECALL_ERASED && holds_have(engine, node_id, block);
-}
-
 static enum err rows_search(void *context, const char *key, struct bytes rows) {
     struct search *search = context;
-    for (struct cursor cursor = cursor_of(rows); cursor.left >= ROW_BYTES;) {
-        const uint8_t *node_id = cursor_take(&cursor, AGENCY_ID_BYTES + NODE_ID_BYTES).data + AGENCY_ID_BYTES;
-        uint64_t block = cursor_u64(&cursor);
-        uint32_t index = cursor_u32(&cursor);
-        if (memcmp(node_id, search->ask->node_id, NODE_ID_BYTES) != 0) continue;
-        (void)recall_item_follow(search->engine, node_id, &block, &index);
-        if (block != search->ask->block || index != search->ask->index) continue;
-        search->kept = is_kept(search->engine, key);
-        return search->kept ? OK : ERR_EXISTS;
+    struct recalled_block block;
+    struct owed owed;
+    for (struct cursor cursor = cursor_of(rows); owed_next(search->engine, &cursor, &owed);) {
+        if (memcmp(owed.receipt.node_id, search->ask->node_id, NODE_ID_BYTES) != 0) continue;
+        if (owed.block != search->ask->block || owed.index != search->ask->index) continue;
+        const enum recall_state state = block_state(search->engine, key, &block);
+        search->kept |= state == RECALL_KEPT;
+        return state == RECALL_WITHDRAWN ? ERR_EXISTS : OK;
     }
     return OK;
 }
@@ -115,5 +161,5 @@ static enum err rows_search(void *context, const char *key, struct bytes rows) {
 enum recall_state relayed_receipt_state(struct engine *engine, const struct recall_receipt_ask *ask) {
     struct search search = {.engine = engine, .ask = ask};
     if (meta_load(engine->store, META_RECEIPT_OWED, rows_search, &search) != OK) return RECALL_WITHDRAWN;
-    return search.kept ? RECALL_KEPT : RECALL_ERASED;
+    return search.kept ? RECALL_KEPT : passed_on_readers(engine, ask->node_id, ask->block);
 }

@@ -394,8 +394,11 @@ void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const s
     const bool unknown = !held_readable(engine, item->id);
     for (size_t i = 0; unknown && i < share_rows_of(engine)->count; i++)
         if (row_about(engine, i, object->author, item->id, &row)) row_take_back(engine, batch, i, &row);
-    if (copy_of(engine, object->author, item, true, 0) && !copy_of(engine, object->author, item, false, object->cursor))
-        reshare_take_back(engine, batch, object->author, item->id, item->modified_ms + 1, NULL);
+    if (!copy_of(engine, object->author, item, true, 0) || copy_of(engine, object->author, item, false, object->cursor)) return;
+    /* The author's own recall may come later, and then finds no share that stands. */
+    for (size_t i = 0; (i = row_next(engine, i, item->id)) != SIZE_MAX; i++)
+        if (row_about(engine, i, object->author, item->id, &row)) passed_on_await(engine, batch, row.node_id, row.seq);
+    reshare_take_back(engine, batch, object->author, item->id, item->modified_ms + 1, NULL);
 }
 
 /* --- sending --- */
