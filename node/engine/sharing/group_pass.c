@@ -10,6 +10,7 @@
 #include "gossip/records/recall.h"
 #include "node/engine/objects/held.h"
 #include "node/engine/objects/ranks.h"
+#include "node/formats/stix/correction.h"
 #include "node/store/read_failures.h"
 
 #include <stdlib.h>
@@ -77,21 +78,37 @@ static uint64_t written_by(const struct engine *engine, uint64_t written_ms) {
     return written_ms + running_ms < engine_wall_ms(engine) ? written_ms : written_ms + CLOCKS_MS;
 }
 
-/* Dates the object by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
-static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
-    const struct sharing *sharing = &passing->sharing;
-    const struct rank rank = ranks_of_page(passing->engine, &view->head);
-    const uint64_t cursor = view->cursor, written_ms = rank.seq != 0 ? rank.written_ms : view->head.arrived_ms;
-    const struct held_versions held = held_rivals(passing->engine, sharing->item.id);
+static bool is_in_group(const struct passing *passing, const struct held_version *held) {
+    return held->grouped && memcmp(held->group_id, passing->known->id, HASH_BYTES) == 0 &&
+           memcmp(held->author, passing->sharing.author, AGENCY_ID_BYTES) == 0;
+}
+
+/* Dates a version by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
+static uint64_t version_published_by(const struct passing *passing, struct held_versions held, const struct page_head *own,
+                                     uint64_t cursor, const struct item *item) {
+    const struct rank rank = ranks_of_page(passing->engine, own);
     struct page_head head;
     for (const struct held_version *each = held.list; each < held.list + held.count; each++)
-        if (each->cursor < cursor && each->version.modified_ms == sharing->item.modified_ms &&
-            each->version.tlp == sharing->item.tlp && each->grouped &&
-            memcmp(each->group_id, passing->known->id, HASH_BYTES) == 0 &&
-            memcmp(each->author, sharing->author, AGENCY_ID_BYTES) == 0 &&
-            store_page_head(passing->engine->store, each->cursor, &head) == OK)
+        if (each->cursor < cursor && each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp &&
+            is_in_group(passing, each) && store_page_head(passing->engine->store, each->cursor, &head) == OK)
             return MIN(head.arrived_ms, written_by(passing->engine, each->version.written_ms));
-    return written_by(passing->engine, written_ms);
+    return written_by(passing->engine, rank.seq != 0 ? rank.written_ms : own->arrived_ms);
+}
+
+/* A correction is for those who got the version that it corrects, so it has that version's date. */
+static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
+    struct item item = passing->sharing.item;
+    const struct held_versions held = held_rivals(passing->engine, item.id);
+    uint64_t first_ms = version_published_by(passing, held, &view->head, view->cursor, &item);
+    for (size_t i = held.count; i-- > 0 && correction_is(item.text);) {
+        const struct held_version *each = &held.list[i];
+        struct page_head head;
+        struct bytes encoded;
+        if (each->version.modified_ms >= item.modified_ms || each->version.passed_on || !is_in_group(passing, each)) continue;
+        if (store_item(passing->engine->store, each->cursor, &head, &item, &encoded) != OK) break;
+        first_ms = version_published_by(passing, held, &head, each->cursor, &item);
+    }
+    return first_ms;
 }
 
 /* Is there a stricter version, or a later one for the group? A member that may not have that one has lost this one too. Only a
@@ -101,7 +118,7 @@ static bool is_replaced(const struct passing *passing, uint64_t until) {
     const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
     if (!current || current->cursor >= until) return false;
     if (current->version.tlp > sharing->item.tlp) return true;
-    if (!current->grouped || memcmp(current->group_id, passing->known->id, HASH_BYTES) != 0) return false;
+    if (!is_in_group(passing, current)) return false;
     return current->version.modified_ms > sharing->item.modified_ms || current->version.tlp != sharing->item.tlp;
 }
 
