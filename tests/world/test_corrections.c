@@ -214,6 +214,57 @@ static void test_no_matter_after_a_narrowing(void **state) {
     world_close(world);
 }
 
+/* The author has permitted one version. A later one may say more, with or without a stricter label. */
+static void test_permission_for_an_earlier_version(void **state) {
+    const char *const later[][2] = {{"1", "red"}, {"1", "amber"}, {"0", "red"}};
+    for (size_t i = 0; i < sizeof later / sizeof *later; i++) {
+        char options[300];
+        struct world *world = *state = story_begin(3, 9, "");
+        (void)snprintf(options, sizeof options, "--tlp %s --to b --personal " GROUNDS, later[i][1]);
+        version_publish(world, later[i][0][0], options);
+        assert_true(police_says(world, A, CORRECT " --json", "\"onward\":[]"));
+        world_run(world, 2 * MINUTE);
+        assert_true(shows(world, B, "New Street"));
+        assert_false(world_holds(world, C, "Street"));
+        world_close(world);
+    }
+}
+
+static void test_new_member_without_history(void **state) {
+    struct world *world = *state = group_begin(10);
+    version_publish(world, '0', "--tlp amber --to group:nightfall");
+    world_run(world, 2 * MINUTE);
+    world_must(world, B, "group add nightfall c");
+    world_run(world, 2 * MINUTE);
+    world_must(world, A, CORRECT);
+    world_run(world, 10 * SECOND);
+    world_must(world, A, "correct " ANNA " --set name=Hanna --reason 'the name too'");
+    world_run(world, 2 * MINUTE);
+    assert_true(shows(world, D, "Hanna"));
+    assert_false(world_holds(world, C, "Street"));
+    world_close(world);
+}
+
+/* Only the node that sent a share can recall it. */
+static void test_sharing_node_is_off(void **state) {
+    struct world *world = *state = world_open(3, 11);
+    const size_t second = police_sibling(world, B);
+    version_publish(world, '0', "--tlp green --to b");
+    world_must(world, B, "share " ANNA " --to c");
+    world_run(world, 10 * SECOND);
+    world_stop(world, B);
+    version_publish(world, '1', "--tlp amber --to b");
+    world_must(world, A, CORRECT);
+    world_run(world, 3 * MINUTE);
+    assert_true(shows(world, C, "Old Street"));
+    assert_true(police_says(world, second, "matter", "may stay there until"));
+    world_start(world, B);
+    world_run(world, 3 * MINUTE);
+    assert_false(shows(world, C, "Street"));
+    assert_true(police_says(world, second, "matter", "was recalled there"));
+    world_close(world);
+}
+
 /* The own record from which the object was published is corrected too, but not one that says more. */
 static void test_own_records(void **state) {
     (void)state;
@@ -256,6 +307,9 @@ int main(int count, char **words) {
                                        world_test(test_without_permissions),
                                        world_test(test_object_enters_a_group),
                                        world_test(test_no_matter_after_a_narrowing),
+                                       world_test(test_permission_for_an_earlier_version),
+                                       world_test(test_new_member_without_history),
+                                       world_test(test_sharing_node_is_off),
                                        world_test(test_own_records)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -325,7 +325,12 @@ static bool left_words(struct engine *engine, struct matter *matter, const struc
 
 static void onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     const char *author = AGENCY(engine, row->author), *reader = AGENCY(engine, row->reader);
-    if (row->taken_back)
+    if (row->taken_back && reshare_taking_back(engine, row->author, row->id))
+        matter_cause(matter, "correction.waits",
+                     "%s has corrected an object that this agency passed on to %s. The correction could not follow, and the wrong "
+                     "version may stay there until the node that passed it on is back or revoked",
+                     author, reader);
+    else if (row->taken_back)
         matter_cause(matter, "correction.recalled",
                      "%s has corrected an object that this agency passed on to %s. The correction could not follow, so the wrong "
                      "version was recalled there",

@@ -362,6 +362,15 @@ void reshare_take_back(struct engine *engine, struct store_batch *batch, const u
     buf_free(&agencies);
 }
 
+bool reshare_taking_back(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id) {
+    struct share_row row;
+    for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++)
+        if (share_row_read(&row, records_at(share_rows_of(engine), i)) && row.gone && bytes_equal(row.object_id, id) &&
+            memcmp(row.author, author, AGENCY_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
 static bool is_copy(const struct held_version *held, const uint8_t *author, const struct item *item) {
     return held->version.modified_ms == item->modified_ms && held->version.tlp == item->tlp &&
            memcmp(held->author, author, AGENCY_ID_BYTES) == 0;

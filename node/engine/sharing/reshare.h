@@ -65,6 +65,8 @@ struct reshared reshare_of_reader(struct engine *engine, const uint8_t author[st
    Null: from all. */
 void reshare_take_back(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],
                        struct bytes id, uint64_t modified_ms, const uint8_t *reader);
+/* Does the recall of some share of the object still wait, as for the own node that sent it? */
+bool reshare_taking_back(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes id);
 /* What was passed on ends with the last copy that this node has received of it. */
 void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 

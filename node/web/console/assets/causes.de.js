@@ -76,6 +76,9 @@ export const sentences = {
   "correction.recalled":
     "{1} hat ein Objekt berichtigt, das diese Behörde an {2} weitergab. Die Berichtigung durfte nicht folgen, daher wurde die" +
     " falsche Fassung dort zurückgerufen",
+  "correction.waits":
+    "{1} hat ein Objekt berichtigt, das diese Behörde an {2} weitergab. Die Berichtigung durfte nicht folgen, und die falsche" +
+    " Fassung kann dort bleiben, bis der Knoten, der sie weitergab, wieder läuft oder widerrufen ist",
   "damage.files":
     "Schlüsseldateien oder Karten sind beschädigt: {1}. Ersetzen Sie sie durch heile Kopien; ein Partner ohne Karte erhält " +
     "nichts",
