@@ -230,6 +230,22 @@ static void test_permission_for_an_earlier_version(void **state) {
     }
 }
 
+/* The same holds where no permission is needed: the sharer has not chosen to pass the later version on. */
+static void test_share_of_an_earlier_version(void **state) {
+    struct world *world = *state = world_open(3, 12);
+    version_publish(world, '0', "--tlp green --to b");
+    world_must(world, B, "share " ANNA " --to c");
+    world_run(world, 5 * SECOND);
+    version_publish(world, '1', "--tlp green --to b");
+    world_must(world, A, CORRECT);
+    world_run(world, 3 * MINUTE);
+    assert_false(world_holds(world, C, "Street"));
+    world_must(world, B, "%s", police_offer(world, B, "correction"));
+    world_run(world, 5 * SECOND);
+    assert_true(shows(world, C, "New Street") && !police_offer(world, B, "correction"));
+    world_close(world);
+}
+
 static void test_new_member_without_history(void **state) {
     struct world *world = *state = group_begin(10);
     version_publish(world, '0', "--tlp amber --to group:nightfall");
@@ -308,6 +324,7 @@ int main(int count, char **words) {
                                        world_test(test_object_enters_a_group),
                                        world_test(test_no_matter_after_a_narrowing),
                                        world_test(test_permission_for_an_earlier_version),
+                                       world_test(test_share_of_an_earlier_version),
                                        world_test(test_new_member_without_history),
                                        world_test(test_sharing_node_is_off),
                                        world_test(test_own_records)};

@@ -183,11 +183,27 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
-/* Does this version go to the reader by itself? A later one that is no correction may be meant for fewer readers, and so may one
-   that has left the group in which the reader got the object. */
+/* Has the author published an ordinary version after `since_ms`? One that cannot be read counts. Views end. */
+static bool changed_since(struct engine *engine, const struct correction_row *row, uint64_t since_ms) {
+    const struct held_versions held = held_versions(engine, row->id);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        if (each->version.passed_on || each->version.modified_ms <= since_ms) continue;
+        if (memcmp(each->author, row->author, AGENCY_ID_BYTES) != 0) continue;
+        if (store_item(engine->store, each->cursor, &head, &item, &encoded) != OK || !correction_is(item.text)) return true;
+    }
+    return false;
+}
+
+/* Does this version go to the reader by itself? Only as the correction of what the reader was given, and in the same group: anything
+   else may be meant for fewer readers. After that was taken back, it takes the author's permission for this version. */
 static bool follows_to(struct engine *engine, const struct correction_row *row, const struct object_view *view) {
+    struct marks marks;
     const struct secrecy secrecy = object_secrecy(engine, view);
-    return row->corrected && correction_is(view->item.text) && same_group(&row->secrecy, &secrecy);
+    if (!row->corrected || !correction_is(view->item.text) || !same_group(&row->secrecy, &secrecy)) return false;
+    return !row->taken_back || (marks_decode(&marks, view->item.marks) == OK && share_needs_permission(view->item.tlp, &marks));
 }
 
 /* For an agency to which this node passed an object on: if that version was corrected, passes the correction on, or recalls the
@@ -197,10 +213,11 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     struct object_view view;
     const uint64_t now_ms = engine_wall_ms(engine), until_ms = row->since_ms + CORRECTION_WAIT_MS;
     const struct reshared passed = reshare_of_reader(engine, row->author, row->id, row->reader);
+    const bool changed = passed.exists && changed_since(engine, row, passed.modified_ms);
     if (object_view_newest(engine, &view, row->id, row->author) != OK) return true;
     const uint64_t modified_ms = view.item.modified_ms;
     if (passed.exists && passed.modified_ms >= modified_ms) return true;
-    const bool follows = follows_to(engine, row, &view);
+    const bool follows = !changed && follows_to(engine, row, &view);
     const bool early = now_ms < row->since_ms;
     const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
     if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
