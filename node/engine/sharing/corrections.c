@@ -197,8 +197,8 @@ static bool changed_since(struct engine *engine, const struct correction_row *ro
     return false;
 }
 
-/* Does this version go to the reader by itself? Only as the correction of what the reader was given, and in the same group: anything
-   else may be meant for fewer readers. After that was taken back, it takes the author's permission for this version. */
+/* Does this version go to the reader by itself? Only as the correction of what the reader was given, and in the same group:
+   anything else may be meant for fewer readers. After that was taken back, it needs the author's permission. */
 static bool follows_to(struct engine *engine, const struct correction_row *row, const struct object_view *view) {
     struct marks marks;
     const struct secrecy secrecy = object_secrecy(engine, view);
