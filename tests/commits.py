@@ -1,5 +1,5 @@
-"""commits: programs of other commits of this repository, built once from its history, below the build folder: for tests and figures
-that need a node of another version beside the one at hand."""
+"""commits: programs of other commits of this repository, built from its history and kept in the cache (tools/cache.py): for tests and
+figures that need a node of another version beside the one at hand."""
 import fcntl
 import filecmp
 import os
@@ -7,10 +7,12 @@ import shutil
 import subprocess
 import tempfile
 
+from tools import cache
+
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 RELEASES = ("a20d11e", "484b1f0")
 RELEASED = RELEASES[0]  # the first released version
-KEPT = 4  # programs of other commits that stay
+KEPT = 16  # programs that stay in the cache
 PLAIN = "-O0 -U_FORTIFY_SOURCE -w"  # compiled in a third of the time: for stories, never for figures
 
 
@@ -78,35 +80,37 @@ def _make(folder, flags):
         raise RuntimeError("%s does not build: %s" % (folder, made.stdout[-2000:]))
 
 
-def _tidy(home):
-    """Every commit has another one in front of it: the oldest programs go, but for the released ones."""
-    others = [os.path.join(home, name) for name in os.listdir(home)
-              if os.path.exists(os.path.join(home, name, "comity")) and not name.startswith(RELEASES)]
-    for folder in sorted(others, key=os.path.getmtime)[:-KEPT]:
-        shutil.rmtree(folder)
+def _build(commit, flags, home):
+    """The bytes of the commit's program."""
+    with tempfile.TemporaryDirectory(dir=home) as folder:
+        extract(commit, folder)
+        if flags:
+            _lend_objects(folder)
+        _make(folder, flags)
+        with open(os.path.join(folder, "build", "comity"), "rb") as file:
+            return file.read()
 
 
 def program(commit, build, say, flags=""):
-    """The path of this commit's program, built if need be; compiled as for use without `flags`."""
+    """The path of this commit's program below the build folder, built if need be; compiled as for use without `flags`."""
     commit = whole(commit)
     build = os.path.abspath(build)
     home = os.path.join(build[:-4] if build.endswith("-san") else build, "commits")
     comity = os.path.join(home, commit + ("-plain" if flags else ""), "comity")
-    os.makedirs(home, exist_ok=True)
-    with open(os.path.join(home, "lock"), "w", encoding="ascii") as lock:
+    os.makedirs(os.path.dirname(comity), exist_ok=True)
+    with open(comity + ".lock", "w", encoding="ascii") as lock:
         fcntl.flock(lock, fcntl.LOCK_EX)  # tests that run side by side build it once
         if os.path.exists(comity):
             return comity
-        say("building %s" % commit[:7])
-        folder = tempfile.mkdtemp(dir=home)
-        try:
-            extract(commit, folder)
-            if flags:
-                _lend_objects(folder)
-            _make(folder, flags)
-            os.makedirs(os.path.dirname(comity), exist_ok=True)
-            os.replace(os.path.join(folder, "build", "comity"), comity)
-            _tidy(home)
-        finally:
-            shutil.rmtree(folder)
+        key = cache.key(commit, flags, os.environ.get("CC", ""), os.environ.get("CFLAGS", ""))
+        data = cache.get("programs", key)
+        if data is None:
+            say("building %s" % commit[:7])
+            data = _build(commit, flags, home)
+            cache.put("programs", key, data)
+            cache.trim("programs", KEPT)
+        with open(comity + ".new", "wb") as file:
+            file.write(data)
+        os.chmod(comity + ".new", 0o755)
+        os.replace(comity + ".new", comity)
     return comity
