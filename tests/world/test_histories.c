@@ -1,4 +1,5 @@
-/* Histories of four agencies, compared with a model of the manual (histories/). Without variables, the fixed histories run.
+/* Histories of four agencies, compared with a model of the manual (histories/). Without variables, the fixed histories run;
+   the arguments `--shard 3/12` choose every twelfth, from the third on.
 
        HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals. Commas join several ranges
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
@@ -200,7 +201,18 @@ static int end(void **state) {
     return 0;
 }
 
-int main(void) {
+/* Keeps the tests of the shard "K/N", and returns their number; 0 if that is no shard. */
+static size_t shard_keep(struct CMUnitTest *tests, size_t count, const char *shard) {
+    char *rest;
+    const unsigned long number = strtoul(shard, &rest, 10);
+    const unsigned long shards = *rest == '/' ? strtoul(rest + 1, NULL, 10) : 0;
+    size_t kept = 0;
+    if (number == 0 || number > shards) return 0;
+    for (size_t i = number - 1; i < count; i += shards) tests[kept++] = tests[i];
+    return kept;
+}
+
+int main(int argc, char **argv) {
     static struct known rows[4 * KNOWN_MAX];
     static struct CMUnitTest tests[4 * KNOWN_MAX + 3] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds),
                                                          cmocka_unit_test(test_twins)};
@@ -213,5 +225,9 @@ int main(void) {
     for (size_t i = 0; i < allowed_count; i++) rows[count++] = allowed_histories[i];
     for (size_t i = 0; i < count; i++)
         tests[3 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};
-    return _cmocka_run_group_tests("histories", tests, 3 + count, begin, end);
+    count += 3;
+    if (argc > 1) count = argc == 3 && strcmp(argv[1], "--shard") == 0 ? shard_keep(tests, count, argv[2]) : 0;
+    if (count > 0) return _cmocka_run_group_tests("histories", tests, count, begin, end);
+    (void)fprintf(stderr, "usage: %s [--shard K/N], where K is 1 to N\n", argv[0]);
+    return 2;
 }
