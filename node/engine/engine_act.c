@@ -3,6 +3,7 @@
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/formats/explain/explain_file.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/ingest/logs.h"

@@ -24,12 +24,16 @@
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/recall/standing_holds.h"
+#include "node/engine/sharing/delivery.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/inquiry_row.h"
 #include "node/engine/sharing/lapses.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/ranks.h"
 #include "node/engine/recall/left.h"
+#include "node/engine/sharing/passing.h"
+#include "node/engine/sharing/topic.h"
 #include "node/engine/trust/foreign_records.h"
 #include "node/engine/ingest/successors.h"
 #include "node/engine/trust/introductions.h"
@@ -214,11 +218,13 @@ static const struct module list[] = {
      .work = awaited_work,
      .recalled = awaited_recalled,
      .matters = awaited_matters},
+    {.name = "delivery", STATE(delivery), .free = delivery_free, .trust_changed = owed_again},
     {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
     {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
+    {.name = "reading again", .work = reader_reread},
     {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
     {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
     {.name = "unfetched", STATE(unfetched), .load = unfetched_load, .free = unfetched_free, .work = unfetched_work},
@@ -261,6 +267,7 @@ static const struct module list[] = {
     {.name = "alerts noted", STATE(noted_alert_rows)},
     {.name = "pins", STATE(pin_rows)},
     {.name = "users of all nodes", STATE(access_rows)},
+    {.name = "stored alerts", .load = alerts_load},
     {.name = "exchange",
      STATE(exchanges),
      .load = exchange_load,
@@ -552,4 +559,7 @@ static const struct message_type messages[] = {
     {0},
 };
 
-const struct modules engine_modules = {list, messages, leaving_judge, ranks_of_statement};
+static const struct topic *const topics[] = {
+    &topic_permissions, &topic_inquiries, &topic_sightings, &topic_alerts, &topic_pins, &topic_access, NULL};
+
+const struct modules engine_modules = {list, messages, topics, leaving_judge, ranks_of_statement};

@@ -127,7 +127,7 @@ only_in() {
         recall/revocation.c recall/withdraw.c publish/owed_send.c sharing/group_pass.c sharing/group_purge.c sharing/makeup_review.c
     # These stand below objects/, handle an item before it is stored, or deal with the share itself.
     only_in share_read 'use the depths of node/engine/objects/walk.h' objects/ ledger/ policy/secrecy_of.c recall/ \
-        blocking/quarantine.c sharing/corrections.c sharing/group_pass.c sharing/group_purge.c sharing/lapses.c sharing/leaving.c \
+        blocking/quarantine.c sharing/corrections.c sharing/group_pass.c sharing/group_purge.c sharing/lapses.c sharing/leaving_judge.c \
         sharing/reshare.c
     only_in egress_allowed 'use node/engine/blocking/sight.h' blocking/egress.c blocking/sight.c
 } >"$found"

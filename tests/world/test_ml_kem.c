@@ -7,6 +7,7 @@
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -178,7 +179,7 @@ static void test_copies_wait_for_the_key(void **state) {
     store_wait(engine->store);
     outbox_stored(engine, ticket_of(TICKET_OUTBOX, outbox_of(engine)->tickets));
     owed_pump(engine);
-    assert_true(owed_of(engine)->sending.taken > 0 && !owed_of(engine)->sending.flushing);
+    assert_true(delivery_of(engine)->taken > 0 && !delivery_of(engine)->flushing);
     const uint64_t notices = engine->notice_count;
     key_toggle(world);
     world_run(world, 2 * MINUTE);

@@ -13,6 +13,7 @@
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/identity/agency_secret.h"
 
 #include <setjmp.h>
@@ -545,7 +546,7 @@ static void test_copies_wait_for_the_key(void **state) {
     store_wait(engine->store);
     outbox_stored(engine, ticket_of(TICKET_OUTBOX, outbox_of(engine)->tickets));
     owed_pump(engine);
-    assert_true(owed_of(engine)->sending.open && !owed_of(engine)->sending.flushing);
+    assert_true(delivery_of(engine)->open && !delivery_of(engine)->flushing);
     preshared_told_by(engine, world->nodes[B].engine->node_id)->proof[0] ^= 1;
     engine->facts_changes++;
     world_run(world, MINUTE);

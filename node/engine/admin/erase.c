@@ -11,6 +11,7 @@
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/recall/parts.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/post_store.h"

@@ -4,6 +4,7 @@
 #include "gossip/records/limits.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/forked.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/base/moment.h"

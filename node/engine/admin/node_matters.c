@@ -6,6 +6,7 @@
 #include "node/engine/publish/forked.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/engine/sharing/history.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/base/moment.h"

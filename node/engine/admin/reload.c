@@ -8,6 +8,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/engine/sharing/origins.h"
 #include "node/engine/sharing/shared_access.h"
 #include "node/engine/sharing/two_persons.h"

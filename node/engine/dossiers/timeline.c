@@ -5,6 +5,7 @@
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/properties.h"
 

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/topic.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/text/excerpt.h"

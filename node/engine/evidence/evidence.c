@@ -11,6 +11,7 @@
 #include "node/engine/recall/notices.h"
 #include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/json/document_map.h"

@@ -4,7 +4,6 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/gaps.h"
-#include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/ownlog/say.h"
 #include "gossip/core/author.h"
@@ -22,10 +21,9 @@
 /* if another node's prekey arrives this long after it was made, our epochs probably reach that node late too, when it may have
    deleted the prekeys that open them (after seven days) */
 #define LATE_MS (5 * PREKEY_DAY_MS)
-/* delay before epoch secrets are sent, or received ones are tried again, so that the rest of a log can arrive first */
-#define SOON_MS     10000
-#define AGAIN_MS    60000
-#define BLOCKS_EACH 64 /* most stored blocks that are read again with a newly received epoch secret in one round of the loop */
+/* delay before epoch secrets are sent, so that the rest of a log can arrive first */
+#define SOON_MS  10000
+#define AGAIN_MS 60000
 
 SCHEMA(grant_ask, IS(1), UINT(since_ms));
 SCHEMA(grant, IS(1), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
@@ -419,93 +417,6 @@ void grants_taken(struct engine *engine, struct store_batch *batch, const struct
         grants_keep(engine, batch, seen->node_id, get_be64(grant.epochs.data + at), grant.epochs.data + at + 8);
 }
 
-struct granted {
-    struct engine *engine;
-    /* which of the stored epoch secrets that other nodes sent is to be loaded, given by its key in the store; "": any of them */
-    const char *row;
-    char name[STORE_META_KEY_BYTES_MAX + 1];
-    uint8_t secret[EPOCH_SECRET_BYTES];
-    unsigned seen;
-};
-
-/* Picks one received epoch secret at random, so that one whose EPOCH entry has not arrived yet does not hold up the others. */
-static bool granted_pick(void *context, const char *key, struct bytes value) {
-    struct granted *granted = context;
-    if (value.size != EPOCH_SECRET_BYTES || (granted->row[0] && strcmp(key, granted->row) != 0)) return true;
-    if (random_below(&granted->engine->random, ++granted->seen) != 0) return true;
-    snprintf(granted->name, sizeof granted->name, "%s", key);
-    memcpy(granted->secret, value.data, value.size);
-    return true;
-}
-
-struct rereading {
-    struct engine *engine;
-    uint64_t epoch, next, until_ms;
-    unsigned read;
-};
-
-/* Callback for each log entry after an epoch's secret has arrived: reads the epoch's stored blocks, which this node could so far
-   only relay. */
-static bool block_again(void *context, uint64_t seq, bool verified, struct bytes bytes) {
-    struct rereading *rereading = context;
-    struct entry entry;
-    struct block_body body;
-    (void)verified;
-    if (rereading->read == BLOCKS_EACH) return false;
-    rereading->next = seq + 1;
-    if (bytes.size < ENTRY_HEADER_BYTES || bytes.data[1] != ENTRY_BLOCK) return true;
-    if (entry_parse(&entry, bytes) != OK || entry.time_ms > rereading->until_ms) {
-        rereading->next = 0;
-        return false;
-    }
-    if (block_body_read(&body, entry.body) == OK && body.epoch_seq == rereading->epoch)
-        rereading->read += reader_again(rereading->engine, entry.node_id, seq, &body);
-    return true;
-}
-
-/* Reads an epoch's blocks with that epoch's secret, which another node has sent to this one. OK: the stored secret is no longer
-   needed. ERR_BUSY: more blocks remain to be read. ERR_NOT_FOUND: retry later. */
-static enum err granted_take(struct engine *engine, const struct granted *granted) {
-    const char *hex = granted->name + strlen(META_GRANTED);
-    uint8_t node_id[NODE_ID_BYTES];
-    struct buf bytes = {0};
-    struct entry entry;
-    bool verified;
-    if (strlen(hex) != 2 * NODE_ID_BYTES + 17 || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES))) return OK;
-    struct rereading rereading = {.engine = engine, .epoch = strtoull(hex + 2 * NODE_ID_BYTES + 1, NULL, 16)};
-    enum err err = epochs_grant(engine, node_id, rereading.epoch, granted->secret);
-    if (err != OK) return err == ERR_NOT_FOUND || err == ERR_BUSY ? ERR_NOT_FOUND : OK;
-    err = store_entry(engine->store, node_id, rereading.epoch, &bytes, &verified);
-    if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
-    if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + PREKEY_DAY_MS / 12;
-    buf_free(&bytes);
-    rereading.next = grants_of(engine)->next > 0 ? grants_of(engine)->next : rereading.epoch + 1;
-    if (err == OK) err = store_entries(engine->store, node_id, rereading.next, block_again, &rereading);
-    grants_of(engine)->next = rereading.next;
-    return err == OK && rereading.read == BLOCKS_EACH && rereading.next != 0 ? ERR_BUSY : OK;
-}
-
-static void granted_work(struct engine *engine, uint64_t now_ms) {
-    struct grants *grants = grants_of(engine);
-    struct granted granted = {.engine = engine, .row = grants->row};
-    store_wait(engine->store);
-    if (store_meta_each(engine->store, META_GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
-        grants->taken_ms = 0;
-        grants->row[0] = 0;
-        return;
-    }
-    enum err err = granted_take(engine, &granted);
-    struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
-    if (batch) {
-        store_batch_meta_delete(batch, granted.name);
-        store_commit(engine->store, batch, 0);
-    }
-    snprintf(grants->row, sizeof grants->row, "%s", err == ERR_BUSY ? granted.name : "");
-    if (err != ERR_BUSY) grants->next = 0;
-    grants->taken_ms = err == ERR_NOT_FOUND ? now_ms + SOON_MS / granted.seen : 1;
-    secret_wipe(granted.secret, sizeof granted.secret);
-}
-
 void grants_work(struct engine *engine) {
     struct grants *grants = grants_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
@@ -515,7 +426,6 @@ void grants_work(struct engine *engine) {
         if (store_meta_each(engine->store, META_GRANT_OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
     }
     if (grants->ask_ms != 0 && now_ms >= grants->ask_ms) late_ask(engine, now_ms);
-    if (grants->taken_ms != 0 && now_ms >= grants->taken_ms && !recalls_of(engine)->writing) granted_work(engine, now_ms);
 }
 
 static bool any(void *context, const char *key, struct bytes value) {

@@ -52,5 +52,6 @@ void reader_count_load(struct engine *engine); /* once the store is open */
 /* Adds the pages and terms of an opened or closed block to a batch. `head` gives author, seq, expiry; cursors are assigned here. */
 enum err reader_pages(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct block *block) MUST_USE;
+void reader_reread(struct engine *engine); /* reads the blocks whose secrets have come late (reread.c) */
 
 #endif

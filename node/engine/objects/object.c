@@ -8,6 +8,7 @@
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/objects/held.h"
+#include "node/engine/sharing/passing.h"
 
 #include <stdlib.h>
 #include <string.h>

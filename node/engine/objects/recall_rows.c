@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/sharing/passing.h"
 #include "node/store/keys.h"
 #include "node/engine/ownlog/owed.h"
 

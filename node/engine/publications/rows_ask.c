@@ -15,6 +15,7 @@
 #include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/observable.h"

@@ -334,8 +334,8 @@ static void version_begin(struct engine *engine, struct buf *out, struct item *i
 /* Notes that an already stored item must be sent to the recipients that lack it. */
 static void owing_note(struct publication *publication) {
     for (size_t at = 0; at < publication->lacks.size; at += AGENCY_ID_BYTES)
-        owed_note(publication, publication->lacks.data + at, publication->held);
-    if (publication->unmarked) owed_note(publication, OWED_EVERYBODY, publication->held);
+        owed_note(&publication->owing, publication->lacks.data + at, publication->held);
+    if (publication->unmarked) owed_note(&publication->owing, OWED_EVERYBODY, publication->held);
 }
 
 enum err items_publish(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,

@@ -327,6 +327,6 @@ enum err outbox_flush(struct engine *engine, struct publication *publication) {
 }
 
 void outbox_again(struct engine *engine) {
-    owed_again(engine);
+    modules_trust_changed(engine);
     outbox_round_close(engine);
 }

@@ -2,6 +2,7 @@
 #include "node/engine/ownlog/owed.h"
 
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/control/metrics.h"

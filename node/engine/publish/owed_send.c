@@ -1,4 +1,4 @@
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/sharing/delivery.h"
 
 #include "node/base/ids.h"
 #include "node/engine/memory/list_facts.h"
@@ -37,7 +37,7 @@
 /* --- the recipient agency --- */
 
 /* Finds all nodes of the agency that can be sealed to now; for the own agency, this node too. False: there are none. */
-static bool readers_resolve(struct engine *engine, struct owed_sending *sending) {
+static bool readers_resolve(struct engine *engine, struct delivery *sending) {
     uint64_t now_ms = engine_wall_ms(engine);
     audience_free(&sending->all);
     free(sending->lacks);
@@ -55,13 +55,13 @@ static bool readers_resolve(struct engine *engine, struct owed_sending *sending)
 
 static struct owed_list *list_sent(struct engine *engine) {
     struct owed *owed = owed_of(engine);
-    return owed->lists + (owed_list_of(engine, owed->sending.agency_id) - owed->lists);
+    return owed->lists + (owed_list_of(engine, delivery_of(engine)->agency_id) - owed->lists);
 }
 
 /* Starts sending to the next agency that has objects waiting and that we can encrypt for. */
 static bool session_begin(struct engine *engine) {
     struct owed *owed = owed_of(engine);
-    struct owed_sending *sending = &owed->sending;
+    struct delivery *sending = delivery_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
     size_t before = 0;
     if (now_ms < owed->look_ms) return false;
@@ -88,7 +88,7 @@ static bool session_begin(struct engine *engine) {
 }
 
 static void session_end(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     const char *name = engine_agency_name(engine, sending->agency_id);
     if (sending->refused > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_TEXT("agency", name), LOG_NUMBER("objects", sending->refused)),
@@ -106,7 +106,7 @@ static void session_end(struct engine *engine) {
 }
 
 void owed_again(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     if (sending->active) session_end(engine);
     owed_of(engine)->look_ms = 0;
 }
@@ -115,7 +115,7 @@ void owed_again(struct engine *engine) {
 
 /* Begins the next batch of owed objects for the current agency. The objects go to those of the agency's nodes that lack them. */
 static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct publication *publication = &sending->publication;
     publisher_drop(engine, publication);
     if (!readers_resolve(engine, sending)) return false;
@@ -154,7 +154,7 @@ static bool row_first(void *context, const char *key, struct bytes value) {
     return false;
 }
 
-static bool row_read(struct owed_sending *sending, struct owed_row *row) {
+static bool row_read(struct delivery *sending, struct owed_row *row) {
     if (!owed_row_read(row, bytes_of_buf(&sending->row)) || row->runs.left == 0) return false;
     free(sending->runs);
     sending->run_count = row->runs.left / 16;
@@ -170,7 +170,7 @@ static bool row_read(struct owed_sending *sending, struct owed_row *row) {
 /* Opens the first stored row that lists objects still owed to the current agency. False: there is no such row, or we can no longer
    encrypt for the agency. */
 static bool row_open(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
     struct owed_row row;
     bool readable = false;
@@ -197,7 +197,7 @@ static bool row_open(struct engine *engine) {
    group's history goes to the agency's other nodes too if one of them may keep no memory: only so can it recall that if this node
    is lost. */
 static void self_add(struct engine *engine, struct audience *audience) {
-    const struct publication *publication = &owed_of(engine)->sending.publication;
+    const struct publication *publication = &delivery_of(engine)->publication;
     const bool all = publication->recipients && publication->for_siblings;
     struct audience own = {0};
     if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
@@ -210,7 +210,7 @@ static void self_add(struct engine *engine, struct audience *audience) {
 /* May the agency lack the item, although a block with it was sealed to its nodes? What the policy refused while a member was
    removed may have been queued for that reason, so it is in doubt again in the member's next history. */
 static bool is_doubted(struct engine *engine, uint64_t cursor) {
-    const struct owed_sending *sending = &owed_of(engine)->sending;
+    const struct delivery *sending = delivery_of(engine);
     struct page_head head;
     if (sending->flags & OWED_ANEW) return true;
     if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
@@ -220,7 +220,7 @@ static bool is_doubted(struct engine *engine, uint64_t cursor) {
 
 /* Finds who was sent the item, by this node and by the agency's others. */
 static void sent_find(struct engine *engine, const struct item *item, uint64_t cursor) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct holders holders = {0};
     sending->doubted = is_doubted(engine, cursor);
     publisher_same(engine, item);
@@ -233,7 +233,7 @@ static void sent_find(struct engine *engine, const struct item *item, uint64_t c
 }
 
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
-    const struct owed_sending *sending = &owed_of(engine)->sending;
+    const struct delivery *sending = delivery_of(engine);
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->doubted) &&
            !ids_have_node(bytes_of_buf(&sending->holding), node_id) &&
            !recipients_left_out(engine, sending->publication.list, node_id);
@@ -243,7 +243,7 @@ static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
    last passed to sent_find). Usually they are the same nodes as for the previous object. ERR_NOT_FOUND: no node lacks the
    object. ERR_BUSY: the items for the previous readers are still being put into a block. */
 static enum err readers_choose(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct audience chosen = {0};
     bool same = sending->publication.audience.count > 0;
     size_t count = 0;
@@ -273,13 +273,13 @@ static enum err readers_choose(struct engine *engine) {
 
 /* --- objects --- */
 
-static void refusal_count(struct owed_sending *sending, const char *reason) {
+static void refusal_count(struct delivery *sending, const char *reason) {
     if (sending->refused++ == 0) snprintf(sending->refused_why, sizeof sending->refused_why, "%s", reason);
 }
 
 /* A copy belongs to the list of its original, and a block to one list. */
 static enum err list_choose(struct engine *engine, const struct page_head *head) {
-    struct publication *publication = &owed_of(engine)->sending.publication;
+    struct publication *publication = &delivery_of(engine)->publication;
     const struct list_id list = list_of_block(engine, head->node_id, head->seq);
     const enum err err = list_same(list, publication->list) ? OK : publisher_flush(engine, publication);
     if (err == OK) publication->list = list;
@@ -288,7 +288,7 @@ static enum err list_choose(struct engine *engine, const struct page_head *head)
 
 /* Sends the item that was last passed to sent_find to the nodes that lack it. */
 static enum err copy_send(struct engine *engine, const struct item *item, struct bytes encoded, uint64_t cursor) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct item_verdict verdict;
     struct page page;
     const struct read_mark reads = store_read_mark(engine->store);
@@ -309,7 +309,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     if (verdict.rule && strcmp(verdict.rule, SEALING_RULE_ML_KEM) == 0) {
         /* The object stays queued until the recipient has an ML-KEM key. Later objects in the queue may have a label that needs no
            ML-KEM, so sending continues. */
-        owed_note(&sending->publication, sending->agency_id, cursor);
+        owed_note(&sending->publication.owing, sending->agency_id, cursor);
         sending->held |= 1u << item->tlp;
         return buf_result(&sending->publication.owing);
     }
@@ -336,7 +336,7 @@ static enum err successor_send(struct engine *engine, uint64_t cursor) {
 /* Is history being sent, and does the version at `cursor` belong to it as the item does? Then the node that published that version
    sends it, also if that node is off now. */
 static bool in_same_history(struct engine *engine, const struct item *item, uint64_t cursor) {
-    const unsigned flags = owed_of(engine)->sending.flags;
+    const unsigned flags = delivery_of(engine)->flags;
     struct page_head head;
     struct item other;
     struct bytes encoded;
@@ -354,7 +354,7 @@ static bool in_same_history(struct engine *engine, const struct item *item, uint
 
 /* A restored node that has only just heard of a group takes all members for new. Did the lost node keep the item from this one? */
 static bool was_kept_from(struct engine *engine, const struct item *item, uint64_t cursor) {
-    const struct owed_sending *sending = &owed_of(engine)->sending;
+    const struct delivery *sending = delivery_of(engine);
     struct page_head head;
     struct marks marks;
     if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
@@ -367,7 +367,7 @@ static bool was_kept_from(struct engine *engine, const struct item *item, uint64
 }
 
 static void held_back_count(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     if (!(sending->flags & OWED_HISTORY))
         refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
     else
@@ -377,7 +377,7 @@ static void held_back_count(struct engine *engine) {
 
 /* Is the stored version at `cursor` queued for the agency: here, or at the sibling that published it while the agency was away? */
 static bool is_queued(struct engine *engine, uint64_t cursor) {
-    const uint8_t *agency_id = owed_of(engine)->sending.agency_id;
+    const uint8_t *agency_id = delivery_of(engine)->agency_id;
     struct page_head head;
     if (owed_has(engine, agency_id, cursor)) return true;
     if (store_page_head(engine->store, cursor, &head) != OK || sibling_index(engine, head.node_id) == SIZE_MAX) return false;
@@ -388,7 +388,7 @@ static bool is_queued(struct engine *engine, uint64_t cursor) {
    agency. If the agency already has a later version, all its nodes get that version too. */
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct successors later = {0};
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     enum err err = held_rivals(engine, item.id).err; /* one of them may have replaced it */
@@ -412,7 +412,7 @@ static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t 
 
 /* Sends the owed objects in one store page to the current recipient agency, from the current position on. */
 static enum err page_send(struct engine *engine, const struct page *page, uint64_t until) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     uint64_t cursor = page->head.cursor;
     struct bytes encoded;
     buf_clear(&sending->page);
@@ -430,7 +430,7 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
    ERR_BUSY: no block can be made now. ERR_LIMIT: the current batch of objects is full. ERR_NOT_FOUND: the end of the list was
    reached. */
 static enum err row_walk(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     for (size_t pages = 0; pages < PAGES_MAX && !engine->stopping; pages++) {
         const struct span *run = &sending->runs[sending->run];
         struct page page;
@@ -457,7 +457,7 @@ static enum err row_walk(struct engine *engine) {
 /* Puts back into the recipient's queue those owed objects that cannot be sent until the recipient has an ML-KEM key. They are
    stored as new rows of the queue, so that the current attempt to send does not read them again. */
 static void held_keep(struct engine *engine, struct store_batch *batch) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     const struct buf *notes = &sending->publication.owing;
     const bool added = list_sent(engine)->added;
     struct owed_note note;
@@ -472,7 +472,7 @@ static void held_keep(struct engine *engine, struct store_batch *batch) {
 /* Called when the blocks with a batch of owed objects are on disk: rewrites the stored row that listed those objects, so that it
    lists only the ones that remain to be sent. */
 static void part_end(struct engine *engine, bool over) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct owed_row row;
     if (!batch) return; /* out of memory: the next round of the engine's loop tries again */
@@ -494,13 +494,13 @@ static void part_end(struct engine *engine, bool over) {
    been checked. The agency's objects stay queued, and other agencies get their turn. */
 static void session_refused(struct engine *engine) {
     engine_notice(engine, "objects for %s wait, because a key that the policy file requires is missing: see `comity matter`",
-                  engine_agency_name(engine, owed_of(engine)->sending.agency_id));
+                  engine_agency_name(engine, delivery_of(engine)->agency_id));
     session_end(engine);
 }
 
 /* Does one step of sending objects to the current agency. True if the next step can follow at once. */
 static bool go_on(struct engine *engine) {
-    struct owed_sending *sending = &owed_of(engine)->sending;
+    struct delivery *sending = delivery_of(engine);
     /* Pause while a required pre-shared key is missing: the policy would otherwise refuse the remaining objects for good. */
     if (sealing_awaits_key(engine, sending->agency_id) || (!sending->open && !row_open(engine))) {
         session_end(engine);
@@ -539,13 +539,25 @@ void owed_pump(struct engine *engine) {
     struct owed *owed = owed_of(engine);
     const char *why;
     if (!any_waits(owed)) {
-        if (owed->sending.active) session_end(engine);
+        if (delivery_of(engine)->active) session_end(engine);
         return;
     }
     uint64_t due_ms = engine_monotonic_ms(engine) + LOOK_MS;
     bool ready = publisher_open(engine, &why) && !recalls_of(engine)->writing;
-    if (ready && (owed->sending.active || session_begin(engine)) && outbox_durable(engine, &owed->sending.publication) &&
-        go_on(engine))
+    if (ready && (delivery_of(engine)->active || session_begin(engine)) &&
+        outbox_durable(engine, &delivery_of(engine)->publication) && go_on(engine))
         due_ms = 0;
     engine_wake_at(engine, due_ms);
+}
+
+void delivery_free(struct engine *engine) {
+    struct delivery *sending = delivery_of(engine);
+    publisher_drop(engine, &sending->publication);
+    audience_free(&sending->all);
+    buf_free(&sending->row);
+    buf_free(&sending->page);
+    buf_free(&sending->holding);
+    spans_free(&sending->barred);
+    free(sending->runs);
+    free(sending->lacks);
 }

@@ -5,6 +5,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/fetch_wire.h"
 #include "node/engine/query/query.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/status_ask.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/values/search_key.h"

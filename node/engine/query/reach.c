@@ -14,6 +14,8 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/inquiries.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/topic.h"
 #include "node/store/keys.h"

@@ -125,6 +125,11 @@ void modules_epoch_known(struct engine *engine, const struct epoch *epoch) {
         if (module->epoch_known) module->epoch_known(engine, epoch);
 }
 
+void modules_trust_changed(struct engine *engine) {
+    for (const struct module *module = first(engine); module->name; module++)
+        if (module->trust_changed) module->trust_changed(engine);
+}
+
 void modules_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (const struct module *module = first(engine); module->name; module++)
         if (module->matters) module->matters(engine, visitor);

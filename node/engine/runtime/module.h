@@ -16,6 +16,7 @@ struct page_head;
 struct recall;
 struct statement_seen;
 struct store_batch;
+struct topic;
 
 /* An object or statement that the current batch adds to the store's pages, whether it was published here or came from the mesh. */
 struct arrived {
@@ -69,6 +70,8 @@ struct module {
     void (*recalled)(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
     /* Called once it is known whether this node can decrypt the epoch. */
     void (*epoch_known)(struct engine *engine, const struct epoch *epoch);
+    /* Called when pins, keys or rosters have changed, so that readers which were chosen before may be wrong. */
+    void (*trust_changed)(struct engine *engine);
     /* describes the state that the module keeps for each connection to the control socket */
     struct module_state client;
     void (*left)(struct engine *engine, struct client *client); /* called when a control socket connection has closed */
@@ -100,6 +103,7 @@ typedef enum err statement_judge(struct engine *engine, const struct item *state
 struct modules {
     const struct module *list;
     const struct message_type *messages;
+    const struct topic *const *topics; /* sharing/topic.h; ends with null */
     statement_judge *judge;
     struct rank (*rank)(struct engine *engine, const struct item *statement); /* of the object that it carries */
 };
@@ -127,6 +131,7 @@ void modules_withdrawn(struct engine *engine, struct store_batch *batch, const s
 void modules_hidden(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 void modules_epoch_known(struct engine *engine, const struct epoch *epoch);
+void modules_trust_changed(struct engine *engine);
 void modules_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/formats/stix/about.h"

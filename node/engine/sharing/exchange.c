@@ -3,7 +3,6 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/object_shown.h"
 #include "node/engine/policy/ended_agreements.h"
-#include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/formats/values/stixid.h"
@@ -19,7 +18,6 @@ enum err exchange_load(struct engine *engine) {
     exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true;
     exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
     enum err err = records_load(share_rows_of(engine), engine->store, META_SHARE, engine->agency_id);
-    if (err == OK) err = alerts_load(engine);
     if (err == OK) err = ended_agreements_load(engine);
     return err == OK ? topic_load(engine) : err;
 }

@@ -17,10 +17,6 @@
 struct client;
 struct engine;
 struct object_view;
-struct sightings_told;
-struct withdrawn;
-
-statement_handler topic_hear;
 
 struct exchanges {
     /* when this agency's request for information or sighting is withdrawn, this task recalls the agency's other statements about
@@ -50,62 +46,6 @@ void exchange_free(struct engine *engine);
    logged; lack of memory stops the engine. */
 void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err);
 
-/* The following functions, about an author's permission to pass an object on, are in permission.c and permission_ask.c. */
-/* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
-   given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
-enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
-                          const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
-/* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names
-   them: MARKS_H1 and MARKS_H2. Reads pages. */
-unsigned permission_codes_needed(struct engine *engine, struct bytes object_id);
-/* returns the handling codes H1 and H2 among `codes` as text, such as "H1,H2"; "" for neither */
-const char *permission_codes_text(unsigned codes);
-
-/* reshare.c: handles a statement that passes on another agency's object. */
-statement_handler reshare_take;
-/* Is the object marked for a hidden group in which the agency `via` is allowed to forward objects to this agency? */
-bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
-/* Called when an author has recalled some items of a block. This node recalls the shares by which it passed those items on. For its
-   shares of the block's other items, it records their new position in the block that republishes them. */
-void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                      const struct recall *recall);
-void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
-/* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
-bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
-/* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the
-   object. *index receives the object's position in that block. */
-enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
-                              uint32_t *index) MUST_USE;
-
-/* The following functions handle sightings; they are defined in sightings.c and sighting_tell.c. */
-/* Computes the UUID that all of one node's sighting messages of this kind about one object carry, so that they can be found and
-   recalled together. */
-void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
-                   const uint8_t node_id[static NODE_ID_BYTES]);
-void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Sums up the sightings of an object in `out`. The buffer `by` receives the totals per agency, and out->by points into it. */
-void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view);
-/* Visits each node's sightings of the object. `agency` is valid during the call. */
-typedef void sighting_visit(void *context, const char *agency, const struct sighting *sighting);
-void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context);
-/* The name under which users may know an agency that has reported on the object. */
-const char *sighting_reporter(const struct engine *engine, const struct object_view *view, const uint8_t *agency_id);
-void sightings_pump(struct engine *engine); /* forwards sightings of this agency's objects to the objects' other readers */
-
-/* alerts.c: has the agency confirmed the receipt of this agency's alert? *seen_ms: when a person there saw it; 0: nobody has. */
-bool alert_receipt_of(const struct engine *engine, struct bytes id, const uint8_t *agency_id, uint64_t *seen_ms);
-
-/* --- inquiries.c: requests for information --- */
-/* Deletes the row of a request for information or a sighting whose item was recalled or erased, or has expired. */
-void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
-/* Call when the request for information or the sighting with this id was withdrawn: recalls this agency's follow-up messages about
-   it too. */
-void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]);
-void inquiry_words_pump(struct engine *engine);
-
-/* Counts requests that are past their deadline and neither answered nor refused, for the status. */
-size_t inquiry_overdue(const struct engine *engine, uint64_t now_ms);
-
 /* Does one of these recipient nodes (concatenated ids) belong to the agency? */
 bool exchange_is_reader(const struct agency *agency, struct bytes nodes);
 
@@ -130,9 +70,5 @@ MODULE_STATE_AS(alert_rows, records);
 MODULE_STATE_AS(noted_alert_rows, records);
 MODULE_STATE_AS(pin_rows, records);
 MODULE_STATE_AS(access_rows, records);
-
-/* Returns the sighting as the non-admin members of a hidden group get it: the reporting agency and node have pseudonyms, which only
-   this node can compute and which differ from object to object. */
-struct sighting_told sighting_nameless(const struct engine *engine, const struct sighting_told *row);
 
 #endif

@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/sharing/inquiry_row.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sharing_matters.h"
 #include "node/engine/sharing/unsent.h"

@@ -18,33 +18,6 @@
 #define PURGE_EVERY_MS  1000
 #define PURGE_PAGES_MAX 64 /* pages per step */
 
-/* Decodes the marks of the item or, for a share, of the object inside it. */
-static bool object_of(struct bytes encoded, struct item *item, struct marks *marks) {
-    struct item original;
-    struct share_facts facts;
-    if (encoded.size == 0 || item_decode(item, encoded) != OK) return false;
-    if (bytes_equal_text(item->type, SHARE_TYPE)) {
-        if (share_read(&facts, &original, item->text) != OK) return false;
-        return original.marks.size > 0 && marks_decode(marks, original.marks) == OK;
-    }
-    return item->marks.size > 0 && marks_decode(marks, item->marks) == OK;
-}
-
-bool group_page_marks(const struct page *page, const uint8_t group_id[static HASH_BYTES], struct recall *marked) {
-    struct item item;
-    struct marks marks;
-    struct cursor walk = cursor_of(page->plain);
-    struct bytes encoded;
-    bool any = false;
-    *marked = (struct recall){0};
-    for (uint32_t i = 0; block_frame_next(&walk, &encoded); i++) {
-        if (!object_of(encoded, &item, &marks) || !bytes_equal(marks.group, bytes_of(group_id, HASH_BYTES))) continue;
-        recall_mark(marked, page->head.item_first + i);
-        any = true;
-    }
-    return any;
-}
-
 /* Marks the group's items in all pages of the block. */
 static void block_marks(struct engine *engine, const struct recall_place *place, const uint8_t *group_id, struct recall *marked) {
     struct recall of_page;

@@ -5,6 +5,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/reply.h"
 #include "node/formats/markings/conditions.h"
 #include "node/engine/runtime/request_answers.h"

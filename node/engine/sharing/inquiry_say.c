@@ -8,6 +8,7 @@
 #include "node/engine/recall/parts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/traces.h"
 #include "node/engine/sharing/unsent.h"
 #include "node/engine/sharing/exchange.h"

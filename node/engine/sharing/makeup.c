@@ -8,6 +8,7 @@
 #include "node/engine/recall/inherited.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/engine/sharing/group_change.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/agreements.h"

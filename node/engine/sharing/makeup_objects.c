@@ -10,6 +10,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/delivery.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/recalls.h"

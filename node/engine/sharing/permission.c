@@ -4,6 +4,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/recalled.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/exchange.h"

@@ -4,6 +4,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/runtime/request_answers.h"

@@ -7,6 +7,7 @@
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/sharing/passing.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/reshare.h"
 #include "node/engine/ownlog/recipients.h"

@@ -3,6 +3,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/sighting_row.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/topic.h"
 #include "node/engine/sharing/exchange.h"
 #include "node/engine/policy/groups.h"

@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/sharing/exchange.h"
+#include "node/engine/sharing/inquiries.h"
 #include "node/engine/sharing/reply.h"
 #include "node/engine/sharing/sighting_word.h"
 #include "node/engine/sharing/topic.h"

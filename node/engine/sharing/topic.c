@@ -13,9 +13,6 @@
 #include <assert.h>
 #include <string.h>
 
-static const struct topic *const topics[] = {&topic_permissions, &topic_inquiries, &topic_sightings,
-                                             &topic_alerts,      &topic_pins,      &topic_access};
-#define TOPIC_COUNT    (sizeof topics / sizeof *topics)
 #define TOPIC_KEYS_MAX 8
 
 /* --- rows --- */
@@ -45,7 +42,7 @@ uint64_t topic_mark(struct bytes key) {
 
 enum err topic_load(struct engine *engine) {
     enum err err = OK;
-    for (const struct topic *const *at = topics; err == OK && at < topics + TOPIC_COUNT; at++) {
+    for (const struct topic *const *at = engine->modules->topics; err == OK && *at; at++) {
         struct records *records = topic_records(engine, *at);
         union topic_any row;
         assert((*at)->row()->bytes <= sizeof row);
@@ -165,11 +162,11 @@ static bool comes_after(const struct topic *topic, const struct topic_heard *hea
     return side && (heard->kind->says || topic_follows(topic, before, now->state));
 }
 
-static const struct topic_message *message_of(struct bytes type, const struct topic **topic) {
-    for (size_t i = 0; i < TOPIC_COUNT; i++)
-        for (const struct topic_message *message = topics[i]->messages; message->type; message++)
+static const struct topic_message *message_of(const struct engine *engine, struct bytes type, const struct topic **topic) {
+    for (const struct topic *const *at = engine->modules->topics; *at; at++)
+        for (const struct topic_message *message = (*at)->messages; message->type; message++)
             if (bytes_equal_text(type, message->type)) {
-                *topic = topics[i];
+                *topic = *at;
                 return message;
             }
     return NULL;
@@ -191,7 +188,7 @@ static uint64_t said_ms(struct engine *engine, const struct statement_seen *seen
 
 void topic_hear(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct topic *topic;
-    const struct topic_message *kind = message_of(seen->item->type, &topic);
+    const struct topic_message *kind = message_of(engine, seen->item->type, &topic);
     union topic_any text, row = {0}, held;
     struct topic_heard heard = {.engine = engine,
                                 .kind = kind,
@@ -223,7 +220,7 @@ void topic_hear(struct engine *engine, struct store_batch *batch, const struct s
 
 void topic_foresee(const struct engine *engine, const struct item *item, void *row) {
     const struct topic *topic;
-    const struct topic_message *kind = message_of(item->type, &topic);
+    const struct topic_message *kind = message_of(engine, item->type, &topic);
     union topic_any text, after;
     struct topic_heard heard = {.engine = engine,
                                 .kind = kind,
@@ -241,7 +238,7 @@ enum err topic_say(struct engine *engine, struct store_batch *batch, struct topi
     struct ledger_basis cause = {0};
     enum err err = !batch ? ERR_MEMORY : said->marks ? topic_gate(engine, said, &cause) : OK;
     const struct statement statement = {.type = said->type,
-                                        .schema = message_of(bytes_of_text(said->type), &topic)->schema(),
+                                        .schema = message_of(engine, bytes_of_text(said->type), &topic)->schema(),
                                         .record = said->message,
                                         .agencies = said->to,
                                         .agency_count = memcmp(said->to, engine->agency_id, AGENCY_ID_BYTES) != 0,
@@ -258,7 +255,7 @@ enum err topic_say(struct engine *engine, struct store_batch *batch, struct topi
 enum err topic_answer(struct engine *engine, struct store_batch *batch, const struct topic *topic, size_t index,
                       struct topic_said *said) {
     struct topic_heard heard = {.engine = engine,
-                                .kind = message_of(bytes_of_text(said->type), &topic),
+                                .kind = message_of(engine, bytes_of_text(said->type), &topic),
                                 .message = said->message,
                                 .agency_id = engine->agency_id,
                                 .at_ms = engine_wall_ms(engine),
@@ -300,7 +297,7 @@ bool topic_shown(struct engine *engine, const struct client *client, const struc
 
 enum err topic_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_number *ask = frame->record;
-    const struct topic *const *at = topics;
+    const struct topic *const *at = engine->modules->topics;
     while ((*at)->asked.type != frame->type || (*at)->asked.verb != ask->number) at++;
     const struct topic *topic = *at;
     struct document_rows rows = {0};

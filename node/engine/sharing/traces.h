@@ -10,6 +10,7 @@
 #define NODE_TRACES_H
 
 #include "node/engine/memory/memory.h"
+#include "node/engine/objects/standing.h"
 #include "node/engine/sharing/topic.h"
 
 #define FACT_SOURCE_ENDED 17 /* the source's hash, an enum source_end: up to when */
@@ -46,6 +47,15 @@ void traces_row_kept(struct engine *engine, const struct topic *topic, const voi
 bool traces_row_lives(struct engine *engine, const struct topic *topic, void *row);
 /* Ends the text of what derived from the source up to source->at_ms. */
 void traces_words_end(struct engine *engine, struct store_batch *batch, const struct topic_source *source);
+
+/* --- for traces_work.c --- */
+bool traces_of_request(const struct topic_source *source);
+bool traces_has_end(struct engine *engine, const struct topic_source *source, enum end_kind kind);
+enum source_end traces_end_of(struct engine *engine, const struct topic_source *source);
+void traces_end_put(struct engine *engine, struct store_batch *batch, const struct topic_source *source, enum source_end end,
+                    uint64_t until_ms);
+uint64_t traces_filter_bit(const struct engine *engine, struct bytes id);
+enum source_end traces_row_fade(struct engine *engine, const struct topic *topic, void *row);
 
 enum err traces_load(struct engine *engine) MUST_USE;
 void traces_free(struct engine *engine);

@@ -2,6 +2,8 @@
    speak for another, and both sides end in the same state. */
 #include "tests/unit/node/engine/exchange_requests.h"
 
+#include "node/engine/sharing/inquiries.h"
+
 static int setup(void **state) {
     (void)state;
     fixture_wall_ms = NOW_MS;
