@@ -1,5 +1,5 @@
 /* access_files: the files in DIR that say who may use the node's services. Each line begins with a name and has tab-separated
-   fields. Lines received from the agency's other nodes (node/engine/sharing/shared_access.h) are in the same files, each after the
+   fields. Lines received from the agency's other nodes (node/engine/siblings/shared_access.h) are in the same files, each after the
    comment ACCESS_ELSEWHERE. Commands and the engine change these files, one at a time. */
 #ifndef NODE_ACCESS_FILES_H
 #define NODE_ACCESS_FILES_H
@@ -18,17 +18,17 @@ enum access_file {
     ACCESS_RIGHTS = 4,
     ACCESS_FILE_END,
     ACCESS_DEED =
-        125, /* not a file, and no grant: what a console user did that cannot be taken back (node/engine/sharing/descent.h) */
+        125, /* not a file, and no grant: what a console user did that cannot be taken back (node/engine/siblings/descent.h) */
     ACCESS_LISTING =
-        126, /* not a file: the kind of grant for a case that is listed for hit/no-hit (node/engine/sharing/listing_grants.h) */
-    /* not a file: the kind of grant under which the pinning of a partner is recorded (node/engine/sharing/origins.h) */
+        126, /* not a file: the kind of grant for a case that is listed for hit/no-hit (node/engine/siblings/listing_grants.h) */
+    /* not a file: the kind of grant under which the pinning of a partner is recorded (node/engine/siblings/origins.h) */
     ACCESS_PIN = 127,
     ACCESS_SUBSCRIPTION = 128, /* the definitions of subscriptions (node/engine/query/subscription_share.c) */
     ACCESS_TAKER = 129,        /* not a file: the record of which node of the agency holds a subscription's valid read position */
     ACCESS_HELD = 130,         /* decisions about quarantined values (node/engine/query/held_share.c) */
     ACCESS_MATTER = 131,       /* data shared among the agency's nodes: which matters were acknowledged (node/engine/matters/) */
-    ACCESS_POLICY = 132,       /* the policy file (node/engine/sharing/shared_policy.c) */
-    /* not a file: since when each of the agency's nodes has objects (node/engine/sharing/history.h) */
+    ACCESS_POLICY = 132,       /* the policy file (node/engine/siblings/shared_policy.c) */
+    /* not a file: since when each of the agency's nodes has objects (node/engine/siblings/history.h) */
     ACCESS_HISTORY = 133,
     /* data shared among the agency's nodes: evidence holds, which are court orders to keep objects
        (node/engine/evidence/hold_share.c) */
@@ -36,12 +36,12 @@ enum access_file {
     /* data shared among the agency's nodes: which partners were pinned on an introduction and have not been accepted by a person
        (node/engine/trust/trust_pins.c) */
     ACCESS_LIMIT = 135,
-    ACCESS_SUSPENDED = 136, /* grants of access that are suspended (node/engine/sharing/suspensions.c) */
+    ACCESS_SUSPENDED = 136, /* grants of access that are suspended (node/engine/siblings/suspensions.c) */
     /* not a file: the record of which of the agency's nodes has reviewed the grants that a stolen node made */
     ACCESS_STOLEN = 137,
     ACCESS_FACTOR = 138,   /* the secrets of users' one-time codes (node/engine/admin/factors.h) */
     ACCESS_ANSWERER = 139, /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
-    ACCESS_STANDING = 150, /* not a file: a partner's standing (node/engine/sharing/standings.h) */
+    ACCESS_STANDING = 150, /* not a file: a partner's standing (node/engine/siblings/standings.h) */
     ACCESS_PLAIN_END
 };
 

@@ -27,9 +27,9 @@
 #define DIR_LIVE_KEY  "live.key"      /* 0600; the live feed's own CURVE keys, made at its first start */
 #define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/hook/settings/hook_file.h) */
 #define DIR_RESTORED                                                                                                               \
-    "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/admin/recovery.h) */
-#define DIR_HELD_BACK "held-back" /* restored, and waits for a sibling (node/engine/admin/briefing.h) */
-/* A new node of an agency: the first node's records of the agency (node/engine/sharing/common_records.h). */
+    "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/restoring/recovery.h) */
+#define DIR_HELD_BACK "held-back" /* restored, and waits for a sibling (node/engine/restoring/briefing.h) */
+/* A new node of an agency: the first node's records of the agency (node/engine/siblings/common_records.h). */
 #define DIR_JOINED "joined"
 /* Ids of nodes that `comity node revoke --stolen` named, one a line, until the engine has stored them. */
 #define DIR_STOLEN           "stolen"

@@ -81,7 +81,7 @@ VERB(ASK_INVITE, "preshared", "trust psk", TABLE(ask_preshared), BY_LOGIN, CHANG
    partner's nodes reported the same key. */
 VERB(ASK_INVITE, "preshared-list", "trust psk list", TABLE(ask_verb), BY_LOGIN, 0, preshared_ask_list)
 
-/* --- grants and their origins (node/engine/sharing/origins.h) --- */
+/* --- grants and their origins (node/engine/siblings/origins.h) --- */
 VERBS(164, ASK_GRANT)
 /* Lists who was granted access. Reply: a document {by, id, kind, made_there, name, node, rights, since, state} for each grant. */
 VERB(ASK_GRANT, "list", "grant list", TABLE(ask_verb), BY_LOGIN, 0, grants_ask_list)

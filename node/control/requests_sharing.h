@@ -48,7 +48,7 @@ REQUEST(121, ASK_SHARE, "share", TABLE(ask_share), BY_LOGIN | BY_ANALYSTS, SHOWS
 REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYSTS, NAME | NEEDS(SHARE) | DISCLOSES, sighting_ask)
 
 VERBS(162, ASK_CORRECT)
-/* Corrects an object of this agency (node/engine/sharing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
+/* Corrects an object of this agency (node/engine/passing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
    [{agency, through}], recalled, recipients: [{agency, gets, note}], replaced: [{right, wrong}]}. */
 VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(SHARE) | CORRECTS | DISCLOSES,
      correction_ask_make)

@@ -18,7 +18,7 @@
 #include "node/engine/server.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/recall/recalls.h"
-#include "node/engine/sharing/makeup.h"
+#include "node/engine/delivery/makeup.h"
 
 #include <poll.h>
 #include <stdio.h>

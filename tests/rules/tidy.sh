@@ -124,11 +124,11 @@ only_in() {
 {
     # ledger_scan stands below objects/. The others rewrite whole pages, or seal their items again byte for byte.
     only_in 'store_page_from|store_page_at' 'use node/engine/objects/walk.h' objects/ ledger/ledger_scan.c recall/expiry.c \
-        recall/revocation.c recall/withdraw.c publish/owed_send.c sharing/group_pass.c sharing/group_purge.c sharing/makeup_review.c
+        recall/revocation.c recall/withdraw.c delivery/owed_send.c passing/group_pass.c groups/group_purge.c delivery/makeup_review.c
     # These stand below objects/, handle an item before it is stored, or deal with the share itself.
     only_in share_read 'use the depths of node/engine/objects/walk.h' objects/ ledger/ policy/secrecy_of.c recall/ \
-        blocking/quarantine.c sharing/corrections.c sharing/group_pass.c sharing/group_purge.c sharing/lapses.c sharing/leaving_judge.c \
-        sharing/reshare.c
+        blocking/quarantine.c passing/corrections.c passing/group_pass.c groups/group_purge.c inquiries/lapses.c passing/leaving_judge.c \
+        passing/reshare.c
     only_in egress_allowed 'use node/engine/blocking/sight.h' blocking/egress.c blocking/sight.c
 } >"$found"
 verdict "stored objects are read by a walk, and judged by a sight"

@@ -4,7 +4,7 @@
 #include "node/engine/blocking/blocklists.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/engine/sources/sources.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"

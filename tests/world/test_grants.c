@@ -4,9 +4,9 @@
 #include "node/base/dir.h"
 #include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/origins.h"
-#include "node/engine/sharing/shared_access.h"
-#include "node/engine/sharing/shared_pins.h"
+#include "node/engine/siblings/origins.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/siblings/shared_pins.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -7,7 +7,7 @@
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/topic.h"
+#include "node/engine/exchange/topic.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

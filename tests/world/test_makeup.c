@@ -5,7 +5,7 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -6,7 +6,7 @@
 #include "node/access/access_files.h"
 #include "node/engine/matters/matters.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

@@ -6,8 +6,8 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/common_records.h"
-#include "node/engine/sharing/topic.h"
+#include "node/engine/siblings/common_records.h"
+#include "node/engine/exchange/topic.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
 

@@ -4,7 +4,7 @@
 #include "tests/world/parts.h"
 
 #include "node/base/dir.h"
-#include "node/engine/ingest/lost_epochs.h"
+#include "node/engine/restoring/lost_epochs.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/recall/lost_recall.h"

@@ -9,11 +9,11 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/slots.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/delivery.h"
+#include "node/engine/delivery/delivery.h"
 #include "node/identity/agency_secret.h"
 
 #include <setjmp.h>

@@ -2,7 +2,7 @@
 #include "tests/world/parts.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/traces.h"
+#include "node/engine/exchange/traces.h"
 #include "node/store/keys.h"
 
 #include <setjmp.h>

@@ -4,7 +4,7 @@
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
-#include "node/engine/ingest/successors.h"
+#include "node/engine/restoring/successors.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/clock.h"

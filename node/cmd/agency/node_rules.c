@@ -5,7 +5,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/base/dir.h"
-#include "node/engine/sharing/common_records.h"
+#include "node/engine/siblings/common_records.h"
 #include "node/identity/agency_secret.h"
 
 #include <sys/stat.h>

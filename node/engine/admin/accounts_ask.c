@@ -5,10 +5,10 @@
 #include "node/engine/admin/factors.h"
 #include "node/engine/policy/giving.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/engine/sharing/origins.h"
+#include "node/engine/siblings/origins.h"
 
 #include <sodium.h>
 #include <stdio.h>

@@ -9,7 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/sharing/origins.h"
+#include "node/engine/siblings/origins.h"
 
 #include <arpa/inet.h>
 #include <inttypes.h>

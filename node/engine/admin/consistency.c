@@ -3,8 +3,8 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
-#include "node/engine/ingest/gaps.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/restoring/gaps.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/runtime/request_answers.h"
 #include "gossip/core/clocks.h"
 

@@ -5,7 +5,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 
 #include <inttypes.h>
 #include <sodium.h>

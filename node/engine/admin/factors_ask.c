@@ -5,8 +5,8 @@
 #include "node/engine/admin/factors.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/origins.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/siblings/origins.h"
+#include "node/engine/exchange/reply.h"
 
 #include <sodium.h>
 

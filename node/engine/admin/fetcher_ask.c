@@ -8,7 +8,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/fetcher/event_cache.h"
 #include "node/fetcher/origin_url.h"
 

@@ -9,11 +9,11 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/listing_grants.h"
-#include "node/engine/sharing/shared_pins.h"
-#include "node/engine/sharing/standings.h"
-#include "node/engine/sharing/suspensions.h"
-#include "node/engine/sharing/two_persons.h"
+#include "node/engine/siblings/listing_grants.h"
+#include "node/engine/siblings/shared_pins.h"
+#include "node/engine/siblings/standings.h"
+#include "node/engine/siblings/suspensions.h"
+#include "node/engine/siblings/two_persons.h"
 #include "node/formats/json/document_map.h"
 
 #include <string.h>

@@ -7,7 +7,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/admin/reload.h"
-#include "node/engine/sharing/two_persons.h"
+#include "node/engine/siblings/two_persons.h"
 
 #include <string.h>
 

@@ -11,7 +11,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/identity/trust_files.h"
 
 #include <stdlib.h>

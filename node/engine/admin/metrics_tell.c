@@ -8,11 +8,11 @@
 #include "node/engine/ingest/reader.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/engine/sharing/delivery.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/delivery/delivery.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/engine/admin/scrub.h"
 #include "node/engine/query/query.h"
-#include "node/engine/sharing/inquiries.h"
+#include "node/engine/inquiries/inquiries.h"
 
 #include <stdlib.h>
 #include <string.h>

@@ -3,14 +3,14 @@
 
 #include "gossip/records/limits.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/publish/forked.h"
-#include "node/engine/sharing/delivery.h"
+#include "node/engine/delivery/forked.h"
+#include "node/engine/delivery/delivery.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
 #include "node/engine/trust/own_chain.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/runtime/request_answers.h"
 
 #include <stdio.h>

@@ -6,7 +6,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/sources/sources.h"
 
 #include <string.h>

@@ -10,7 +10,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/formats/values/observable.h"
 
 #include <sodium.h>

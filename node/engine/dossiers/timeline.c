@@ -4,8 +4,8 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/query/value_score.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/exchange.h"
-#include "node/engine/sharing/inquiries.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/properties.h"
 

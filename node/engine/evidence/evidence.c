@@ -11,13 +11,13 @@
 #include "node/engine/recall/notices.h"
 #include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/passing.h"
-#include "node/engine/sharing/topic.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/passing/passing.h"
+#include "node/engine/exchange/topic.h"
+#include "node/engine/exchange/reply.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/engine/ledger/ledger.h"
 
 #include <stdlib.h>

@@ -8,7 +8,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/inquiry_row.h"
+#include "node/engine/inquiries/inquiry_row.h"
 
 #define ORDERS_MAX 32 /* earlier orders that are told at a time */
 

@@ -4,7 +4,7 @@
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/engine/recall/recalls.h"
 
 #include <string.h>

@@ -10,8 +10,8 @@
 #include "node/engine/recall/standing_holds.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/inquiry_row.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/inquiries/inquiry_row.h"
+#include "node/engine/exchange/reply.h"
 #include "node/formats/filter/filter.h"
 
 #include <stdio.h>

@@ -5,7 +5,7 @@
 #include "node/engine/hits/hit_link.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/store/keys.h"
 
 #define LOOK_MS 1000

@@ -6,7 +6,7 @@
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 
 #include <stdio.h>
 #include <sys/param.h>

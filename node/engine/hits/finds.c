@@ -1,7 +1,7 @@
 #include "node/engine/hits/finds.h"
 
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 
 #include <stdlib.h>
 #include <sys/param.h>

@@ -7,7 +7,7 @@
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 
 #include <stdlib.h>
 

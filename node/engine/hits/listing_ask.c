@@ -12,8 +12,8 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/listing_grants.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/siblings/listing_grants.h"
+#include "node/engine/exchange/reply.h"
 
 #include <stdlib.h>
 

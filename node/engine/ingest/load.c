@@ -1,7 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ingest/load.h"
 #include "node/engine/ownlog/epochs.h"
-#include "node/engine/sharing/common_records.h"
+#include "node/engine/siblings/common_records.h"
 
 #include <string.h>
 

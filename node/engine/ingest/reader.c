@@ -1,4 +1,4 @@
-#include "node/engine/ingest/grants.h"
+#include "node/engine/restoring/grants.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"

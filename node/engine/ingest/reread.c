@@ -1,7 +1,7 @@
-/* Reads stored blocks again once the secret of their epoch has come late (ingest/grants.h). */
+/* Reads stored blocks again once the secret of their epoch has come late (restoring/grants.h). */
 #include "crypto/secret.h"
 #include "gossip/core/author.h"
-#include "node/engine/ingest/grants.h"
+#include "node/engine/restoring/grants.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/recall/recalls.h"

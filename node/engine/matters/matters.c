@@ -2,7 +2,7 @@
 
 #include "node/access/access_files.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/engine/policy/secrecy_of.h"
 
 #include <stdio.h>

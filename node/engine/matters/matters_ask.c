@@ -7,7 +7,7 @@
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/runtime/request_answers.h"

@@ -9,7 +9,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/sighting_word.h"
+#include "node/engine/inquiries/sighting_word.h"
 #include "node/formats/json/document_map.h"
 
 #include <stdlib.h>

@@ -2,13 +2,13 @@
 
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/objects/ranks.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/objects/held.h"
-#include "node/engine/sharing/passing.h"
+#include "node/engine/passing/passing.h"
 
 #include <stdlib.h>
 #include <string.h>

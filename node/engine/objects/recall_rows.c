@@ -3,9 +3,9 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/sharing/passing.h"
+#include "node/engine/passing/passing.h"
 #include "node/store/keys.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 
 #include <stdio.h>
 #include <string.h>

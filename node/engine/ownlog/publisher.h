@@ -50,7 +50,7 @@ struct draft {
     struct buf originals;      /* likewise */
     struct buf moved;          /* for a BLOCK entry with republished items: their previous store positions */
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
-       (ownlog/owed.h) */
+       (delivery/queue/owed.h) */
     struct buf away;
     uint8_t group_id[HASH_BYTES]; /* for a BLOCK entry: the group of its publication, or zeros */
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
@@ -179,7 +179,7 @@ struct publication {
     bool boxed;                             /* the publication is queued in the outbox */
     struct buf agencies; /* ids of all recipients, including this agency: for the policy decisions and the outbox */
     /* the publication's recipient agencies for which this node cannot encrypt at present; they get the objects later
-       (ownlog/owed.h) */
+       (delivery/queue/owed.h) */
     struct buf away;
     /* An item that was published before goes only to the recipients that lack it. The following fields hold the result of that
        check for the last item. */
@@ -209,7 +209,7 @@ struct publisher {
     uint8_t head_id[HASH_BYTES];
     uint64_t shared_seq; /* sequence number of the last drafted entry with ML-KEM ciphertexts (KEM_TEXTS) */
     uint64_t durable;    /* sequence number of this node's last entry that is synced to disk */
-    uint64_t returns;    /* how often since the start a node has become one that can be sealed to (sharing/makeup.h) */
+    uint64_t returns;    /* how often since the start a node has become one that can be sealed to (delivery/makeup.h) */
     uint64_t joined_tickets[PUBLISHER_DRAFTS_MAX];
     /* number of drafted log entries that were passed to the gossip core and are about to be stored atomically, in one batch */
     size_t joined_count;

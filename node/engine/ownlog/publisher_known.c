@@ -1,7 +1,7 @@
 #include "node/base/ids.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
 

@@ -30,7 +30,7 @@ SCHEMA_AS(agreement_kept, agreement_known);
 struct agreements {
     struct agreement_known *list[LIMIT_AGREEMENTS];
     size_t count;
-    struct common_records *records; /* node/engine/sharing/common_records.h */
+    struct common_records *records; /* node/engine/siblings/common_records.h */
     uint64_t lapse_since_ms;        /* agreements that expire from then on block the sharing they covered (ended_agreements.h) */
     bool awaited;                   /* this node is new and still lacks its agency's records: nothing is published */
 };

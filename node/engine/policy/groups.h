@@ -59,7 +59,7 @@ struct group_known {
        store position go only to the members who joined after the object arrived here */
     uint64_t pass_old_until;
     /* members that were unpinned here, and are among those as well: id (32 bytes) and since when (8) each. Also the authors
-       whose objects wait for a proof: UNPROVEN in sharing/group_pass.c */
+       whose objects wait for a proof: UNPROVEN in passing/group_pass.c */
     struct buf pass_missed;
     uint64_t pass_look_ms; /* monotonic: when a proof that was lacking is tried again */
     /* This agency alone leads the hidden group, and has told its members of this version of the roster, which this node lacks: it

@@ -1,6 +1,6 @@
 /* suspended: the partners' standings, and the partners that get no new objects: because an operator has suspended them, or because
    a node that was stolen pinned them. They keep their links, and still receive revocations and recalls.
-   node/engine/sharing/suspensions.c keeps this list current. */
+   node/engine/siblings/suspensions.c keeps this list current. */
 #ifndef NODE_SUSPENDED_H
 #define NODE_SUSPENDED_H
 

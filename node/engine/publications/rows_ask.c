@@ -7,7 +7,7 @@
 #include "node/control/requests_publications.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/objects/holders.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
@@ -15,12 +15,12 @@
 #include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/inquiries.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/exchange/reply.h"
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/query/why.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 
 #include <stdlib.h>
 #include <string.h>

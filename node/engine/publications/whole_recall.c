@@ -16,7 +16,7 @@
 #include "node/engine/recall/awaited.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/history.h"
+#include "node/engine/siblings/history.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
 #include "node/store/keys.h"

@@ -12,7 +12,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/sharing/history.h"
+#include "node/engine/siblings/history.h"
 #include "node/engine/objects/held.h"
 
 #include <stdio.h>

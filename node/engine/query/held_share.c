@@ -3,7 +3,7 @@
 #include "node/access/access_files.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/engine/blocking/quarantine.h"
 
 #include <string.h>

@@ -42,7 +42,7 @@ struct page_state {
     bool active;
     uint64_t after, count, limit, looked;
     /* for TAXII: the cursor at which the reply began, and a key that identifies the client and its query; both serve to record
-       which objects the client has been shown (node/engine/sharing/shown.h) */
+       which objects the client has been shown (node/engine/siblings/shown.h) */
     uint64_t began, shown_key;
     unsigned labels, versions;
     enum policy_exit exit;               /* the kind of output that the objects are for, which selects the policy's rules */

@@ -7,7 +7,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
 #include "node/engine/ledger/text_index.h"
-#include "node/engine/sharing/shown.h"
+#include "node/engine/siblings/shown.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/engine/objects/versions.h"

@@ -13,11 +13,11 @@
 #include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/exchange.h"
-#include "node/engine/sharing/inquiries.h"
-#include "node/engine/sharing/passing.h"
-#include "node/engine/sharing/reply.h"
-#include "node/engine/sharing/topic.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/passing/passing.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/exchange/topic.h"
 #include "node/store/keys.h"
 
 #include <inttypes.h>

@@ -4,9 +4,9 @@
 #include "node/control/requests_objects.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shown.h"
+#include "node/engine/siblings/shown.h"
 #include "node/base/moment.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/recall/recalls.h"
 

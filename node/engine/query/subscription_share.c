@@ -4,8 +4,8 @@
 #include "node/hook/settings/hook_file.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/history.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/history.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/engine/policy/group_names.h"
 #include "node/engine/recall/tombstones.h"
 

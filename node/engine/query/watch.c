@@ -3,8 +3,8 @@
 #include "node/control/requests_processes.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_access.h"
-#include "node/engine/sharing/shown.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/siblings/shown.h"
 #include "node/access/access_files.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/request_answers.h"
@@ -12,7 +12,7 @@
 #include "node/engine/policy/group_names.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/recall/tombstones.h"
-#include "node/engine/sharing/origins.h"
+#include "node/engine/siblings/origins.h"
 
 #include <stdio.h>
 

@@ -7,7 +7,7 @@
 #include "node/store/keys.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
-#include "node/engine/ownlog/owed.h"
+#include "node/engine/delivery/queue/owed.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/objects/object.h"
 
@@ -394,7 +394,7 @@ static bool row_look(void *context, const char *key, struct bytes value) {
     }
     looking->unreadable |= unheld != ERR_EXISTS;
     if (!done && unheld == ERR_EXISTS) {
-        /* An own node may get the epoch's secret later (ingest/lost_epochs.h). The agency's ends remove the items then, but
+        /* An own node may get the epoch's secret later (restoring/lost_epochs.h). The agency's ends remove the items then, but
            a node that is being restored may have lost those too. */
         const bool sealed = recall_reads(engine, lost.node_id, recall.block) != OURS_NO ||
                             (engine->replaying && lost_recall_of(engine, lost.node_id));

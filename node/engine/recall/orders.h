@@ -1,5 +1,5 @@
 /* orders: the end of an object, for siblings that the agency's memory does not reach: those of release 0.3.0 or earlier, and those
-   without a link to this node. An order names one object and goes to all nodes in the log (node/engine/sharing/common_records.h).
+   without a link to this node. An order names one object and goes to all nodes in the log (node/engine/siblings/common_records.h).
    Each node recalls its own copies and reports that. Meta key "secret/order/NUMBER". */
 #ifndef NODE_ORDERS_H
 #define NODE_ORDERS_H

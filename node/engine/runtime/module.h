@@ -103,7 +103,7 @@ typedef enum err statement_judge(struct engine *engine, const struct item *state
 struct modules {
     const struct module *list;
     const struct message_type *messages;
-    const struct topic *const *topics; /* sharing/topic.h; ends with null */
+    const struct topic *const *topics; /* exchange/topic.h; ends with null */
     statement_judge *judge;
     struct rank (*rank)(struct engine *engine, const struct item *statement); /* of the object that it carries */
 };

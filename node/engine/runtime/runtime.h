@@ -142,7 +142,7 @@ struct engine {
     bool prekey_asked;
     bool signing_away;       /* the PKCS#11 token with this node's signing key was removed */
     bool replaying;          /* catching up after a restore from backup (DIR/restored exists): no objects are shown */
-    bool unbriefed;          /* for at least as long: no objects are disclosed (admin/briefing.h) */
+    bool unbriefed;          /* for at least as long: no objects are disclosed (restoring/briefing.h) */
     uint64_t verify_numbers; /* counter that numbers the consistency checks with partners */
     bool stopping;
     /* a client's full queue of replies was sent in one go; its request's handler may have paused because of that queue, so the

@@ -1,5 +1,5 @@
 /* topic_head: the first fields of every stored row that tracks an exchange with another agency, such as a request for information
-   or for a permission: the other agency, who asked, and the exchange's state (node/engine/sharing/topic.h). */
+   or for a permission: the other agency, who asked, and the exchange's state (node/engine/exchange/topic.h). */
 #ifndef NODE_TOPIC_HEAD_H
 #define NODE_TOPIC_HEAD_H
 

@@ -6,7 +6,7 @@
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
 
 #include <stdlib.h>

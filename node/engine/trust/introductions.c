@@ -7,12 +7,12 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/identity/trust_origin.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
 
 #include <stdio.h>

@@ -7,7 +7,7 @@
 #include "node/engine/trust/introductions.h"
 #include "node/engine/trust/pins.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/identity/trust_admission.h"
 

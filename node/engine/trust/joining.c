@@ -6,7 +6,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/trust/pins.h"
 #include "node/net/proxy.h"
 #include "node/net/reach.h"

@@ -2,10 +2,10 @@
 
 #include "node/engine/runtime/request.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/shared_pins.h"
+#include "node/engine/siblings/shared_pins.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/sharing/origins.h"
+#include "node/engine/siblings/origins.h"
 #include "node/identity/trust_admission.h"
 
 #include <stdio.h>

@@ -3,7 +3,7 @@
 
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/reply.h"
+#include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 
 #include <sodium.h>

@@ -1,16 +1,16 @@
-/* Synchronises DIR/trust, in both directions, with the pins that this agency's nodes share (node/engine/sharing/shared_pins.h). */
+/* Synchronises DIR/trust, in both directions, with the pins that this agency's nodes share (node/engine/siblings/shared_pins.h). */
 #include "node/control/requests_node.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/common_records.h"
-#include "node/engine/sharing/shared_pins.h"
-#include "node/engine/ingest/grants.h"
+#include "node/engine/siblings/common_records.h"
+#include "node/engine/siblings/shared_pins.h"
+#include "node/engine/restoring/grants.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
-#include "node/engine/sharing/origins.h"
-#include "node/engine/sharing/shared_access.h"
+#include "node/engine/siblings/origins.h"
+#include "node/engine/siblings/shared_access.h"
 #include "node/identity/trust_admission.h"
 
 #include <stdio.h>

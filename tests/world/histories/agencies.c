@@ -1,6 +1,6 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "tests/world/histories/run.h"
-#include "node/engine/ingest/grants.h"
+#include "node/engine/restoring/grants.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>

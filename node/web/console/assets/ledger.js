@@ -14,7 +14,7 @@ const kinds = ["look", "out", "in", "act", "erase"];
 // --- a row as a sentence ---
 
 const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
-const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/sharing/origins.c
+const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/siblings/origins.c
 const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
 
 const object_name = (id) => [type_name(id.split("--")[0]), " ", el("code", {}, id.slice(-36, -28))];

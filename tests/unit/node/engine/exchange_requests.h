@@ -7,11 +7,11 @@
 #include "gossip/statements/permit.h"
 #include "node/control/answer.h"
 #include "node/engine/policy/facts.h"
-#include "node/engine/sharing/topic.h"
+#include "node/engine/exchange/topic.h"
 #include "node/formats/json/document.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/policy/agreements.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/object.h"
 
 #include <setjmp.h>

@@ -5,7 +5,7 @@
 #include "node/engine/matters/matters.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/sharing/sharing_matters.h"
+#include "node/engine/exchange/sharing_matters.h"
 #include "node/identity/genesis.h"
 #include "tests/unit/support/fixture_crypto.h"
 #include "tests/unit/support/fixture_engine.h"
@@ -13,7 +13,7 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/sharing/exchange.h"
+#include "node/engine/exchange/exchange.h"
 
 #include <setjmp.h>
 #include <stdarg.h>

@@ -1,0 +1,112 @@
+#include "node/engine/exchange/exchange.h"
+
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/objects/object_shown.h"
+#include "node/engine/policy/ended_agreements.h"
+#include "node/engine/exchange/topic.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/formats/values/stixid.h"
+#include "node/engine/objects/sighting_row.h"
+#include "node/engine/policy/permission_row.h"
+#include "node/store/keys.h"
+
+#include <string.h>
+
+enum err exchange_load(struct engine *engine) {
+    /* at startup, assume that shares wait to be recalled and sightings wait to be forwarded, until the stored rows have been
+       checked */
+    exchanges_of(engine)->withdrawing = exchanges_of(engine)->telling = true;
+    exchanges_of(engine)->access_changed = exchanges_of(engine)->access_waits = true;
+    enum err err = records_load(share_rows_of(engine), engine->store, META_SHARE, engine->agency_id);
+    if (err == OK) err = ended_agreements_load(engine);
+    return err == OK ? topic_load(engine) : err;
+}
+
+void exchange_free(struct engine *engine) {
+    struct exchanges *exchanges = exchanges_of(engine);
+    records_free(permission_rows_of(engine));
+    records_free(share_rows_of(engine));
+    records_free(noted_alert_rows_of(engine));
+    records_free(pin_rows_of(engine));
+    records_free(access_rows_of(engine));
+    records_free(sighting_rows_of(engine));
+    records_free(inquiry_rows_of(engine));
+    records_free(alert_rows_of(engine));
+    recall_task_free(&exchanges->withdrawn);
+    buf_free(&exchanges->withdrawn_rows);
+    recall_task_free(&exchanges->words);
+    buf_free(&exchanges->words_of);
+}
+
+void exchange_kept(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum err err) {
+    if (err == OK) return;
+    if (err != ERR_FULL) {
+        engine_fail(engine, "out of memory for another agency's statement");
+        return;
+    }
+    exchanges_of(engine)->full++;
+    engine_notice(engine, "%s has sent more statements about single objects than are stored per agency: some were skipped",
+                  engine_agency_name(engine, agency_id));
+}
+
+bool exchange_is_reader(const struct agency *agency, struct bytes nodes) {
+    for (size_t at = 0; at + NODE_ID_BYTES <= nodes.size; at += NODE_ID_BYTES)
+        if (agency_node_find(agency, nodes.data + at)) return true;
+    return false;
+}
+
+bool exchange_among(const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count, const uint8_t *agency_id) {
+    for (size_t i = 0; i < count; i++)
+        if (memcmp(ids[i], agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return false;
+}
+
+/* --- agencies and objects that a client names --- */
+
+enum err exchange_named(struct engine *engine, struct client *client, struct bytes name, enum err unknown,
+                        uint8_t out[static AGENCY_ID_BYTES]) {
+    if (recipients_id(engine, name, out)) return OK;
+    return server_refuse(
+        client, unknown,
+        "'%.*s' is not an agency that is pinned here; `comity trust list` shows who is. Name an unpinned agency by the\n"
+        "64 digits of its id",
+        (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
+}
+
+enum err exchange_object(struct engine *engine, struct client *client, struct bytes id, struct bytes author,
+                         struct object_view *out) {
+    uint8_t author_id[AGENCY_ID_BYTES];
+    enum err err = author.size > 0 ? exchange_named(engine, client, author, ERR_DENIED, author_id) : OK;
+    if (err != OK) return err;
+    err = object_view_newest_for(engine, out, id, author.size > 0 ? author_id : NULL, &client->principal);
+    if (err == OK && client->principal.role != BY_LOGIN) {
+        /* A newer version that the user may not see hides the older ones, as in every query. */
+        memcpy(author_id, out->author, AGENCY_ID_BYTES);
+        err = object_view_newest(engine, out, id, author_id);
+        if (err == OK && (statement_is(out->item.type) || !object_shown(engine, &client->principal, out))) err = ERR_NOT_FOUND;
+    }
+    if (err == ERR_EXISTS)
+        return server_refuse(client, ERR_DENIED, "several agencies published an object '%.*s': name the author with --from NAME",
+                             (int)id.size, (const char *)id.data);
+    if (err == ERR_NOT_FOUND)
+        return server_refuse(client, err,
+                             stixid_type(id).size > 0
+                                 ? "no object '%.*s' is stored here"
+                                 : "%.*s is not an object id, and names no object that fits here; `comity search VALUE` shows ids",
+                             (int)id.size, (const char *)id.data);
+    return err == OK ? OK : server_refuse(client, err, "the object cannot be read: %s", err_text(err));
+}
+
+enum err exchange_agencies(struct engine *engine, struct client *client, const struct schema_list *names, enum err unknown,
+                           uint8_t (*out)[AGENCY_ID_BYTES], size_t max, size_t *count) {
+    struct pack_reader reader = pack_reader_of(names->values);
+    for (uint32_t i = 0; i < names->count; i++) {
+        uint8_t id[AGENCY_ID_BYTES];
+        enum err err = exchange_named(engine, client, pack_read_str(&reader), unknown, id);
+        if (err != OK) return err;
+        if (exchange_among(out, *count, id)) continue;
+        if (*count == max) return server_refuse(client, ERR_LIMIT, "more than %zu agencies are named at once", max);
+        memcpy(out[(*count)++], id, AGENCY_ID_BYTES);
+    }
+    return OK;
+}

@@ -1,0 +1,39 @@
+/* The policy checks messages that contain free text (requests for information and their answers) and messages about an object. It
+   treats them as objects with their own marks. */
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/exchange/leaving.h"
+#include "node/engine/exchange/topic.h"
+
+#include <string.h>
+
+/* The policy's verdict on the last message checked, and its recipient; static because they are large and there is one thread. */
+static struct verdict verdict;
+static uint8_t reader[AGENCY_ID_BYTES];
+
+static bool allowed(struct engine *engine, const struct topic_said *said, struct ledger_basis *cause) {
+    const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
+    const struct leaving_question leaving = {.item = &item, .exception = acting_of(engine)->exception, .reply = said->known_there};
+    memcpy(reader, said->to, AGENCY_ID_BYTES);
+    if (!leaving_allowed(engine, &leaving, reader, &verdict, cause)) return false;
+    if (!said->known_there) acting_undeclared(engine, acting_without(engine, REQUEST_DISCLOSES));
+    ledger_basis_add(cause, &item, NULL);
+    return true;
+}
+
+enum err topic_gate(struct engine *engine, struct topic_said *said, struct ledger_basis *cause) {
+    for (;;) {
+        buf_clear(&said->encoded);
+        enum err err = marks_empty(said->marks) ? OK : marks_write(&said->encoded, said->marks);
+        if (err != OK || memcmp(said->to, engine->agency_id, AGENCY_ID_BYTES) == 0 || allowed(engine, said, cause)) return err;
+        if (said->kept_until_ms == 0 || said->marks->retain_until_ms != 0 || strcmp(verdict.rule, "agreement.retention") != 0)
+            return ERR_DENIED;
+        said->marks->retain_until_ms = said->kept_until_ms;
+    }
+}
+
+enum err topic_gate_refuse(const struct engine *engine, struct client *client) {
+    return server_refuse(client, ERR_DENIED, "refused for %s: %s: %s", engine_agency_name(engine, reader), verdict.rule,
+                         verdict.reason);
+}

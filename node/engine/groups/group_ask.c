@@ -1,0 +1,349 @@
+#include "node/control/requests_sharing.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/groups/group_change.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/agreements.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* Requests of local clients to create, change and show groups. */
+
+/* --- documents --- */
+
+static const char *const places[] = {"invited", "member", "removed"};
+
+static const char *state_name(const struct engine *engine, const struct group_known *known) {
+    static const char *const names[] = {"not-yet", "running", "over"};
+    const enum roster_phase phase = group_phase(known, engine_wall_ms(engine));
+    return group_unconfirmed(known, engine_wall_ms(engine)) ? "unconfirmed" : names[phase];
+}
+
+static struct document_rows names_of(const struct engine *engine, const uint8_t (*ids)[AGENCY_ID_BYTES], size_t count) {
+    struct document_rows names = {.count = (uint32_t)count};
+    for (size_t i = 0; i < count; i++) pack_write_str(&names.values, bytes_of_text(AGENCY(engine, ids[i])));
+    return names;
+}
+
+static struct document_rows members_of(const struct engine *engine, const struct group_known *known) {
+    const struct group *group = known->group;
+    struct document_rows members = {0};
+    for (size_t i = 0; i < group->roster.member_count; i++) {
+        const struct roster_member *member = &group->roster.members[i];
+        bool contested = !member->removed_ms && group_place(group, member->agency_id) == ROSTER_REMOVED;
+        const char *unreachable = member->removed_ms ? NULL : recipients_unreachable(engine, member->agency_id);
+        bool leaving = !member->removed_ms && !contested && group_standing(engine, known, member->agency_id) == ROSTER_REMOVED;
+        const char *state = contested ? "contested" : leaving ? "leaving" : member->removed_ms ? "removed" : "member";
+        document_row(&members, KEY("agency", AGENCY(engine, member->agency_id)),
+                     KEY_TIME("agreed", group_agreed_ms(known, member->agency_id)), KEY_TIME("removed", member->removed_ms),
+                     KEY_TIME("since", member->since_ms), KEY("state", state), KEY("unreachable", unreachable ? unreachable : ""));
+    }
+    return members;
+}
+
+static struct document_key agreement_key(const struct group_known *known) {
+    static const uint8_t none[HASH_BYTES];
+    return memcmp(known->agreement_id, none, HASH_BYTES) == 0 ? KEY("agreement", "")
+                                                              : KEY_HEX("agreement", known->agreement_id, HASH_BYTES);
+}
+
+/* Returns the most admins' signatures that any proposed version of the group's member list has so far; *needed receives the number
+   that a version needs to come into force. */
+static size_t waiting(const struct group *group, size_t *needed) {
+    size_t most = 0;
+    for (size_t i = 0; i < group->version_count; i++) {
+        if (!group_version_waits(group, group->versions[i])) continue;
+        size_t votes = group_votes(group, group->versions[i]->hash, needed);
+        if (votes > most) most = votes;
+    }
+    return most;
+}
+
+/* Sends the client the group's description. A non-admin member of a hidden group knows only its own membership, not the roster. */
+static enum err document_send(struct engine *engine, struct client *client, const struct frame *frame,
+                              const struct group_known *known) {
+    const struct roster *roster = known->group ? &known->group->roster : NULL;
+    struct standing facts = known->membership.standing;
+    struct document_rows members = {0}, changes = {0};
+    char change[80] = "";
+    if (roster) {
+        size_t needed = roster->threshold, votes = waiting(known->group, &needed);
+        standing_of_roster(&facts, roster, known->id, false);
+        members = members_of(engine, known);
+        changes = group_changes(engine, known->group);
+        if (votes > 0) snprintf(change, sizeof change, "signed by %zu of %zu admins", votes, needed);
+    }
+    struct document_rows admins = names_of(engine, facts.admins, facts.admin_count);
+    reply(client, frame, KEY("admins", &admins), agreement_key(known), KEY("case", known->case_ref),
+          KEY_IF(roster, KEY("change_waiting", change)), KEY_IF(roster, KEY("changes_waiting", &changes)),
+          KEY_IF(roster, KEY("contradicted", known->group->contradicted)), KEY_TIME("ends", facts.ends_ms),
+          KEY("hidden", (bool)(!roster || roster->hidden)),
+          KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
+          KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
+          KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
+          KEY_IF(!roster, KEY("membership", places[group_standing(engine, known, engine->agency_id)])), KEY("name", facts.name),
+          KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))), KEY("purpose", facts.purpose),
+          KEY_TIME("starts", facts.starts_ms), KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold),
+          KEY("tlp_max", tlp_name(facts.ceiling)), KEY("version", facts.version));
+    buf_free(&admins.values);
+    buf_free(&members.values);
+    buf_free(&changes.values);
+    return OK;
+}
+
+/* --- changes --- */
+
+/* Refuses the client's request if this node may not publish, because the change could never be sent. */
+static enum err barred(struct engine *engine, struct client *client) {
+    const char *why = publisher_barred(engine);
+    return why ? server_refuse(client, ERR_DENIED, "%s; nothing was changed", why) : OK;
+}
+
+enum err group_commit(struct engine *engine, struct client *client, const struct frame *frame, struct store_batch *batch,
+                      struct group_known *known, enum err err) {
+    if (err == OK) err = group_keep(batch, known);
+    if (err != OK) {
+        store_batch_free(batch);
+        return server_refuse(client, err, "the group cannot be stored: %s", err_text(err));
+    }
+    store_commit(engine->store, batch, 0);
+    return document_send(engine, client, frame, known);
+}
+
+static bool group_seen(const struct client *client, const struct group_known *known) {
+    return scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES));
+}
+
+/* Whoever creates a group or adds a member grants access to its objects, and so has to be allowed to read them all. */
+static enum err ceiling_within(struct client *client, enum tlp ceiling) {
+    if ((client->principal.labels | client->principal.group_labels) >> ceiling & 1) return OK;
+    return server_refuse(client, ERR_DENIED, "the group reaches up to %s, which is stricter than your label", tlp_name(ceiling));
+}
+
+/* The group that a client names. Groups outside a user's own do not exist for that user. */
+static enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
+    enum err err = groups_named(engine, name, out);
+    if (!client->principal.scope.any && (err != OK || !group_seen(client, *out))) err = ERR_NOT_FOUND;
+    if (err == OK) return OK;
+    return server_refuse(client, err == ERR_EXISTS ? ERR_DENIED : ERR_NOT_FOUND, "%s '%.*s': `comity group list` shows them%s",
+                         err == ERR_EXISTS ? "several groups are called" : "there is no group",
+                         (int)(name.size < 64 ? name.size : 64), (const char *)name.data,
+                         err == ERR_EXISTS ? "; give the first digits of an id" : "");
+}
+
+enum err group_to_change(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
+    enum err err = barred(engine, client);
+    return err == OK ? group_named(engine, client, name, out) : err;
+}
+
+enum err group_ask_create(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_group_create *ask = frame->record;
+    struct roster roster = {.version = 1,
+                            .time_ms = engine_wall_ms(engine),
+                            .hidden = ask->hidden,
+                            .starts_ms = ask->starts_ms,
+                            .ends_ms = ask->ends_ms,
+                            .ceiling = ask->ceiling,
+                            .history = ask->history,
+                            .admin_count = 1,
+                            .threshold = ask->threshold};
+    struct group_known *known, *other;
+    memcpy(roster.admins[0], engine->agency_id, AGENCY_ID_BYTES);
+    if (!client->principal.scope.any) return server_refuse(client, ERR_DENIED, "only a user who sees all groups may create one");
+    enum err err = barred(engine, client);
+    if (err == OK) err = ceiling_within(client, ask->ceiling);
+    if (err != OK) return err;
+    err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
+    if (err != OK) return err;
+    /* Adding the admins as members cannot fail: the member list has room for all of them. */
+    for (size_t i = 0; i < roster.admin_count; i++) (void)!roster_add(&roster, roster.admins[i]);
+    memcpy(roster.name, ask->name.data, ask->name.size);
+    if (ask->purpose.size > 0) memcpy(roster.purpose, ask->purpose.data, ask->purpose.size);
+    if (!roster.starts_ms) roster.starts_ms = roster.time_ms;
+    memcpy(roster.originator, engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(roster.lead, engine->agency_id, AGENCY_ID_BYTES);
+    random_bytes(&engine->random, roster.salt, sizeof roster.salt);
+    if (groups_named(engine, ask->name, &other) != ERR_NOT_FOUND && group_phase(other, roster.time_ms) != ROSTER_OVER)
+        return server_refuse(client, ERR_DENIED, "there is a group of that name already: choose another, or close it first");
+    const struct statement_seen seen = {.agency_id = engine->agency_id, .node_id = engine->node_id};
+    struct buf first = {0};
+    struct store_batch *batch = store_batch_new(engine->store);
+    err = batch ? roster_encode(&first, &roster) : ERR_MEMORY;
+    if (err == OK) err = group_begin(engine, batch, &seen, bytes_of(NULL, 0), bytes_of_buf(&first), &known);
+    buf_free(&first);
+    if (err == OK) {
+        known->pass_cursor = store_cursor_next(engine->store);
+        return group_commit(engine, client, frame, batch, known, group_tell(engine, batch, known, NULL, bytes_of(NULL, 0)));
+    }
+    store_batch_free(batch);
+    return server_refuse(client, err, "the group cannot be created: %s",
+                         err == ERR_RANGE
+                             ? "a name has letters, digits, '.', '_' and '-'; --until is after --starts; the threshold is at "
+                               "most the number of admins"
+                             : err_text(err));
+}
+
+static enum err change_refused(const struct engine *engine, struct client *client, const struct group_known *known,
+                               const struct group_change *change, size_t at, enum err err) {
+    const char *name = group_name(known), *who = change->count > 1 ? engine_agency_name(engine, change->ids[at]) : "it";
+    const char *unchanged = change->count > 1 ? "; nothing was changed" : "";
+    if (err == ERR_EXISTS && change->kind == GROUP_ADD && at < change->count)
+        return server_refuse(client, ERR_DENIED, "%s is a member of %s already%s", who, name, unchanged);
+    if (change->kind == GROUP_REMOVE && at < change->count && (err == ERR_EXISTS || err == ERR_NOT_FOUND))
+        return server_refuse(client, ERR_NOT_FOUND, "%s is not a member of %s: `comity group show %s`%s", who, name, name,
+                             unchanged);
+    if (err == ERR_DENIED)
+        return server_refuse(client, ERR_DENIED, "the last admin of %s cannot be removed: close the group instead", name);
+    if (err == ERR_EXISTS)
+        return server_refuse(client, ERR_DENIED, "this agency has signed that change already; it waits for other admins");
+    return server_refuse(client, err, "group %s cannot be changed: %s", name, err_text(err));
+}
+
+/* Does the change add an agency that is still in the group's current member list, but that a conflicting version of that list has
+   removed? The admins must then first sign that removal, because one version of the list cannot both remove and add an agency. */
+static bool removal_stands(const struct group *group, const struct group_change *change) {
+    bool stands = false;
+    for (size_t i = 0; i < change->count && change->kind == GROUP_ADD; i++)
+        stands = stands || (roster_place(&group->roster, change->ids[i]) == ROSTER_MEMBER &&
+                            group_place(group, change->ids[i]) == ROSTER_REMOVED);
+    return stands;
+}
+
+static enum err change_make(struct engine *engine, struct client *client, const struct frame *frame, struct group_known *known,
+                            const struct group_change *change) {
+    /* An empty change of the group. Signing it makes a new version of the member list that only confirms the removals of members on
+       which conflicting versions of the list disagreed. */
+    static const struct group_change removals = {.kind = GROUP_SAME};
+    struct store_batch *batch = store_batch_new(engine->store);
+    const uint64_t now_ms = engine_wall_ms(engine);
+    size_t at = 0;
+    bool in_force = true;
+    enum err err = batch ? OK : ERR_MEMORY;
+    if (err == OK && removal_stands(known->group, change))
+        err = group_change_sign(engine, batch, known, &removals, now_ms, &at, &in_force);
+    if (err == OK && in_force) err = group_change_sign(engine, batch, known, change, now_ms, &at, &in_force);
+    if (err == OK && change->kind == GROUP_SAME) known->lost_version = 0;
+    if (err == OK) return group_commit(engine, client, frame, batch, known, err);
+    store_batch_free(batch);
+    return change_refused(engine, client, known, change, at, err);
+}
+
+static enum err change_ask(struct engine *engine, struct client *client, const struct frame *frame, enum group_change_kind kind,
+                           struct bytes group, const struct schema_list *agencies) {
+    struct group_change change = {.kind = kind};
+    struct group_known *known;
+    enum err err = group_to_change(engine, client, group, &known);
+    if (err == OK && (kind == GROUP_ADD || kind == GROUP_SAME)) err = ceiling_within(client, group_ceiling(known));
+    if (err != OK) return err;
+    const char *name = group_name(known);
+    if (!group_led(engine, known))
+        return server_refuse(client, ERR_DENIED, "only an admin of %s may change it; `comity group show %s` names them", name,
+                             name);
+    if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER)
+        return server_refuse(client, ERR_DENIED, "group %s has ended and cannot be changed", name);
+    if (group_place(known->group, engine->agency_id) == ROSTER_REMOVED)
+        return server_refuse(client, ERR_DENIED, "another admin has removed this agency from %s: only an admin may add it again",
+                             name);
+    if (kind == GROUP_SAME && known->lost_version == 0)
+        return server_refuse(client, ERR_DENIED, "the members of %s need no confirmation: this node has the newest list", name);
+    err = exchange_agencies(engine, client, agencies, ERR_NOT_FOUND, change.ids, LIMIT_GROUP_MEMBERS, &change.count);
+    return err == OK ? change_make(engine, client, frame, known, &change) : err;
+}
+
+enum err group_ask_members(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_group_members *ask = frame->record;
+    const bool adds = bytes_equal_text(ask->verb, "add");
+    return change_ask(engine, client, frame, adds ? GROUP_ADD : GROUP_REMOVE, ask->name, &ask->agencies);
+}
+
+enum err group_ask_close(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    return change_ask(engine, client, frame, GROUP_CLOSE, ask->name, &(struct schema_list){0});
+}
+
+enum err group_ask_confirm(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_named *ask = frame->record;
+    return change_ask(engine, client, frame, GROUP_SAME, ask->name, &(struct schema_list){0});
+}
+
+enum err group_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct document_rows groups = {0};
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *each = groups_of(engine)->list[i];
+        if (group_belongs(engine, each) && group_seen(client, each))
+            document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES),
+                         KEY("membership", places[group_standing(engine, each, engine->agency_id)]), KEY("name", group_name(each)),
+                         KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
+    }
+    reply(client, frame, KEY("groups", &groups));
+    buf_free(&groups.values);
+    return OK;
+}
+
+enum err group_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct group_known *known;
+    enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    return err == OK ? document_send(engine, client, frame, known) : err;
+}
+
+/* --- the marks of a group's tasks --- */
+
+/* subtracted from the longest retention that the agreements allow, because the command and the node read their clocks at different
+   moments */
+#define TERMS_MARGIN_MS 60000
+
+struct terms {
+    struct bytes group_purpose;
+    struct bytes only; /* the purpose that the agreements' clauses name, if they name exactly one */
+    bool named, several;
+    uint64_t retention_ms;
+    enum tlp label_max;
+};
+
+/* Is the agreement linked to the group, or has it another of the group's members or admins as a party? */
+static bool concerns(const struct engine *engine, const struct group_known *known, const struct agreement_known *agreement) {
+    bool found = memcmp(known->agreement_id, agreement->id, HASH_BYTES) == 0;
+    for (size_t i = 0; i < agreement->agreement.party_count && !found; i++) {
+        const uint8_t *party = agreement->agreement.parties[i];
+        if (memcmp(party, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
+        found = known->group ? group_place(known->group, party) == ROSTER_MEMBER : group_admin(known, party);
+    }
+    return found;
+}
+
+static void clause_take(struct terms *terms, const struct agreement_clause *clause) {
+    for (size_t i = 0; i < clause->purpose_count; i++) {
+        terms->named |= bytes_equal(clause->purposes[i], terms->group_purpose);
+        terms->several |= terms->only.size > 0 && !bytes_equal(terms->only, clause->purposes[i]);
+        terms->only = clause->purposes[i];
+    }
+    if (clause->retention_ms != 0 && (terms->retention_ms == 0 || clause->retention_ms < terms->retention_ms))
+        terms->retention_ms = clause->retention_ms;
+}
+
+enum err group_ask_terms(struct engine *engine, struct client *client, const struct frame *frame) {
+    const uint64_t now_ms = engine_wall_ms(engine);
+    struct group_known *known;
+    enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    if (err != OK) return err;
+    struct standing facts = known->membership.standing;
+    if (known->group) standing_of_roster(&facts, &known->group->roster, known->id, false);
+    struct terms terms = {.group_purpose = bytes_of_text(facts.purpose), .label_max = facts.ceiling ? facts.ceiling : TLP_RED};
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        const struct agreement_known *one = agreements_of(engine)->list[i];
+        if (agreement_phase(&one->state, &one->agreement, now_ms) != AGREEMENT_IN_FORCE || !concerns(engine, known, one)) continue;
+        const int own = agreement_party(&one->agreement, engine->agency_id);
+        for (size_t k = 0; k < one->agreement.clause_count; k++)
+            if (one->agreement.clauses[k].from == AGREEMENT_ANY || one->agreement.clauses[k].from == own)
+                clause_take(&terms, &one->agreement.clauses[k]);
+    }
+    const struct bytes purpose = terms.named ? terms.group_purpose : terms.several ? bytes_of(NULL, 0) : terms.only;
+    const uint64_t until_ms = terms.retention_ms > TERMS_MARGIN_MS ? now_ms + terms.retention_ms - TERMS_MARGIN_MS : 0;
+    return reply(client, frame, KEY("purpose", purpose), KEY("retain_until_ms", until_ms),
+                 KEY("tlp_max", tlp_name(terms.label_max)));
+}

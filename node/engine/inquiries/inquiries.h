@@ -1,0 +1,42 @@
+/* inquiries: requests for information, sightings and alerts. */
+#ifndef NODE_INQUIRIES_H
+#define NODE_INQUIRIES_H
+
+#include "node/engine/exchange/exchange.h"
+
+struct sightings_told;
+
+/* The following functions handle sightings; they are defined in sightings.c and sighting_tell.c. */
+/* Computes the UUID that all of one node's sighting messages of this kind about one object carry, so that they can be found and
+   recalled together. */
+void sighting_uuid(uint8_t out[static INQUIRY_ID_BYTES], const struct sighting *sighting,
+                   const uint8_t node_id[static NODE_ID_BYTES]);
+void sighting_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+/* Sums up the sightings of an object in `out`. The buffer `by` receives the totals per agency, and out->by points into it. */
+void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view);
+/* Visits each node's sightings of the object. `agency` is valid during the call. */
+typedef void sighting_visit(void *context, const char *agency, const struct sighting *sighting);
+void sightings_each(struct engine *engine, const struct object_view *view, sighting_visit *visit, void *context);
+/* The name under which users may know an agency that has reported on the object. */
+const char *sighting_reporter(const struct engine *engine, const struct object_view *view, const uint8_t *agency_id);
+void sightings_pump(struct engine *engine); /* forwards sightings of this agency's objects to the objects' other readers */
+
+/* alerts.c: has the agency confirmed the receipt of this agency's alert? *seen_ms: when a person there saw it; 0: nobody has. */
+bool alert_receipt_of(const struct engine *engine, struct bytes id, const uint8_t *agency_id, uint64_t *seen_ms);
+
+/* --- inquiries.c: requests for information --- */
+/* Deletes the row of a request for information or a sighting whose item was recalled or erased, or has expired. */
+void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+/* Call when the request for information or the sighting with this id was withdrawn: recalls this agency's follow-up messages about
+   it too. */
+void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]);
+void inquiry_words_pump(struct engine *engine);
+
+/* Counts requests that are past their deadline and neither answered nor refused, for the status. */
+size_t inquiry_overdue(const struct engine *engine, uint64_t now_ms);
+
+/* Returns the sighting as the non-admin members of a hidden group get it: the reporting agency and node have pseudonyms, which only
+   this node can compute and which differ from object to object. */
+struct sighting_told sighting_nameless(const struct engine *engine, const struct sighting_told *row);
+
+#endif

@@ -1,0 +1,341 @@
+#include "gossip/records/features.h"
+
+#include "node/control/requests_sharing.h"
+#include "node/engine/cases/case_show.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/policy_file.h"
+#include "node/engine/recall/parts.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/exchange/traces.h"
+#include "node/engine/inquiries/unsent.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/inquiries/inquiry_row.h"
+#include "node/formats/json/document.h"
+#include "node/formats/text/uuid.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A request for information has its own handling marks, which travel as the marks of its statement's item; nodes of the first
+   release ignore them. The request's id is also its item's id, so it can be recalled, erased and expired like an object. */
+
+/* --- a request's handling marks --- */
+
+/* Truncates the text to fit a mark, at a character boundary. */
+static struct bytes mark_text(struct bytes text) {
+    while (text.size > 0 && text.data[0] == ' ') text = bytes_of(text.data + 1, text.size - 1);
+    if (text.size > MARKS_NAME_BYTES_MAX) text.size = MARKS_NAME_BYTES_MAX;
+    while (text.size > 0 && (text.data[text.size - 1] == ' ' || !pack_utf8_valid(text))) text.size--;
+    return text;
+}
+
+static enum err purposes_add(struct marks *marks, struct bytes list) {
+    enum err err = OK;
+    while (list.size > 0 && err == OK) {
+        const uint8_t *comma = memchr(list.data, ',', list.size);
+        size_t size = comma ? (size_t)(comma - list.data) : list.size, taken = size + (comma != NULL);
+        struct bytes one = mark_text(bytes_of(list.data, size));
+        if (one.size > 0) err = marks_names_add(&marks->purposes, one);
+        list = bytes_of(list.data + taken, list.size - taken);
+    }
+    return err;
+}
+
+/* Builds a request's handling marks: those that the client gave, plus the request's purpose, legal basis and personal-data
+   flags. */
+static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
+    const struct inquiry *inquiry = &row->inquiry;
+    enum err err = marks_decode(marks, row->marks);
+    if (err == OK) err = purposes_add(marks, inquiry->purpose);
+    if (marks->legal_basis.size == 0) marks->legal_basis = mark_text(inquiry->legal_basis);
+    if (inquiry_kind_personal(inquiry->kind)) marks->personal = marks->police = true;
+    return err;
+}
+
+/* --- sending --- */
+
+static bool reads_kind(struct engine *engine, const struct inquiry *inquiry) {
+    const struct agency *asked = engine_agency(engine, inquiry->asked);
+    return !inquiry_kind_personal(inquiry->kind) || (asked && announced_agency(engine, asked, FEATURE_PERSON_KINDS));
+}
+
+static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
+    struct marks marks;
+    const struct inquiry *inquiry = &row->inquiry;
+    /* Build the message that carries the request for information. Its default retention limit, `kept_until_ms`, is the time after
+       which nobody waits for an answer any more, so that the request is no longer needed. */
+    struct topic_said said = {.type = INQUIRY_TYPE,
+                              .message = inquiry,
+                              .to = inquiry->asked,
+                              .tlp = row->tlp,
+                              .uuid = inquiry->id,
+                              .marks = &marks,
+                              .kept_until_ms = inquiry->deadline_ms + inquiry->period_ms + TOPIC_EXPIRED_MS};
+    if (marks_of(&marks, row) != OK)
+        return server_refuse(client, ERR_FORMAT, "a purpose has at most 64 bytes and no control characters, and 16 can be named");
+    const bool tail = inquiry_tail_read(engine, inquiry->asked);
+    if (!tail && (inquiry->kind >= INQUIRY_KIND_PRESERVATION || inquiry->attached.count > 0))
+        return server_refuse(
+            client, ERR_DENIED,
+            "a node of %s or of this agency may run a version without attachments, preservation and production: ask "
+            "with --kind more-information, and send files with `comity publish --file`",
+            engine_agency_name(engine, inquiry->asked));
+    row->inquiry.movable = tail && marks.retain_until_ms == 0;
+    if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = said.kept_until_ms;
+    if (!reads_kind(engine, inquiry))
+        return server_refuse(
+            client, ERR_DENIED,
+            "%s runs a version that knows no request of the kind %s: ask with --kind more-information --personal --police-data",
+            engine_agency_name(engine, inquiry->asked), inquiry_kind_name(inquiry->kind));
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = topic_say(engine, batch, &said);
+    row->marks = bytes_of_buf(&said.encoded);
+    row->tlp = inquiry_tlp_kept(row->tlp);
+    if (err == OK) err = parts_remember(engine, batch, inquiry);
+    if (err == OK) err = topic_keep(engine, batch, &topic_inquiries, SIZE_MAX, engine->agency_id, row);
+    err = topic_done(engine, client, batch, err, "the request was not sent");
+    buf_free(&said.encoded);
+    return err == OK ? inquiry_answer(engine, client, frame, inquiry_rows_of(engine)->count - 1) : err;
+}
+
+/* Takes the subject of a request to produce data from the request under which they were preserved. */
+static enum err follows_take(struct engine *engine, struct client *client, struct inquiry *inquiry,
+                             uint8_t id[static INQUIRY_ID_BYTES]) {
+    struct inquiry_row earlier;
+    size_t at;
+    const enum err err = inquiry_named(engine, client, inquiry->follows, &at, &earlier);
+    if (err != OK) return err;
+    if (inquiry->kind != INQUIRY_KIND_PRODUCTION || earlier.inquiry.kind != INQUIRY_KIND_PRESERVATION || earlier.head.of_us ||
+        memcmp(earlier.head.other, inquiry->asked, AGENCY_ID_BYTES) != 0)
+        return server_refuse(client, ERR_DENIED,
+                             "only a request to produce data follows another: one to preserve them, to the same agency");
+    inquiry->follows = bytes_of(memcpy(id, earlier.inquiry.id, INQUIRY_ID_BYTES), INQUIRY_ID_BYTES);
+    if (inquiry->about_text.size > 0) return OK;
+    inquiry->about = earlier.inquiry.about;
+    inquiry->about_text = earlier.inquiry.about_text;
+    return OK;
+}
+
+/* The periods that the client has left open. */
+static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
+    const struct policy_preservation *periods = policy_preservation_of(&engine->policy);
+    const bool production = inquiry->kind == INQUIRY_KIND_PRODUCTION && inquiry->urgency == INQUIRY_NORMAL;
+    if (inquiry->deadline_ms == 0)
+        inquiry->deadline_ms =
+            inquiry->asked_ms + (production ? periods->production_days * 24 * INQUIRY_HOUR_MS : INQUIRY_SPAN_MS(inquiry->urgency));
+    if (inquiry->kind != INQUIRY_KIND_PRESERVATION)
+        inquiry->period_ms = 0;
+    else if (inquiry->period_ms == 0)
+        inquiry->period_ms = periods->period_days * 24 * INQUIRY_HOUR_MS;
+}
+
+enum err inquiry_send(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_request_send *ask = frame->record;
+    struct inquiry_row row = {.head = {.state = INQUIRY_DRAFT, .at_ms = engine_wall_ms(engine)},
+                              .inquiry = ask->inquiry,
+                              .marks = ask->marks,
+                              .tlp = ask->tlp ? ask->tlp : TLP_AMBER};
+    struct inquiry *inquiry = &row.inquiry;
+    inquiry->asked_ms = row.head.at_ms;
+    periods_set(engine, inquiry);
+    random_bytes(&engine->random, inquiry->id, INQUIRY_ID_BYTES);
+    if (!engine_agency_of_name(engine, ask->asked, inquiry->asked) ||
+        memcmp(inquiry->asked, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        return server_refuse(client, ERR_DENIED,
+                             "a request goes to one agency that is pinned here; `comity trust list` shows who is");
+    if (inquiry->deadline_ms <= inquiry->asked_ms)
+        return server_refuse(client, ERR_DENIED, "the deadline has passed already: nothing was sent");
+    if (!topic_shown(engine, client, &topic_inquiries, &row))
+        return server_refuse(client, ERR_DENIED, "the request would be outside this user's labels and groups: nothing was sent");
+    uint8_t follows[INQUIRY_ID_BYTES];
+    const enum err err = inquiry->follows.size > 0 ? follows_take(engine, client, inquiry, follows) : OK;
+    if (err != OK) return err;
+    if (inquiry->kind >= INQUIRY_KIND_PRESERVATION && (inquiry->about_text.size == 0 || inquiry->text.size == 0))
+        return server_refuse(client, ERR_DENIED, "name the data with --about, and the offence, the facts and the need with --text");
+    if (inquiry->attached.count > INQUIRY_ATTACHED_MAX)
+        return server_refuse(client, ERR_RANGE, "a request has at most %d attachments", INQUIRY_ATTACHED_MAX);
+    memcpy(row.head.other, inquiry->asked, AGENCY_ID_BYTES);
+    return send(engine, client, frame, &row);
+}
+
+/* --- withdrawal of the item that carries a request --- */
+
+/* Finds the stored request for information that this item carries, reads it into `row`, and returns its index. SIZE_MAX: the item
+   carries no stored request, or that request was made by an agency other than `author`. */
+static size_t row_of(const struct engine *engine, const struct item *item, const uint8_t *author, struct inquiry_row *row) {
+    struct inquiry_row wanted = {0};
+    if (!bytes_equal_text(item->type, INQUIRY_TYPE) || !inquiry_read(&wanted.inquiry, item->text)) return SIZE_MAX;
+    size_t at = topic_find(engine, &topic_inquiries, &wanted, row);
+    const uint8_t *asker = at == SIZE_MAX ? NULL : row->head.of_us ? row->head.other : engine->agency_id;
+    return asker && memcmp(asker, author, AGENCY_ID_BYTES) == 0 ? at : SIZE_MAX;
+}
+
+/* If the withdrawn item is a party's update or cancellation of a request, its reason ends in the row and its copies. The request's
+   state does not change. */
+static void reason_forget(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    const struct item *item = object->item;
+    struct inquiry_row wanted = {0}, row;
+    struct topic_source source;
+    struct inquiry_news news;
+    if (!(bytes_equal_text(item->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&news, item->text)) &&
+        !(bytes_equal_text(item->type, INQUIRY_CANCEL_TYPE) && inquiry_cancel_read(&news, item->text)))
+        return;
+    memcpy(wanted.inquiry.id, news.id, INQUIRY_ID_BYTES);
+    const size_t at = news.reason.size > 0 ? topic_find(engine, &topic_inquiries, &wanted, &row) : SIZE_MAX;
+    if (at == SIZE_MAX) return;
+    if (memcmp(object->author, row.head.other, AGENCY_ID_BYTES) != 0 &&
+        memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0)
+        return;
+    topic_inquiries.source(engine, &row, &source);
+    if (!bytes_equal(row.reason, news.reason)) source.at_ms = news.at_ms;
+    traces_words_end(engine, batch, &source);
+    if (traces_row_lives(engine, &topic_inquiries, &row))
+        exchange_kept(engine, row.head.other, topic_keep(engine, batch, &topic_inquiries, at, row.head.other, &row));
+}
+
+void inquiry_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    struct inquiry_row row;
+    sighting_withdrawn(engine, batch, object);
+    reason_forget(engine, batch, object);
+    size_t at = row_of(engine, object->item, object->author, &row);
+    if (at == SIZE_MAX) return;
+    const uint64_t kept_ms = inquiry_retention_ms(object->item->marks);
+    if (kept_ms != 0 && kept_ms < inquiry_retention_ms(row.marks)) return; /* a later issue is the request now */
+    inquiry_words_recall(engine, row.inquiry.id);
+    records_drop(inquiry_rows_of(engine), batch, at);
+}
+
+/* Sends a follow-up message about a request for information: a new state, a reason, a delay, or that a person has seen the request.
+   The policy checks any free text under the request's marks, and that text is recalled with the request. A message without free
+   text needs no check, because it reveals nothing new to the other agency. One with text, or with objects in the outbox, goes
+   through the log. It may be dropped while it waits for that, so it does not change the row here (unsent.h). */
+
+enum err inquiry_say(struct engine *engine, struct store_batch *batch, size_t index, const char *type, struct inquiry_news *news) {
+    struct marks marks;
+    const bool words = news->reason.size > 0;
+    struct inquiry_row row;
+    struct topic_said said = {.type = type,
+                              .message = news,
+                              .to = row.head.other,
+                              .uuid = news->id,
+                              .over_link = !words && !unsent_objects_wait(engine, news->objects),
+                              .marks = words ? &marks : NULL};
+    if (!topic_at(engine, &topic_inquiries, index, &row)) return ERR_CORRUPT;
+    memcpy(news->id, row.inquiry.id, INQUIRY_ID_BYTES);
+    news->at_ms = engine_wall_ms(engine);
+    said.tlp = inquiry_row_tlp(&row);
+    enum err err = words ? marks_of(&marks, &row) : OK;
+    if (err == OK)
+        err = said.over_link ? topic_answer(engine, batch, &topic_inquiries, index, &said) : topic_say(engine, batch, &said);
+    buf_free(&said.encoded);
+    return err;
+}
+
+/* --- local clients --- */
+
+enum err inquiry_say_for(struct engine *engine, struct client *client, const struct frame *frame, size_t index, const char *type,
+                         struct inquiry_news *news) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = inquiry_say(engine, batch, index, type, news);
+    err = topic_done(engine, client, batch, err, "nothing was sent to the other side");
+    return err == OK ? inquiry_answer(engine, client, frame, index) : err;
+}
+
+/* Shows the whole request to a person; the asker learns that someone has seen it. */
+enum err inquiry_show(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct inquiry_news term = {.seen_ms = engine_wall_ms(engine)};
+    struct buf document = {0};
+    struct inquiry_row row;
+    size_t at;
+    enum err err = inquiry_named(engine, client, ((const struct ask_numbered *)frame->record)->id, &at, &row);
+    if (err != OK) return err;
+    if (row.head.of_us && row.seen_ms == 0 && topic_open(&topic_inquiries, &row, term.seen_ms)) {
+        struct store_batch *batch = store_batch_new(engine->store);
+        err = inquiry_say(engine, batch, at, INQUIRY_TERM_TYPE, &term);
+        if (topic_commit(engine, batch, err) != OK)
+            engine_notice(engine, "the requester cannot be notified that its request was seen: %s", err_text(err));
+    }
+    if (!topic_at(engine, &topic_inquiries, at, &row)) return ERR_CORRUPT;
+    topic_inquiries.put(engine, &document, &row);
+    if (row.head.of_us && row.inquiry.about_text.size > 0) {
+        struct buf holdings = {0};
+        case_holdings_put(engine, client, &holdings, row.inquiry.about_text);
+        document.failed |= holdings.failed || document_merge(&document, bytes_of_buf(&holdings)) != OK;
+        buf_free(&holdings);
+    }
+    return server_document(client, frame->tag, &document);
+}
+
+enum err inquiry_extend(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_request_extend *ask = frame->record;
+    const uint64_t now_ms = engine_wall_ms(engine);
+    struct inquiry_row row;
+    size_t at;
+    enum err err = inquiry_named(engine, client, ask->id, &at, &row);
+    if (err != OK) return err;
+    struct inquiry_news term = {.seen_ms = now_ms, .until_ms = inquiry_row_due_ms(&row) + ask->by_ms, .reason = ask->reason};
+    const bool wish = !row.head.of_us && inquiry_row_preserved(&row);
+    const char *why = !row.head.of_us && !wish ? "that request is this agency's own: only the other agency can extend it"
+                      : !topic_open(&topic_inquiries, &row, now_ms) ? "that request is closed"
+                      : term.reason.size == 0                       ? "an extension needs a reason"
+                      : ask->by_ms == 0 || term.until_ms <= now_ms  ? "the request would still be overdue: give more time"
+                                                                    : NULL;
+    if (why) return server_refuse(client, ERR_DENIED, "%s", why);
+    return inquiry_say_for(engine, client, frame, at, wish ? INQUIRY_LONGER_TYPE : INQUIRY_TERM_TYPE, &term);
+}
+
+/* Both messages have words, so they go through the log, and reach all nodes of both agencies. */
+enum err inquiry_preserved_say(struct engine *engine, struct client *client, size_t index, uint64_t until_ms) {
+    const struct bytes words = bytes_of_text("The data are preserved.");
+    struct inquiry_news term = {.seen_ms = engine_wall_ms(engine), .until_ms = until_ms, .reason = words};
+    struct inquiry_news news = {.state = INQUIRY_IN_WORK, .reason = words};
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = inquiry_say(engine, batch, index, INQUIRY_TERM_TYPE, &term);
+    if (err == OK) err = inquiry_say(engine, batch, index, INQUIRY_STATE_TYPE, &news);
+    return topic_done(engine, client, batch, err, "the hold is set, but the requester was not told");
+}
+
+/* --- messages are recalled with their request --- */
+
+void inquiry_words_recall(struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES]) {
+    buf_put_raw(&exchanges_of(engine)->words_of, id, INQUIRY_ID_BYTES);
+}
+
+/* Finds all statements about the request for information or the sighting with this `id`, and adds them to the task that recalls
+   them. The item id of such a statement has the form TYPE--id. */
+static void words_find(struct engine *engine, const uint8_t *id) {
+    static const char *const types[] = {INQUIRY_STATE_TYPE,  INQUIRY_CANCEL_TYPE, INQUIRY_TERM_TYPE,
+                                        INQUIRY_LONGER_TYPE, SIGHTING_TYPE,       SIGHTING_TOLD_TYPE};
+    char text[UUID_CHARS + 1], name[80];
+    uint64_t *cursors;
+    size_t count;
+    uuid_text(text, id);
+    for (size_t type = 0; type < sizeof types / sizeof *types; type++) {
+        snprintf(name, sizeof name, "%s--%s", types[type], text);
+        if (store_find_id_all(engine->store, bytes_of_text(name), &cursors, &count) != OK) count = 0;
+        for (size_t i = 0; i < count; i++)
+            if (recall_task_add(engine, &exchanges_of(engine)->words, cursors[i]) == ERR_MEMORY)
+                engine_fail(engine, "out of memory for a recall");
+        free(cursors);
+    }
+}
+
+void inquiry_words_pump(struct engine *engine) {
+    struct recall_task *task = &exchanges_of(engine)->words;
+    struct buf *waiting = &exchanges_of(engine)->words_of;
+    const char *why;
+    if (!task->active && (waiting->size == 0 || recalls_of(engine)->writing || !publisher_open(engine, &why))) return;
+    if (!task->active) {
+        for (size_t at = 0; at + INQUIRY_ID_BYTES <= waiting->size; at += INQUIRY_ID_BYTES) words_find(engine, waiting->data + at);
+        buf_free(waiting);
+        task->cause = RECALL_BY_AUTHOR;
+        task->active = true;
+        buf_put_text(&task->reason, "it was withdrawn");
+    }
+    recall_task_go_on(engine, task);
+    if (recall_task_done(engine, task)) recall_task_free(task);
+}

@@ -1,0 +1,487 @@
+/* The author's side of corrections.h. */
+#include "gossip/records/features.h"
+#include "node/control/requests_publish.h"
+#include "node/control/requests_sharing.h"
+#include "node/engine/cases/case_correct.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/objects/prove.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/policy/facts.h"
+#include "node/engine/policy/lifetime.h"
+#include "node/engine/policy/permission_row.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/publish/items.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/publish/sender.h"
+#include "node/engine/recall/successors.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/passing/corrections.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/exchange/topic.h"
+#include "node/formats/intake.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/correction.h"
+#include "node/formats/stix/mending.h"
+#include "node/formats/stix/restated.h"
+#include "node/engine/policy/groups.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <sys/param.h>
+
+#define NOTHING "nothing was corrected"
+
+static void form_drop(struct engine *engine, struct correction_form *form) {
+    publisher_drop(engine, &form->publication);
+    buf_free(&form->item);
+}
+
+void correcting_left(struct engine *engine, struct client *client) {
+    struct correcting *correcting = correcting_of(client);
+    for (size_t i = 0; i < correcting->form_count; i++) form_drop(engine, &correcting->forms[i]);
+    free(correcting->forms);
+    buf_free(&correcting->item);
+    buf_free(&correcting->before);
+    buf_free(&correcting->leaves);
+    buf_free(&correcting->readers.values);
+    *correcting = (struct correcting){0};
+}
+
+/* --- the corrected object --- */
+
+struct making {
+    const struct item *before;
+    struct buf *out;
+    char refusal[INTAKE_REASON_BYTES];
+};
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct making *making = context;
+    struct item marked = *item;
+    (void)place;
+    if (item->tlp > making->before->tlp) snprintf(making->refusal, sizeof making->refusal, "its text asks for a stricter label");
+    if (making->out->size > 0 || !bytes_equal(item->id, making->before->id)) return OK;
+    marked.tlp = making->before->tlp;
+    marked.marks = making->before->marks;
+    /* The end that --valid-for gave it is not in its text. */
+    if (item->valid_until_ms == 0 && !jsonpick_exists(making->before->text, "valid_until"))
+        marked.valid_until_ms = making->before->valid_until_ms;
+    return item_encode(making->out, &marked);
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct making *making = context;
+    (void)place;
+    (void)id;
+    snprintf(making->refusal, sizeof making->refusal, "%s", reason);
+}
+
+static enum err item_make(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct item *before) {
+    const uint64_t now_ms = engine_wall_ms(engine);
+    const struct correction correction = {before->text, ask->text, ask->changes, ask->reason, MAX(now_ms, before->modified_ms + 1)};
+    struct making making = {.before = before, .out = &correcting_of(client)->item};
+    struct intake_options options = {
+        .format = INTAKE_STIX, .now_ms = now_ms, .tlp = before->tlp, .context = &making, .accept = on_accept, .refuse = on_refuse};
+    struct buf text = {0};
+    memcpy(options.agency_id, engine->agency_id, sizeof options.agency_id);
+    const char *why = correction_write(&text, &correction);
+    struct intake *intake = why ? NULL : intake_new(&options);
+    enum err err = intake ? intake_feed(intake, bytes_of_buf(&text)) : ERR_MEMORY;
+    if (err == OK) err = intake_finish(intake);
+    intake_free(intake);
+    buf_free(&text);
+    if (!why && making.refusal[0]) why = making.refusal;
+    if (!why && (err != OK || making.out->size == 0)) why = err_text(err == OK ? ERR_FORMAT : err);
+    return why ? server_refuse(client, ERR_DENIED, "%s; " NOTHING, why) : OK;
+}
+
+/* --- its recipients --- */
+
+/* Has another node published an earlier version? It may run a release that does not narrow it. */
+static bool earlier_elsewhere(const struct engine *engine, struct held_versions held, uint64_t modified_ms) {
+    for (size_t i = 0; i < held.count && held.list[i].version.modified_ms < modified_ms; i++)
+        if (holders_own(engine, &held.list[i]) && memcmp(held.list[i].node_id, engine->node_id, NODE_ID_BYTES) != 0) return true;
+    return false;
+}
+
+/* Returns null if the agency may have the correction, or else why not. */
+static const char *refusal_for(struct engine *engine, const struct publication *publication, const uint8_t *agency_id,
+                               const struct item *item) {
+    static struct verdict verdict;
+    struct policy_facts facts;
+    struct policy_object object;
+    struct marks marks;
+    if (partner_suspended(engine, agency_id)) return "it is suspended";
+    if (!policy_object_of(&object, &marks, item)) return "the object's marks cannot be read";
+    if (!readers_support_item(engine, bytes_of(agency_id, AGENCY_ID_BYTES), item, &verdict)) return verdict.reason;
+    policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
+    facts.reader.named = publication->named;
+    policy_decide(&verdict, &object, &facts.reader, &facts.context);
+    return verdict.allow ? NULL : verdict.reason;
+}
+
+/* Is the version owed to the agency as a group's history? Another node may still be about to send it. */
+static bool is_newcomer(const struct engine *engine, const struct holders *holders, const uint8_t *agency_id) {
+    const struct held_version *version = holders->shown;
+    const struct group_known *known = version->grouped ? groups_find(engine, version->group_id) : NULL;
+    if (!known || !known->group || known->group->roster.history != ROSTER_HISTORY_ALL || !holders->addressed) return false;
+    const struct roster_member *member = roster_member(&known->group->roster, agency_id);
+    return member && member->since_ms >= version->version.written_ms && exclusion_lets(bytes_of_buf(&holders->withheld), agency_id);
+}
+
+/* Makes the holders of the corrected version the recipients, as far as they may have the correction. */
+static enum err readers_add(struct engine *engine, struct publication *publication, const struct holders *holders,
+                            const struct item *item) {
+    enum err err = recipients_add(engine, publication, 0, NULL);
+    if (memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0)
+        exclusion_of(engine->store, holders->shown->seq, &publication->withheld);
+    else
+        buf_put(&publication->withheld, bytes_of_buf(&holders->withheld));
+    publication->everybody = holders->everybody;
+    publication->named = !publication->everybody;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
+        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        if ((holders_agency(holders, id) || is_newcomer(engine, holders, id)) && !refusal_for(engine, publication, id, item))
+            err = recipients_add(engine, publication, i, NULL);
+    }
+    recipients_close(engine, publication);
+    publication->open = true;
+    publication->recipients_changes = engine->recipients_changes;
+    return err == OK ? buf_result(&publication->withheld) : err;
+}
+
+/* The list that the correction joins, and later leaves: that of the corrected version, unless another publication has it too. */
+static struct list_id list_of_version(const struct engine *engine, struct held_versions held, const struct held_version *version) {
+    const struct list_id list = list_of_block(engine, version->node_id, version->seq);
+    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+        if (each->shown && holders_own(engine, each) && !list_same(list_of_block(engine, each->node_id, each->seq), list))
+            return (struct list_id){0};
+    return list;
+}
+
+/* Adds a form with the label and marks of `before`. ERR_NOT_FOUND: this node does not know its readers. */
+static enum err form_add(struct engine *engine, struct correcting *correcting, const struct sender *user,
+                         const struct item *before) {
+    struct correction_form *form = &correcting->forms[correcting->form_count++];
+    struct holders holders = {0};
+    struct item item;
+    const struct held_versions held = held_versions(engine, before->id);
+    holders_of(engine, held, before->modified_ms, before, &holders);
+    const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
+                                         (holders.addressed && !holders.unknown));
+    enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
+    item.tlp = before->tlp;
+    item.marks = before->marks;
+    form->publication.user = *user;
+    if (known) form->publication.list = list_of_version(engine, held, holders.shown);
+    if (err == OK) err = item_encode(&form->item, &item);
+    if (err == OK) err = readers_add(engine, &form->publication, &holders, &item);
+    holders_free(&holders);
+    return err;
+}
+
+static bool same_form(const struct item *one, const struct item *other) {
+    return one->tlp == other->tlp && bytes_equal(one->marks, other->marks);
+}
+
+/* Is the stored item a further form of `current`, which the client may see and `current` has not made stricter? Copies it to
+   `out`. */
+static bool is_further_form(struct engine *engine, struct client *client, uint64_t cursor, const struct item *current,
+                            struct buf *out) {
+    const struct correcting *correcting = correcting_of(client);
+    struct object_view view;
+    struct item item;
+    if (object_view_at(engine, &view, cursor) != OK || same_form(&view.item, current)) return false;
+    if (!restated_same(view.item.text, current->text, false) || successors_restricts(&view.item, current)) return false;
+    for (size_t i = 0; i < correcting->form_count; i++)
+        if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &view.item)) return false;
+    buf_clear(out);
+    buf_put(out, view.encoded);
+    const struct secrecy secrecy = object_secrecy(engine, &view);
+    return secrecy_shown(engine, &client->principal, &secrecy);
+}
+
+/* A form that cannot be corrected is left out, so its readers get a recall. */
+static void further_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current) {
+    struct correcting *correcting = correcting_of(client);
+    const struct held_versions held = held_versions(engine, current->id);
+    struct buf cursors = {0}, encoded = {0};
+    struct item before;
+    for (size_t i = 0; i < held.count; i++)
+        if (held.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &held.list[i]))
+            buf_put_u64(&cursors, held.list[i].cursor);
+    for (size_t at = 0; at < cursors.size && correcting->form_count + 1 < CORRECTION_FORMS_MAX; at += 8) {
+        struct correction_form *form = &correcting->forms[correcting->form_count];
+        struct item_verdict verdict = {.err = ERR_DENIED};
+        if (!is_further_form(engine, client, get_be64(cursors.data + at), current, &encoded)) continue;
+        if (item_decode(&before, bytes_of_buf(&encoded)) != OK) continue;
+        if (form_add(engine, correcting, user, &before) == OK)
+            items_lint(engine, &form->publication, bytes_of_buf(&form->item), 0, &verdict);
+        if (verdict.err == OK && !verdict.ends) continue;
+        form_drop(engine, form);
+        correcting->form_count--;
+    }
+    buf_free(&cursors);
+    buf_free(&encoded);
+}
+
+static bool gets_correction(const struct correcting *correcting, const uint8_t *agency_id) {
+    for (size_t i = 0; i < correcting->form_count; i++) {
+        const struct buf *ids = &correcting->forms[i].publication.agencies;
+        if (exchange_among((const uint8_t(*)[AGENCY_ID_BYTES])ids->data, ids->size / AGENCY_ID_BYTES, agency_id)) return true;
+    }
+    return false;
+}
+
+/* Says of each holder of the corrected version what it gets, and decides whether that version is recalled. */
+static void readers_tell(struct engine *engine, struct correcting *correcting, const struct item *before) {
+    const struct correction_form *current = &correcting->forms[correcting->form_count - 1];
+    const struct held_versions held = held_versions(engine, before->id);
+    struct holders holders = {0};
+    struct item item;
+    size_t pinned = 0;
+    holders_of(engine, held, before->modified_ms, NULL, &holders);
+    correcting->recalls = earlier_elsewhere(engine, held, before->modified_ms) || holders.unknown;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
+        if (!holds && !gets) continue;
+        const bool older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
+        const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item);
+        if (!gets && !note) note = "it has the object with another label or other marks";
+        if (!note) note = older ? "it may run an older release, which opens no matter and passes no correction on" : "";
+        correcting->recalls |= !gets || older;
+        document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", gets ? "correction" : "recall"),
+                     KEY("note", note));
+        pinned += holds;
+    }
+    /* A recall also reaches an agency that is no longer pinned. */
+    correcting->recalls |= holders.stranger || pinned < holders.agencies.size / 8;
+    holders_free(&holders);
+}
+
+/* --- permissions follow the correction --- */
+
+/* Collects the leaves by which a permission may name the corrected version. Afterwards that version may be recalled. */
+static enum err leaves_find(struct engine *engine, const struct item *before, struct buf *leaves) {
+    struct buf proof = {0};
+    uint64_t *cursors;
+    size_t count;
+    const enum err err = store_find_id_all(engine->store, before->id, &cursors, &count);
+    for (size_t i = 0; err == OK && i < count; i++) {
+        struct page_head head;
+        struct item item;
+        struct bytes encoded;
+        struct proof_facts facts;
+        if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK) continue;
+        if (!author_is_ours(engine, head.agency_id) || item.modified_ms != before->modified_ms) continue;
+        if (!restated_same(item.text, before->text, false) || successors_restricts(&item, before)) continue;
+        if (prove_item(engine, cursors[i], &proof, &facts) == OK) buf_put_raw(leaves, facts.leaf, HASH_BYTES);
+    }
+    free(cursors);
+    buf_free(&proof);
+    return err == OK ? buf_result(leaves) : err;
+}
+
+static bool leaves_have(const struct buf *leaves, const uint8_t leaf[static HASH_BYTES]) {
+    for (size_t at = 0; at < leaves->size; at += HASH_BYTES)
+        if (memcmp(leaves->data + at, leaf, HASH_BYTES) == 0) return true;
+    return false;
+}
+
+/* Permits for the correction whatever is permitted for the corrected version. A permission for an earlier one says nothing of what
+   was added since. `onward` gets a row for each permission. */
+static enum err permissions_renew(struct engine *engine, const struct item *item, const struct buf *leaves,
+                                  struct document_rows *onward) {
+    struct permission_row row;
+    struct object_view view;
+    struct proof_facts facts;
+    struct buf proof = {0}, renewed = {0};
+    struct store_batch *batch = store_batch_new(engine->store);
+    enum err err = object_view_newest(engine, &view, item->id, engine->agency_id);
+    if (err == OK) err = prove_item(engine, view.cursor, &proof, &facts);
+    for (size_t i = 0; err == OK && (i = topic_next(engine, &topic_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        struct permit grant = {.object_id = item->id, .until_ms = row.permit.until_ms, .codes = row.permit.codes};
+        bool again = false;
+        if (!row.head.of_us || row.head.state != PERMISSION_GRANTED || !bytes_equal(row.permit.object_id, item->id)) continue;
+        if (!leaves_have(leaves, row.permit.leaf)) continue;
+        if (grant.until_ms != 0 && grant.until_ms < engine_wall_ms(engine)) continue;
+        memcpy(grant.leaf, facts.leaf, HASH_BYTES);
+        memcpy(grant.grantee, row.head.other, AGENCY_ID_BYTES);
+        memcpy(grant.reader, row.permit.reader, AGENCY_ID_BYTES);
+        for (size_t at = 0; at < renewed.size; at += 2 * AGENCY_ID_BYTES)
+            again |= memcmp(renewed.data + at, grant.grantee, AGENCY_ID_BYTES) == 0 &&
+                     memcmp(renewed.data + at + AGENCY_ID_BYTES, grant.reader, AGENCY_ID_BYTES) == 0;
+        if (again || !engine_agency(engine, grant.grantee)) continue;
+        buf_put_raw(&renewed, grant.grantee, AGENCY_ID_BYTES);
+        buf_put_raw(&renewed, grant.reader, AGENCY_ID_BYTES);
+        err = topic_say(engine, batch,
+                        &(struct topic_said){.type = PERMIT_GRANT_TYPE, .message = &grant, .to = grant.grantee, .tlp = item->tlp});
+        document_row(onward, KEY("agency", AGENCY(engine, grant.reader)), KEY("through", AGENCY(engine, grant.grantee)));
+    }
+    buf_free(&proof);
+    buf_free(&renewed);
+    return topic_commit(engine, batch, err);
+}
+
+/* --- the request --- */
+
+static void mending_put(void *rows, const struct mending *mending) {
+    document_row((struct document_rows *)rows, KEY("right", mending->right), KEY("wrong", mending->wrong));
+}
+
+static enum err finish(struct engine *engine, struct client *client) {
+    struct correcting *correcting = correcting_of(client);
+    struct document_rows onward = {0}, records = {0}, replaced = {0};
+    struct buf document = {0};
+    struct item item, before;
+    const bool recalled = correcting->recalls;
+    engine_settle(engine);
+    enum err err = item_decode(&item, bytes_of_buf(&correcting->item));
+    if (err == OK) err = permissions_renew(engine, &item, &correcting->leaves, &onward);
+    if (err == OK) err = item_decode(&before, bytes_of_buf(&correcting->before));
+    if (err == OK) err = own_records_correct(engine, client, before.text, &item, &records);
+    if (err == OK && !mendings_of(&before, &item, mending_put, &replaced)) err = ERR_MEMORY;
+    if (err == OK) corrections_left_behind(engine, &before, &item);
+    if (err == OK)
+        document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
+                     KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers),
+                     KEY("replaced", &replaced));
+    buf_free(&onward.values);
+    buf_free(&records.values);
+    buf_free(&replaced.values);
+    if (err == OK) return server_document(client, client->tag, &document);
+    return server_refuse(client, err, "the correction is published, but its permissions or own records were not renewed: %s",
+                         err_text(err));
+}
+
+/* Adds one form to a block. ERR_BUSY: call again later. */
+static enum err form_publish(struct engine *engine, struct client *client, struct correction_form *form) {
+    struct publication *publication = &form->publication;
+    struct item_verdict verdict;
+    enum err err = items_publish(engine, publication, bytes_of_buf(&form->item), 0, &verdict);
+    if (err != OK) return err;
+    if (verdict.err != OK) return server_refuse(client, ERR_DENIED, "%s [%s]; " NOTHING, verdict.reason, verdict.rule);
+    form->accepted = true;
+    /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. */
+    for (size_t i = 0; correcting_of(client)->recalls && i <= CARRIAGE_DIRECT; i++)
+        if (publication->builders[i].effects.size > 0) publication->builders[i].effects.data[0] = EFFECT_ENDS_ALL;
+    return OK;
+}
+
+/* No form is sealed before all are accepted. */
+static enum err forms_publish(struct engine *engine, struct client *client) {
+    const struct correcting *correcting = correcting_of(client);
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < correcting->form_count; i++)
+        if (!correcting->forms[i].accepted) err = form_publish(engine, client, &correcting->forms[i]);
+    const bool fresh = correcting->forms->publication.last_seq == 0;
+    for (size_t i = 0; err == OK && i < correcting->form_count; i++)
+        err = publisher_flush(engine, &correcting->forms[i].publication);
+    /* Stored alone, the first form would end the wrong version for leaving out the readers of the others. */
+    if (fresh && correcting->forms->publication.last_seq != 0) publisher_join(engine, correcting->forms->publication.last_seq);
+    return err;
+}
+
+static enum err go_on(struct engine *engine, struct client *client) {
+    struct correcting *correcting = correcting_of(client);
+    const struct publication *first = &correcting->forms->publication;
+    const struct publication *publication = &correcting->forms[correcting->form_count - 1].publication;
+    const bool moved = publication->last_seq == 0 && publication->recipients_changes != engine->recipients_changes;
+    enum err err = moved ? server_refuse(client, ERR_CLOSED, "the partners have just changed; %s: try again",
+                                         first->last_seq == 0 ? NOTHING : "only some readers got the correction")
+                         : forms_publish(engine, client);
+    const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
+    if (err == ERR_BUSY && !why) return OK;
+    if (why) err = server_refuse(client, ERR_DENIED, "%s; " NOTHING, why);
+    if (err == OK && publication->last_seq > publisher_of(engine)->durable) {
+        if (publisher_of(engine)->count > 0) return OK;
+        err = server_refuse(client, ERR_FORK, "%s; " NOTHING, err_text(ERR_FORK));
+    }
+    if (err == OK) err = finish(engine, client);
+    correcting_left(engine, client);
+    return err;
+}
+
+/* Copies the newest version of the agency's object into `out`. `node` gets the first digits of the node that published it. */
+static enum err before_find(struct engine *engine, struct client *client, struct bytes id, struct buf *out, struct item *item,
+                            char node[static 9]) {
+    struct object_view view;
+    bool found = object_view_newest(engine, &view, id, engine->agency_id) == OK && !statement_is(view.item.type);
+    const struct secrecy secrecy = found ? object_secrecy(engine, &view) : secrecy_unknown();
+    if (!found || !secrecy_shown(engine, &client->principal, &secrecy))
+        return server_refuse(client, ERR_NOT_FOUND,
+                             "this agency has published no such object, and only the author can correct one: `comity request send "
+                             "--about ID` asks a partner to");
+    if (lifetime_over(&view.item, engine_wall_ms(engine)))
+        return server_refuse(client, ERR_NOT_FOUND, "the object has expired, and every recipient removes it; " NOTHING);
+    hex_encode(node, bytes_of(view.head.node_id, 4));
+    buf_put(out, view.encoded);
+    return out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
+}
+
+/* Sets the client as the sender of the correction, with its own labels and groups: whoever may see the object may replace it. */
+static enum err sender_set(struct client *client, struct sender *sender, struct bytes own_source) {
+    const struct principal *principal = &client->principal;
+    struct ask_publish as = {.own_source = own_source};
+    if (principal->role != BY_LOGIN) {
+        as.exit = POLICY_CONSOLE;
+        as.labels = principal->labels;
+        as.scope = principal->scope;
+    }
+    if (!sender_take(sender, &as))
+        return server_refuse(client, ERR_FORMAT, "the own source has at most %d bytes", SENDER_SOURCE_BYTES);
+    principal_text(sender->by, principal);
+    sender->uid = client->uid;
+    return OK;
+}
+
+static enum err forms_make(struct engine *engine, struct client *client, const struct sender *user, const struct item *before,
+                           const char *node) {
+    struct correcting *correcting = correcting_of(client);
+    correcting->forms = calloc(CORRECTION_FORMS_MAX, sizeof *correcting->forms);
+    if (!correcting->forms) return ERR_MEMORY;
+    further_forms_add(engine, client, user, before);
+    const enum err err = form_add(engine, correcting, user, before);
+    if (err == OK) readers_tell(engine, correcting, before);
+    if (err != ERR_NOT_FOUND) return err;
+    return server_refuse(client, ERR_DENIED,
+                         "this agency's node %s published the object, and has not told this node the recipients: correct it there. "
+                         "If that node is lost, recall the object and publish the right one",
+                         node);
+}
+
+enum err correction_ask_make(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_correct *ask = frame->record;
+    struct correcting *correcting = correcting_of(client);
+    struct sender user = {0};
+    struct buf encoded = {0};
+    char node[9];
+    struct item before;
+    const char *why = NULL;
+    room_look(engine);
+    if (!publisher_discloses(engine, &why) || outbox_takes(engine) || (why = room_barred(engine)))
+        return server_refuse(client, ERR_BUSY, "%s; " NOTHING, why ? why : "earlier publications still wait in the outbox");
+    engine_settle(engine);
+    enum err err = before_find(engine, client, ask->id, &encoded, &before, node);
+    if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms)
+        err = server_refuse(client, ERR_EXISTS, "the object has changed since you read it; " NOTHING);
+    if (err == OK) err = sender_set(client, &user, ask->own_source);
+    if (err == OK) err = item_make(engine, client, ask, &before);
+    if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));
+    if (err == OK) err = leaves_find(engine, &before, &correcting->leaves);
+    if (err == OK) err = forms_make(engine, client, &user, &before, node);
+    buf_free(&encoded);
+    if (err != OK) {
+        correcting_left(engine, client);
+        return err;
+    }
+    server_later(client, frame->tag, go_on);
+    return go_on(engine, client);
+}

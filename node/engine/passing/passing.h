@@ -1,0 +1,34 @@
+/* passing: passes other agencies' objects on, with their authors' permission. */
+#ifndef NODE_PASSING_H
+#define NODE_PASSING_H
+
+#include "node/engine/exchange/exchange.h"
+
+/* The following functions, about an author's permission to pass an object on, are in permission.c and permission_ask.c. */
+/* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
+   given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
+enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
+                          const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names
+   them: MARKS_H1 and MARKS_H2. Reads pages. */
+unsigned permission_codes_needed(struct engine *engine, struct bytes object_id);
+/* returns the handling codes H1 and H2 among `codes` as text, such as "H1,H2"; "" for neither */
+const char *permission_codes_text(unsigned codes);
+
+/* reshare.c: handles a statement that passes on another agency's object. */
+statement_handler reshare_take;
+/* Is the object marked for a hidden group in which the agency `via` is allowed to forward objects to this agency? */
+bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
+/* Called when an author has recalled some items of a block. This node recalls the shares by which it passed those items on. For its
+   shares of the block's other items, it records their new position in the block that republishes them. */
+void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                      const struct recall *recall);
+void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
+/* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
+bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
+/* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the
+   object. *index receives the object's position in that block. */
+enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
+                              uint32_t *index) MUST_USE;
+
+#endif

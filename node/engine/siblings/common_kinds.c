@@ -1,0 +1,120 @@
+/* The kinds of common records (common_records.h), and the module that gives and takes each. */
+#include "node/engine/siblings/common_records.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/policy/agreements.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/recall/orders.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/origins.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/siblings/shared_pins.h"
+#include "node/engine/exchange/topic.h"
+#include "node/engine/runtime/chains.h"
+
+#include <string.h>
+
+/* The numbers are sent and stored. */
+enum kind {
+    KIND_AGREEMENT = 1,
+    KIND_GROUP = 2,
+    KIND_PERMISSION = 3,
+    KIND_INQUIRY = 4,
+    KIND_PIN = COMMON_PIN,
+    KIND_ORDER = 6,
+    KIND_BLOCK = 7,
+    KIND_ACCESS = COMMON_ACCESS,
+    KIND_SIGHTING = 9
+};
+
+struct each {
+    common_record_visit *visit;
+    void *context;
+    unsigned kind;
+};
+static void each_visit(void *context, struct bytes value, struct bytes essence) {
+    const struct each *each = context;
+    each->visit(each->context, each->kind, value, essence);
+}
+
+/* Visits all records that this agency's nodes share. With `news`, which selects what is sent to the sibling nodes unasked, omits
+   sightings, because those nodes receive sightings directly. */
+static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
+    struct each each = {visit, context, KIND_GROUP};
+    const struct copy_visitor visitor = {each_visit, &each};
+    struct buf value = {0};
+    for (size_t i = 0; i < agreements_of(engine)->count; i++) {
+        /* The agreement's field `introducer` differs between this agency's nodes, but their shared record must be identical. So
+           overwrite that field in a shallow copy. */
+        struct agreement_known agreement = *agreements_of(engine)->list[i];
+        memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
+        buf_clear(&value);
+        if (agreement_kept_write(&value, &agreement) == OK)
+            visit(context, KIND_AGREEMENT, bytes_of_buf(&value), bytes_of_buf(&value));
+    }
+    buf_free(&value);
+    group_copies(engine, &visitor);
+    each.kind = KIND_PERMISSION;
+    topic_copies(engine, &topic_permissions, each_visit, &each);
+    each.kind = KIND_INQUIRY;
+    topic_copies(engine, &topic_inquiries, each_visit, &each);
+    if (!news) {
+        each.kind = KIND_SIGHTING;
+        topic_copies(engine, &topic_sightings, each_visit, &each);
+    }
+    each.kind = KIND_ORDER;
+    orders_each(engine, each_visit, &each);
+    each.kind = KIND_BLOCK;
+    sister_blocks_each(engine, &visitor);
+    each.kind = KIND_PIN;
+    topic_copies(engine, &topic_pins, each_visit, &each);
+    each.kind = KIND_ACCESS;
+    topic_copies(engine, &topic_access, each_visit, &each);
+}
+
+void common_records_each(struct engine *engine, common_record_visit *visit, void *context) {
+    records_each(engine, false, visit, context);
+}
+
+void common_news_each(struct engine *engine, common_record_visit *visit, void *context) {
+    records_each(engine, true, visit, context);
+}
+
+struct common_row {
+    uint64_t kind;
+    struct bytes value;
+};
+SCHEMA_FOR(common_row);
+SCHEMA(common_row, UINT(kind), BIN(value));
+
+void common_record_write(struct buf *out, unsigned kind, struct bytes value) {
+    common_row_write(out, &(struct common_row){kind, value});
+}
+
+enum err common_record_take(struct engine *engine, struct store_batch *batch, struct bytes record, const struct origin *origin) {
+    struct common_row row;
+    if (!common_row_read(&row, record)) return ERR_FORMAT;
+    switch (row.kind) {
+    case KIND_AGREEMENT: return agreements_merge(engine, batch, row.value);
+    case KIND_GROUP: return group_copy_take(engine, batch, row.value);
+    case KIND_PERMISSION: return topic_copy_take(engine, batch, &topic_permissions, row.value);
+    case KIND_INQUIRY: return topic_copy_take(engine, batch, &topic_inquiries, row.value);
+    case KIND_SIGHTING: return topic_copy_take(engine, batch, &topic_sightings, row.value);
+    case KIND_PIN: return pin_take(engine, batch, row.value, origin);
+    case KIND_ORDER: return order_take(engine, batch, row.value);
+    case KIND_BLOCK: return sister_block_take(engine, batch, row.value);
+    case KIND_ACCESS: return access_take(engine, batch, row.value, origin);
+    case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
+    case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
+    default: return ERR_VERSION;
+    }
+}
+
+const struct topic *common_derived_topic(uint64_t kind) {
+    return kind == KIND_PERMISSION ? &topic_permissions : kind == KIND_INQUIRY ? &topic_inquiries : NULL;
+}
+
+void common_record_derived(struct bytes record, common_derived_visit *visit, void *context) {
+    struct common_row row;
+    if (common_row_read(&row, record) && common_derived_topic(row.kind)) visit(context, common_derived_topic(row.kind), row.value);
+}

@@ -1,0 +1,171 @@
+/* Distributes policy.yaml to all nodes of the agency. A change takes effect at each node's next start or reload.
+   A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
+   A node whose operators gave it a separate policy keeps that policy.
+
+   The entry's text: a count (1 byte), that many hashes (32 bytes each, newest first), the file. Meta "secret/policy-here": the hash
+   of the file that this node last sent or accepted. */
+#include "gossip/records/features.h"
+#include "node/access/access_files.h"
+#include "node/base/dir.h"
+#include "node/engine/policy/policy_file.h"
+#include "node/engine/policy/policy_gain.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/policy/agreements.h"
+#include "node/store/keys.h"
+#include "node/engine/siblings/two_persons.h"
+
+#include <string.h>
+
+#define FILE_BYTES (36 * 1024) /* a longer policy file is not sent to the agency's other nodes */
+#define BEFORE_MAX 16
+/* A shared policy file is sent with a byte that counts the hashes of its earlier versions. These flags are set in that byte if the
+   file has a setting that the release refuses. It then sees too high a count, and ignores the file. */
+#define BEYOND_0_2_0 0x80
+#define BEYOND_0_3_0 0x40
+
+struct told_policy {
+    size_t count;
+    struct bytes before, file;
+};
+
+static bool told_read(struct told_policy *out, struct bytes text) {
+    struct cursor in = cursor_of(text);
+    out->count = cursor_u8(&in) & (BEYOND_0_3_0 - 1);
+    out->before = cursor_take(&in, out->count * HASH_BYTES);
+    out->file = cursor_take(&in, in.left);
+    return !in.failed && out->count <= BEFORE_MAX;
+}
+
+struct bytes policy_entry_file(struct bytes text) {
+    struct told_policy told;
+    return told_read(&told, text) ? told.file : bytes_of(NULL, 0);
+}
+
+enum err policy_here(struct buf *out, const struct engine *engine) {
+    enum err err = dir_read(out, engine->settings.dir, DIR_POLICY, YAML_TREE_BYTES_MAX);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
+static void file_hash(uint8_t out[static HASH_BYTES], struct bytes file) { hash_of(out, "comity-policy", file, bytes_of(NULL, 0)); }
+
+static bool replaces(const struct told_policy *told, const uint8_t hash[static HASH_BYTES]) {
+    for (size_t i = 0; i < told->count; i++)
+        if (memcmp(told->before.data + i * HASH_BYTES, hash, HASH_BYTES) == 0) return true;
+    return false;
+}
+
+static void here_put(struct engine *engine, const uint8_t hash[static HASH_BYTES]) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return;
+    store_batch_meta(batch, META_POLICY_HASH, bytes_of(hash, HASH_BYTES));
+    store_commit(engine->store, batch, 0);
+}
+
+static enum err file_replace(struct engine *engine, struct bytes file) {
+    const char *dir = engine->settings.dir;
+    enum err err = file.size > 0 ? dir_write(dir, DIR_POLICY, file, 0600) : dir_remove(dir, DIR_POLICY);
+    if (err == ERR_NOT_FOUND && file.size == 0) err = OK;
+    if (err == OK) two_persons_adopt(engine, file, true);
+    return err;
+}
+
+static bool is_valid(struct bytes file) {
+    struct policy_settings *settings = policy_text_parse(file);
+    const bool valid = settings != NULL;
+    policy_text_free(settings);
+    return valid;
+}
+
+static void heard(struct engine *engine, const struct access_line *line) {
+    uint8_t here[HASH_BYTES], there[HASH_BYTES];
+    struct told_policy told;
+    struct buf file = {0};
+    if (!told_read(&told, line->text)) return;
+    /* Do not copy an invalid policy file: the node could not start with it, nor compare the next change with it. */
+    if (!is_valid(told.file)) {
+        engine_notice(engine, "another node of this agency sent a " DIR_POLICY " that is not valid here, so it was not copied: "
+                              "run `comity policy check` there, and compare the releases");
+        return;
+    }
+    two_persons_adopt(engine, told.file, false);
+    enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
+    file_hash(here, bytes_of_buf(&file));
+    file_hash(there, told.file);
+    bool fresh = err == ERR_NOT_FOUND && agreements_of(engine)->awaited;
+    buf_free(&file);
+    /* Do not treat an unreadable local policy file as missing, because a missing file may be replaced by the sibling node's
+       file. */
+    if (err != OK && err != ERR_NOT_FOUND) {
+        engine_notice(engine,
+                      DIR_POLICY " was changed at another node of this agency, and the file here cannot be read for comparison "
+                                 "(%s): compare them by hand",
+                      err_text(err));
+        return;
+    }
+    if (memcmp(here, there, HASH_BYTES) == 0) return;
+    if (!fresh && !replaces(&told, here)) {
+        engine_notice(engine,
+                      DIR_POLICY " was changed at another node of this agency and differs from the file here: compare them");
+        return;
+    }
+    err = file_replace(engine, told.file);
+    if (err == OK) here_put(engine, there);
+    if (err == OK)
+        engine_notice(engine,
+                      DIR_POLICY " was changed at another node of this agency and copied here: `comity reload` puts it in force");
+    else
+        engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
+}
+
+static unsigned beyond_flags(struct bytes file) {
+    static struct policy_settings settings; /* static because it is large; only one thread runs this */
+    char message[POLICY_FILE_ERROR_MAX];
+    if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return 0;
+    const unsigned flags = (policy_file_beyond(&settings, 0) ? BEYOND_0_2_0 : 0u) |
+                           (policy_file_beyond(&settings, FEATURES_0_3_0) ? BEYOND_0_3_0 : 0u);
+    policy_file_free(&settings);
+    return flags;
+}
+
+static void tell(struct engine *engine, struct bytes file) {
+    uint8_t here[HASH_BYTES], there[HASH_BYTES];
+    struct buf before = {0}, text = {0};
+    struct access_line line;
+    struct told_policy told = {0};
+    bool first = store_meta(engine->store, META_POLICY_HASH, &before) != OK || before.size != HASH_BYTES;
+    file_hash(here, file);
+    if (first || memcmp(before.data, here, HASH_BYTES) != 0) {
+        bool said = access_said(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), &line) && told_read(&told, line.text);
+        file_hash(there, told.file);
+        if (first || !said || memcmp(there, before.data, HASH_BYTES) != 0) told = (struct told_policy){0};
+        if (told.count == BEFORE_MAX) told.count--;
+        buf_put_u8(&text, (uint8_t)(told.count + !first + beyond_flags(file)));
+        buf_put(&text, bytes_of_buf(&before));
+        buf_put_raw(&text, told.before.data, told.count * HASH_BYTES);
+        buf_put(&text, file);
+        if (!text.failed && !(first && said))
+            access_say(engine, ACCESS_POLICY, bytes_of_text(DIR_POLICY), bytes_of_buf(&text), first);
+        here_put(engine, here);
+    }
+    buf_free(&before);
+    buf_free(&text);
+}
+
+void policy_tell(struct engine *engine) {
+    struct buf file = {0};
+    enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
+    /* The policy's `two_persons` lists the acts that need a second person's approval. Do not send the policy file to the sibling
+       nodes if it removes an act from that list and two persons have not yet confirmed the removal: a node of an earlier release
+       would apply the file at once. */
+    if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) tell(engine, bytes_of_buf(&file));
+    buf_free(&file);
+}
+
+enum err policy_impose(struct engine *engine, struct bytes file) {
+    enum err err = file_replace(engine, file);
+    if (err == OK) policy_tell(engine);
+    return err;
+}
+
+void policy_hear(struct engine *engine) { access_do(engine, ACCESS_POLICY, heard); }
