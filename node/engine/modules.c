@@ -35,7 +35,7 @@
 #include "node/engine/passing/passing.h"
 #include "node/engine/exchange/topic.h"
 #include "node/engine/trust/foreign_records.h"
-#include "node/engine/restoring/successors.h"
+#include "node/engine/restoring/heirs.h"
 #include "node/engine/trust/introductions.h"
 #include "node/engine/trust/invitations.h"
 #include "node/engine/trust/joining.h"
@@ -76,11 +76,11 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/restoring/gaps.h"
 #include "node/engine/restoring/unfetched.h"
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/share_verdicts.h"
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/pair_texts.h"
@@ -118,7 +118,7 @@
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/query/blocklist_ask.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/old_copies.h"
 #include "node/engine/publish/recall_ask.h"
 #include "node/engine/recall/awaited.h"
@@ -190,7 +190,11 @@ static const struct module list[] = {
      .busy = standing_holds_busy,
      .matters = hold_matters},
     {.name = "ends of objects", STATE(end_table), .load = ends_load, .free = ends_free, .work = ends_work},
-    {.name = "held versions", STATE(held_cache), .free = held_cache_free, .work = held_cache_age, .stored = held_cache_stored},
+    {.name = "held versions",
+     STATE(stored_cache),
+     .free = stored_cache_free,
+     .work = stored_cache_age,
+     .stored = stored_cache_committed},
     {.name = "recalls of lost nodes' objects", .load = lost_recall_load, .work = lost_recall_work, .found = lost_recall_found},
     {.name = "expiry", .work = expiry_pump},
     {.name = "ML-KEM keys", STATE(kem_keys)},
@@ -223,9 +227,13 @@ static const struct module list[] = {
     {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
     {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
     {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
-    {.name = "grants", STATE(grants), .load = grants_load, .work = grants_work, .epoch_known = grants_epoch_known},
+    {.name = "late epochs",
+     STATE(late_epochs),
+     .load = late_epochs_load,
+     .work = late_epochs_work,
+     .epoch_known = late_epochs_tried},
     {.name = "reading again", .work = reader_reread},
-    {.name = "heirs of lost nodes", .load = successors_load, .work = successors_work},
+    {.name = "heirs of lost nodes", .load = heirs_load, .work = heirs_work},
     {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
     {.name = "unfetched", STATE(unfetched), .load = unfetched_load, .free = unfetched_free, .work = unfetched_work},
     {.name = "recovery", STATE(recovery)},
@@ -484,7 +492,7 @@ static const struct module list[] = {
     {.name = "turns", STATE(turns), .busy = turns_busy},
     {.name = "principals", LATE_STATE(principals), .free = principals_free},
     {.name = "versions",
-     STATE(heldlabels),
+     STATE(value_labels),
      .prepare = versions_init,
      .free = versions_free,
      .busy = versions_busy,
@@ -538,9 +546,9 @@ static const struct message_type messages[] = {
     {INTRODUCTION_TYPE, introduction_take, false},
     {PRESHARED_TYPE, preshared_take, false},
     {PRESHARED_OWN_TYPE, preshared_take, false},
-    {GRANT_ASK_TYPE, grants_asked, true},
-    {GRANT_TYPE, grants_taken, true},
-    {HEIR_TYPE, successors_take, true},
+    {LATE_ASK_TYPE, late_epochs_asked, true},
+    {LATE_GIVEN_TYPE, late_epochs_taken, true},
+    {HEIR_TYPE, heirs_take, true},
     {GAPS_TYPE, gaps_take, true},
     {LOST_ASK_TYPE, lost_epochs_asked, true},
     {LOST_GIVEN_TYPE, lost_epochs_given, true},

@@ -109,12 +109,12 @@
    recipient */
 #define META_STRENGTH          "secret/strength/"
 /* per node id: a flag that we still have to send that node epoch secrets */
-#define META_GRANT_OWED        "grant/"
+#define META_LATE_OWED        "grant/"
 /* per node id and time: an epoch of that node arrived too late for this node to open it, so its secret must be requested from that
    node */
-#define META_GRANT_ASK         "grant-ask/"
+#define META_LATE_ASK         "grant-ask/"
 /* per node id and entry number: an epoch's secret that another node sent to this one, kept until the epoch's blocks are read */
-#define META_GRANTED           "secret/granted/"
+#define META_LATE_GIVEN           "secret/granted/"
 /* per node id: a flag that the node replaces a lost one and still awaits its epoch secrets */
 #define META_HEIR              "heir/"
 #define META_UNFETCHED "unfetched" /* for each log, up to where no payload was missed */

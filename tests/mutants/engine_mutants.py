@@ -46,8 +46,8 @@ MUTANTS = [
     ("test_expiry", "an object's own date counts only where the label has none",
      "(end_ms == 0 || label_ms < end_ms) ? label_ms : end_ms",
      "(end_ms == 0 || label_ms > end_ms) ? label_ms : end_ms"),
-    ("test_held", "another agency's newer object of one id hides this one",
-     "        if (memcmp(held->author, name.author, AGENCY_ID_BYTES) != 0) continue;\n", ""),
+    ("test_stored", "another agency's newer object of one id hides this one",
+     "        if (memcmp(stored->author, name.author, AGENCY_ID_BYTES) != 0) continue;\n", ""),
     ("test_export_misp", "an agency's own event returns to its MISP as newer",
      "    if (event->source_s > 0) return event->source_s * 1000;\n", ""),
     # the end of objects

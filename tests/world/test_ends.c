@@ -1,7 +1,7 @@
 /* An object ends as a whole: in all its versions, at all nodes of its agency, and for every follower. */
 #include "node/client/link.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/awaited.h"
@@ -198,11 +198,11 @@ static void test_a_follower_loses_what_was_narrowed(void **state) {
 
 /* As TAXII's DELETE of the newest version asks for it. */
 static enum err newest_delete(struct world *world, size_t node) {
-    const struct held_versions held = held_versions(world->nodes[node].engine, bytes_of_text(ID));
+    const struct stored_versions stored = stored_versions(world->nodes[node].engine, bytes_of_text(ID));
     struct buf ids = {0}, cursors = {0};
     struct link_end end = {0};
     pack_write_str(&ids, bytes_of_text(ID));
-    pack_write_uint(&cursors, held.list[held.count - 1].cursor);
+    pack_write_uint(&cursors, stored.list[stored.count - 1].cursor);
     const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR,
                                    .reason = bytes_of_text(RECALL_REASON_ALONE),
                                    .ids = {1, bytes_of_buf(&ids)},
@@ -408,7 +408,8 @@ static void test_a_token_cannot_revoke_a_stricter_observable(void **state) {
                    id);
     world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "name.json", text));
     world_run(world, 5 * SECOND);
-    assert_int_equal(store_item(engine->store, held_versions(engine, bytes_of_text(id)).list->cursor, &head, &item, &encoded), OK);
+    assert_int_equal(store_item(engine->store, stored_versions(engine, bytes_of_text(id)).list->cursor, &head, &item, &encoded),
+                     OK);
     item.revoked = true;
     item.valid_until_ms = 1;
     assert_int_equal(item_encode(&revoked, &item), OK);
@@ -440,7 +441,7 @@ static void test_many_versions_end_once(void **state) {
     /* As if each version had arrived after an end. */
     struct store_batch *batch = store_batch_new(engine->store);
     const struct end end =
-        ends_now(engine, name, END_RECALLED, held_versions(engine, name.id).list[DAYS / 2 - 1].version.modified_ms);
+        ends_now(engine, name, END_RECALLED, stored_versions(engine, name.id).list[DAYS / 2 - 1].version.modified_ms);
     ends_add(engine, batch, name, &end);
     for (unsigned i = 0; i < DAYS / 2; i++) ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){0});
     store_commit(engine->store, batch, 0);
@@ -474,7 +475,7 @@ static void test_a_recall_outlasts_a_read_error(void **state) {
     (void)state;
     struct world *world = world_open(2, 10);
     publish(world, A, 1, "one.example", "--tlp green --to b");
-    const uint64_t cursor = held_versions(world->nodes[B].engine, bytes_of_text(ID)).list->cursor;
+    const uint64_t cursor = stored_versions(world->nodes[B].engine, bytes_of_text(ID)).list->cursor;
     page_flip(world->nodes[B].engine, cursor);
     world_stop(world, B);
     world_start(world, B);

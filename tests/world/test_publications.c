@@ -1,6 +1,6 @@
 /* A publication is listed, shown and recalled as a whole, at every node of its agency. */
 #include "node/control/requests_publish.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/runtime/runtime.h"
@@ -417,7 +417,7 @@ static void version_delete(struct world *world, const char *id, size_t version) 
     struct buf ids = {0}, cursors = {0};
     struct asker tool;
     pack_write_str(&ids, bytes_of_text(id));
-    pack_write_uint(&cursors, held_versions(world->nodes[A].engine, bytes_of_text(id)).list[version].cursor);
+    pack_write_uint(&cursors, stored_versions(world->nodes[A].engine, bytes_of_text(id)).list[version].cursor);
     const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR,
                                    .reason = bytes_of_text(RECALL_REASON_ALONE),
                                    .ids = {1, bytes_of_buf(&ids)},

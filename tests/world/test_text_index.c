@@ -3,7 +3,7 @@
 #include "node/control/requests_objects.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/ledger/text_draft.h"
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/parts.h"
@@ -147,14 +147,14 @@ static unsigned filters_fill(struct world *world, uint8_t hash[static HASH_BYTES
     unsigned turns = 0;
     world_start(world, A);
     struct engine *engine = world->nodes[A].engine;
-    struct heldlabels *held = heldlabels_of(engine);
+    struct value_labels *held = value_labels_of(engine);
     for (versions_begin(engine); versions_busy(engine); turns++) versions_go_on(engine);
-    assert_true(heldlabels_lookup(held, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("amber.example")}) >> TLP_AMBER & 1);
+    assert_true(value_labels_lookup(held, (struct observable){OBSERVABLE_DOMAIN, bytes_of_text("amber.example")}) >> TLP_AMBER & 1);
     assert_int_equal(labelmap_skip(&engine->labels, 2 * LABELMAP_SPAN, OBJECTS, 1u << TLP_AMBER) >= STORE_STRETCH_CURSORS, true);
     const struct bytes filters[] = {bytes_of(engine->ids.once, IDSET_PLACES / 8),
                                     bytes_of(engine->ids.several, IDSET_PLACES / 8),
-                                    bytes_of(held->places[TLP_GREEN], HELDLABELS_PLACES_GREEN / 8),
-                                    bytes_of(held->places[TLP_AMBER], HELDLABELS_PLACES / 8),
+                                    bytes_of(held->places[TLP_GREEN], VALUE_LABELS_PLACES_GREEN / 8),
+                                    bytes_of(held->places[TLP_AMBER], VALUE_LABELS_PLACES / 8),
                                     bytes_of(&held->labels, sizeof held->labels),
                                     bytes_of(engine->labels.spans, STORE_STRETCH_CURSORS / LABELMAP_SPAN)};
     memset(hash, 0, HASH_BYTES);

@@ -4,7 +4,7 @@
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
-#include "node/engine/restoring/successors.h"
+#include "node/engine/restoring/heirs.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/clock.h"
@@ -103,7 +103,7 @@ static void heir_put(struct buf *out, const struct keyfile *old, const struct ad
     agency_node_id(node_id, agency->id, adding->node.sign_public);
     heir_subject(&subject, &heir, agency->id, node_id);
     sign_make(heir.signature, &subject, old->sign_seed);
-    successors_mark_put(out, &heir);
+    heirs_mark_put(out, &heir);
 }
 
 /* The copy is what counts, so that is verified. After a failure the directory is empty again. */

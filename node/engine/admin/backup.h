@@ -33,7 +33,7 @@ enum err backup_last_write(const char *dir, uint64_t time_ms) MUST_USE;
 uint64_t backup_last_ms(const char *dir);
 
 /* A restored node's directory, and so its backups, say when it was restored and from when on it claims what was sealed to the lost
-   node (restoring/successors.h). Both are 0 if the file is missing or cannot be read. */
+   node (restoring/heirs.h). Both are 0 if the file is missing or cannot be read. */
 #define BACKUP_CLAIM_FILE "restored-since"
 struct backup_claim {
     uint64_t restored_ms, since_ms;

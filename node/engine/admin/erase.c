@@ -9,7 +9,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/list_rows.h"
-#include "node/engine/recall/parts.h"
+#include "node/engine/recall/belongings.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/formats/json/document_map.h"
@@ -50,7 +50,7 @@ struct erasing {
     struct buf blocks;                      /* their blocks */
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     uint64_t records;                       /* own records */
-    struct parts parts;
+    struct belongings belongings;
     enum err err;
 };
 
@@ -78,7 +78,7 @@ static void item_add(struct erasing *erasing, const struct page_head *head, uint
                      const struct item *item) {
     if (!ledger_erase_covers(erasing->engine, erasing->asked.bound, head->node_id, head->seq, item)) return;
     ledger_id_add(&erasing->ids, item->id);
-    parts_erased(&erasing->parts, erasing->engine, author, item);
+    belongings_erased(&erasing->belongings, erasing->engine, author, item);
     buf_put_u64(&erasing->found, cursor);
 }
 
@@ -111,7 +111,7 @@ static void named_find(struct erasing *erasing) {
         kept_head(erasing->engine, &head, &item);
         item_add(erasing, &head, cursor, head.agency_id, &item);
         if (share && object_view_at(erasing->engine, &view, cursor) == OK)
-            parts_erased(&erasing->parts, erasing->engine, view.author, &view.item);
+            belongings_erased(&erasing->belongings, erasing->engine, view.author, &view.item);
     }
     erasing->err = store_read_since(erasing->engine->store, mark);
     buf_free(&words);
@@ -133,7 +133,7 @@ static void part_find(struct erasing *erasing, struct observable key) {
     if (erasing->err != OK) return;
     walk_find(&walk, key);
     while (walk_next(&walk, &view))
-        if (parts_erase_takes(&erasing->parts, erasing->engine, view.author, &view.item))
+        if (belongings_erase_takes(&erasing->belongings, erasing->engine, view.author, &view.item))
             item_add(erasing, &view.head, view.cursor, view.author, &view.item);
     erasing->err = walk_end(&walk);
 }
@@ -147,7 +147,7 @@ static struct bytes id_next(uint8_t room[static ITEM_ID_BYTES_MAX], const struct
 }
 
 static void parts_find(struct erasing *erasing) {
-    const struct buf *ids = &erasing->parts.ids, *wholes = &erasing->parts.wholes;
+    const struct buf *ids = &erasing->belongings.ids, *wholes = &erasing->belongings.wholes;
     uint8_t room[ITEM_ID_BYTES_MAX];
     char term[ABOUT_TERM_BYTES];
     for (size_t id_at = 0, whole_at = 0; erasing->err == OK;) {
@@ -280,7 +280,7 @@ static void key_ensure(struct engine *engine) {
 
 static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8_t author[static AGENCY_ID_BYTES]) {
     kept_author(author, erasing->engine, item);
-    return parts_erase_takes(&erasing->parts, erasing->engine, author, item) || waiting_tells(erasing, item);
+    return belongings_erase_takes(&erasing->belongings, erasing->engine, author, item) || waiting_tells(erasing, item);
 }
 
 /* What came into the outbox after a sibling's erasure was first carried out is new data. */
@@ -295,7 +295,7 @@ static bool waiting_parts_add(void *context, const struct item *item, const stru
     (void)record;
     struct erasing *erasing = context;
     uint8_t author[AGENCY_ID_BYTES];
-    if (waiting_goes(erasing, item, author)) parts_erased(&erasing->parts, erasing->engine, author, item);
+    if (waiting_goes(erasing, item, author)) belongings_erased(&erasing->belongings, erasing->engine, author, item);
     return false;
 }
 
@@ -371,7 +371,7 @@ static enum err record_parts_add(void *context, struct case_row row) {
     struct erasing *erasing = context;
     struct item item;
     if (row.kind == CASE_ROW_RECORD && item_decode(&item, row.body) == OK && person_record_type(item.type))
-        parts_erased(&erasing->parts, erasing->engine, erasing->engine->agency_id, &item);
+        belongings_erased(&erasing->belongings, erasing->engine, erasing->engine->agency_id, &item);
     return OK;
 }
 
@@ -483,7 +483,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     buf_free(&erasing.found);
     buf_free(&erasing.ended);
     buf_free(&erasing.blocks);
-    parts_free(&erasing.parts);
+    belongings_free(&erasing.belongings);
     buf_free(&erasing.own_marks);
     buf_free(&erasing.ids);
     buf_free(&erasure_asked_of(client)->request);

@@ -2,7 +2,7 @@
 
 #include "gossip/statements/alert.h"
 #include "node/base/moment.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
@@ -93,10 +93,10 @@ static void tie_note(struct gathering *gathering, const struct object_view *view
    means another than `author`'s. */
 static bool id_meant(struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *alerter, enum status_tie *tie) {
     if (memcmp(author, alerter, AGENCY_ID_BYTES) == 0) return true;
-    const struct held_versions held = held_versions(engine, id);
-    for (size_t i = 0; i < held.count; i++)
-        if (held.list[i].current && memcmp(held.list[i].author, author, AGENCY_ID_BYTES) != 0) *tie = MAX(*tie, TIE_VALUE);
-    return !held_current(held, alerter);
+    const struct stored_versions stored = stored_versions(engine, id);
+    for (size_t i = 0; i < stored.count; i++)
+        if (stored.list[i].current && memcmp(stored.list[i].author, author, AGENCY_ID_BYTES) != 0) *tie = MAX(*tie, TIE_VALUE);
+    return !stored_current(stored, alerter);
 }
 
 static void by_id(struct gathering *gathering, struct bytes id, const uint8_t *author, enum status_tie tie) {

@@ -36,7 +36,7 @@ struct delivery {
        and objects refused */
     uint64_t rows, sent, refused;
     /* labels (bits of enum tlp) of the objects that cannot be sent until the agency has an ML-KEM key */
-    unsigned held;
+    unsigned await_kem;
     char refused_why[POLICY_REASON_BYTES];
     struct spans barred; /* the cursors of the current batch that the policy has refused */
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */

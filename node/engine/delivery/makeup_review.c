@@ -10,11 +10,11 @@
 #include "node/engine/delivery/queue/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/narrow.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/objects/ends.h"
@@ -216,7 +216,7 @@ static enum err items_review(struct reviewing *reviewing, bool files, bool judge
         if (files) item_file(reviewing, &item, cursor);
         if (!judges && !may_have_stayed(engine, &item)) continue;
         if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
-            successors_restate(engine, reviewing->batch, &item, cursor);
+            later_restate(engine, reviewing->batch, &item, cursor);
         if (!narrow_judge(engine, reviewing->batch, &item)) spans_put(engine, &makeup_of(engine)->undecided, cursor, cursor + 1);
     }
     run_file(reviewing);
@@ -271,7 +271,7 @@ static enum err next_review(struct reviewing *reviewing, uint64_t end) {
         engine_tell(engine, LOG_STORE_DAMAGED, NULL, "own objects cannot be compared with what their readers have: %s; will retry",
                     err_text(err));
         spans_put(engine, &makeup_of(engine)->undecided, from, until);
-        makeup_of(engine)->retry_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+        makeup_of(engine)->retry_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
     }
     return err == ERR_MEMORY ? err : spans_remove(&makeup_of(engine)->unreviewed, from, until);
 }

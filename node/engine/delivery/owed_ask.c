@@ -60,7 +60,7 @@ enum err owed_ask(struct engine *engine, struct client *client, const struct fra
 
 const char *owed_hindrance(struct engine *engine, const struct owed_list *list) {
     const char *why = recipients_unreachable(engine, list->agency_id);
-    if (!why && list->held != 0 && sealing_awaits_kem(engine, list->agency_id, list->held))
+    if (!why && list->await_kem != 0 && sealing_awaits_kem(engine, list->agency_id, list->await_kem))
         why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
     if (!why && list->history && sealing_awaits_key(engine, list->agency_id))
         why = "a key that the policy file requires is missing";

@@ -13,7 +13,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/recall/recalls.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/policy/sealing.h"
 #include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
@@ -32,7 +32,7 @@
    available again */
 #define LOOK_MS   2000
 #define PAGES_MAX 16    /* most store pages that one step of sending owed objects reads */
-#define PART_MAX  16384 /* most owed objects that are sent to an agency before the progress is saved in the store */
+#define BATCH_MAX 16384 /* most owed objects that are sent to an agency before the progress is saved in the store */
 
 /* --- the recipient agency --- */
 
@@ -70,7 +70,7 @@ static bool session_begin(struct engine *engine) {
     for (size_t i = 1; i <= owed->count && !sending->active; i++) {
         struct owed_list *list = &owed->lists[(before + i) % owed->count];
         if (list->rows == 0 || owed_is_set(list)) continue;
-        if (list->held != 0 && !list->added && sealing_awaits_kem(engine, list->agency_id, list->held)) continue;
+        if (list->await_kem != 0 && !list->added && sealing_awaits_kem(engine, list->agency_id, list->await_kem)) continue;
         memcpy(sending->agency_id, list->agency_id, AGENCY_ID_BYTES);
         if (!readers_resolve(engine, sending)) continue;
         /* Objects that are queued for the agency from now on go into new rows of its queue. The existing rows are read only once
@@ -78,7 +78,7 @@ static bool session_begin(struct engine *engine) {
         struct store_batch *batch = store_batch_new(engine->store);
         if (!batch) return false;
         list->number = 0;
-        list->held = sending->held = 0;
+        list->await_kem = sending->await_kem = 0;
         list->added = false;
         outbox_commit(engine, &sending->publication, batch);
         sending->limit = owed->next;
@@ -114,7 +114,7 @@ void owed_again(struct engine *engine) {
 /* --- sending one batch of a row's objects --- */
 
 /* Begins the next batch of owed objects for the current agency. The objects go to those of the agency's nodes that lack them. */
-static bool part_begin(struct engine *engine, unsigned flags, struct bytes word) {
+static bool batch_begin(struct engine *engine, unsigned flags, struct bytes word) {
     struct delivery *sending = delivery_of(engine);
     struct publication *publication = &sending->publication;
     publisher_drop(engine, publication);
@@ -181,13 +181,13 @@ static bool row_open(struct engine *engine) {
         if (err != OK)
             engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of objects owed to an agency cannot be read: %s",
                          err_text(err));
-        if (err == OK && found.number == sending->number) list_sent(engine)->held = sending->held;
+        if (err == OK && found.number == sending->number) list_sent(engine)->await_kem = sending->await_kem;
         if (err != OK || found.number == sending->number) return false;
         sending->number = found.number;
         readable = row_read(sending, &row);
     }
     sending->at = sending->runs->from;
-    sending->open = part_begin(engine, row.flags, row.word);
+    sending->open = batch_begin(engine, row.flags, row.word);
     return sending->open;
 }
 
@@ -225,7 +225,7 @@ static void sent_find(struct engine *engine, const struct item *item, uint64_t c
     sending->doubted = is_doubted(engine, cursor);
     publisher_same(engine, item);
     if (publisher_of(engine)->hit_count > publisher_of(engine)->same.size / 16 && !sending->doubted)
-        holders_of(engine, held_versions(engine, item->id), item->modified_ms, item, &holders);
+        holders_of(engine, stored_versions(engine, item->id), item->modified_ms, item, &holders);
     buf_free(&sending->holding);
     sending->holding = holders.nodes;
     holders.nodes = (struct buf){0};
@@ -310,7 +310,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
         /* The object stays queued until the recipient has an ML-KEM key. Later objects in the queue may have a label that needs no
            ML-KEM, so sending continues. */
         owed_note(&sending->publication.owing, sending->agency_id, cursor);
-        sending->held |= 1u << item->tlp;
+        sending->await_kem |= 1u << item->tlp;
         return buf_result(&sending->publication.owing);
     }
     refusal_count(sending, verdict.reason);
@@ -319,7 +319,7 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
 }
 
 /* Sends the stored version at `cursor` to the nodes that lack it. */
-static enum err successor_send(struct engine *engine, uint64_t cursor) {
+static enum err later_send(struct engine *engine, uint64_t cursor) {
     struct page_head head;
     struct item item;
     struct bytes encoded;
@@ -366,7 +366,7 @@ static bool was_kept_from(struct engine *engine, const struct item *item, uint64
     return member && address_refused(&address_of(engine, head.node_id, first)->address, member);
 }
 
-static void held_back_count(struct engine *engine) {
+static void withheld_count(struct engine *engine) {
     struct delivery *sending = delivery_of(engine);
     if (!(sending->flags & OWED_HISTORY))
         refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
@@ -389,25 +389,25 @@ static bool is_queued(struct engine *engine, uint64_t cursor) {
 static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct delivery *sending = delivery_of(engine);
-    struct successors later = {0};
+    struct later_versions later = {0};
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
-    enum err err = held_rivals(engine, item.id).err; /* one of them may have replaced it */
+    enum err err = stored_rivals(engine, item.id).err; /* one of them may have replaced it */
     if (err != OK || was_kept_from(engine, &item, cursor)) return err;
     sent_find(engine, &item, cursor);
-    if (publisher_of(engine)->hit_count > 1) later = successors_of(engine, &item, engine_agency(engine, sending->agency_id));
+    if (publisher_of(engine)->hit_count > 1) later = later_versions_of(engine, &item, engine_agency(engine, sending->agency_id));
     const bool due =
         later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
     /* Of two versions with one date, release 0.3.0 takes the copy that is sealed last. And a member that is removed while its
        history is on the way might get the older one alone. */
-    const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || successors_stand_in(engine, &item, later));
+    const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || later_stands_in(engine, &item, later));
     const bool one_only = replaced || (later.newest != 0 && (sending->flags & (OWED_HISTORY | OWED_EARLIER)));
     const bool outranked =
         one_only && (later.read != 0 || is_queued(engine, later.newest) || in_same_history(engine, &item, later.newest));
     if (!outranked && (due || !later.restricts))
         err = copy_send(engine, &item, encoded, cursor);
     else if (!outranked && later.read == 0 && !is_queued(engine, later.newest))
-        held_back_count(engine);
-    return err == OK && later.read != 0 ? successor_send(engine, later.read) : err;
+        withheld_count(engine);
+    return err == OK && later.read != 0 ? later_send(engine, later.read) : err;
 }
 
 /* Sends the owed objects in one store page to the current recipient agency, from the current position on. */
@@ -434,7 +434,7 @@ static enum err row_walk(struct engine *engine) {
     for (size_t pages = 0; pages < PAGES_MAX && !engine->stopping; pages++) {
         const struct span *run = &sending->runs[sending->run];
         struct page page;
-        if (sending->taken >= PART_MAX) return ERR_LIMIT;
+        if (sending->taken >= BATCH_MAX) return ERR_LIMIT;
         enum err err = sending->at < run->until ? store_page_from(engine->store, sending->at, &page) : ERR_NOT_FOUND;
         if (err == ERR_NOT_FOUND || (err == OK && page.head.cursor >= run->until)) {
             if (++sending->run == sending->run_count) return ERR_NOT_FOUND;
@@ -456,7 +456,7 @@ static enum err row_walk(struct engine *engine) {
 
 /* Puts back into the recipient's queue those owed objects that cannot be sent until the recipient has an ML-KEM key. They are
    stored as new rows of the queue, so that the current attempt to send does not read them again. */
-static void held_keep(struct engine *engine, struct store_batch *batch) {
+static void awaiting_keep(struct engine *engine, struct store_batch *batch) {
     struct delivery *sending = delivery_of(engine);
     const struct buf *notes = &sending->publication.owing;
     const bool added = list_sent(engine)->added;
@@ -471,7 +471,7 @@ static void held_keep(struct engine *engine, struct store_batch *batch) {
 
 /* Called when the blocks with a batch of owed objects are on disk: rewrites the stored row that listed those objects, so that it
    lists only the ones that remain to be sent. */
-static void part_end(struct engine *engine, bool over) {
+static void batch_end(struct engine *engine, bool over) {
     struct delivery *sending = delivery_of(engine);
     struct store_batch *batch = store_batch_new(engine->store);
     struct owed_row row;
@@ -479,14 +479,14 @@ static void part_end(struct engine *engine, bool over) {
     if (!over) sending->runs[sending->run].from = sending->at;
     owed_left(engine, batch, sending->number, bytes_of_buf(&sending->row), sending->runs + sending->run,
               over ? 0 : sending->run_count - sending->run);
-    held_keep(engine, batch);
+    awaiting_keep(engine, batch);
     if (queued_refuse(engine, batch, sending->agency_id, &sending->barred) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL,
                      "it cannot be recorded that objects were kept from %s: corrections may go there",
                      engine_agency_name(engine, sending->agency_id));
     store_commit(engine->store, batch, 0);
     sending->rows += over;
-    sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && part_begin(engine, row.flags, row.word);
+    sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && batch_begin(engine, row.flags, row.word);
     if (!over && !sending->open) session_end(engine);
 }
 
@@ -525,7 +525,7 @@ static bool go_on(struct engine *engine) {
     if (err == ERR_DENIED) session_refused(engine);
     if (err != OK) return false;
     if (sending->publication.last_seq > publisher_of(engine)->durable) return false;
-    part_end(engine, sending->run == sending->run_count);
+    batch_end(engine, sending->run == sending->run_count);
     return true;
 }
 

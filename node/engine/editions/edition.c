@@ -1,6 +1,6 @@
 #include "node/engine/editions/edition.h"
 
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/delivery/queue/owed.h"
 #include "node/engine/policy/kept.h"
@@ -130,9 +130,9 @@ void edition_note(struct client *client, struct bytes encoded, const struct item
 
 /* Does another publication have the object? Raises *at_ms above the dates of its versions. */
 static bool is_shared(struct engine *engine, struct list_id list, struct object_name name, uint64_t *at_ms) {
-    const struct held_versions held = held_versions(engine, name.id);
-    bool shared = held.err != OK;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, name.id);
+    bool shared = stored.err != OK;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (each->version.passed_on || memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
         if (revocation_hides(engine, each->node_id, each->seq) || standing_ended(ends_of(engine, name), &each->version)) continue;
         /* A copy may have been made before its list was known here. Its original tells. */

@@ -57,11 +57,11 @@ static void copies_await(struct engine *engine, struct store_batch *batch, const
     struct buf reason = {0};
     if (memory_count(engine, FACT_COPIED) == 0 || store_item(engine->store, cursor, &head, &item, &encoded) != OK) return;
     const uint64_t modified_ms = item.modified_ms;
-    const struct held_versions held = held_versions(engine, item.id);
-    const struct held_version *version = held_at(held, modified_ms, cursor);
+    const struct stored_versions stored = stored_versions(engine, item.id);
+    const struct stored_version *version = stored_at(stored, modified_ms, cursor);
     reason_put(&reason, known);
     const struct awaited_end end = {.cause = RECALL_BY_AUTHOR, .reason = bytes_of_buf(&reason)};
-    const enum err err = version ? awaited_copies(engine, batch, held, version, end) : held.err;
+    const enum err err = version ? awaited_copies(engine, batch, stored, version, end) : stored.err;
     if (err != OK)
         engine_tell(engine, LOG_RECALL_FAILED, NULL, "other nodes' copies of a group's object cannot be found: %s", err_text(err));
     buf_free(&reason);
@@ -91,8 +91,8 @@ static void replaced_bar(struct engine *engine, struct store_batch *batch, uint6
     uint64_t last_ms = 0, replaced_ms = 0;
     if (store_item(engine->store, cursor, &head, &item, &encoded) != OK || generate_made(engine->agency_id, &item)) return;
     const struct object_name name = {engine->agency_id, bytes_of(memcpy(id, item.id.data, item.id.size), item.id.size)};
-    const struct held_versions held = held_rivals(engine, name.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_rivals(engine, name.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (!holders_own(engine, each) || each->version.modified_ms == last_ms) continue;
         replaced_ms = last_ms;
         last_ms = each->version.modified_ms;

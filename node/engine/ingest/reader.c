@@ -1,4 +1,4 @@
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/runtime.h"
@@ -40,13 +40,13 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
         char name[64], hex[2 * NODE_ID_BYTES + 1];
         if (entry_parse(&entry, entries) != OK) return; /* the core parsed it */
         if (entry.type == ENTRY_EPOCH) epochs_arrived(engine, &entry);
-        if (entry.type == ENTRY_EPOCH) grants_epoch(engine, batch, &entry);
+        if (entry.type == ENTRY_EPOCH) late_epochs_entry(engine, batch, &entry);
         if (entry.type == ENTRY_EPOCH) lost_epochs_arrived(engine, entry.agency_id);
         if (entry.type == ENTRY_PREKEY) {
             hex_encode(hex, bytes_of(entry.node_id, NODE_ID_BYTES));
             snprintf(name, sizeof name, META_PREKEY "%s", hex);
             store_batch_meta(batch, name, entry.body);
-            grants_prekey(engine, batch, &entry);
+            late_epochs_prekey(engine, batch, &entry);
             pairs_prekey_entry(engine, &entry);
         }
         if (entry.type == ENTRY_KEM_KEY) pairs_key_entry(engine, batch, &entry);

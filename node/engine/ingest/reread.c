@@ -1,7 +1,7 @@
-/* Reads stored blocks again once the secret of their epoch has come late (restoring/grants.h). */
+/* Reads stored blocks again once the secret of their epoch has come late (restoring/late_epochs.h). */
 #include "crypto/secret.h"
 #include "gossip/core/author.h"
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/recall/recalls.h"
@@ -15,7 +15,7 @@
 #define SOON_MS     10000 /* delay before a secret is tried again, so that the rest of its log can arrive first */
 #define BLOCKS_EACH 64    /* most stored blocks that are read again with a newly received epoch secret in one round of the loop */
 
-struct granted {
+struct given {
     struct engine *engine;
     /* which of the stored epoch secrets that other nodes sent is to be loaded, given by its key in the store; "": any of them */
     const char *row;
@@ -25,12 +25,12 @@ struct granted {
 };
 
 /* Picks one received epoch secret at random, so that one whose EPOCH entry has not arrived yet does not hold up the others. */
-static bool granted_pick(void *context, const char *key, struct bytes value) {
-    struct granted *granted = context;
-    if (value.size != EPOCH_SECRET_BYTES || (granted->row[0] && strcmp(key, granted->row) != 0)) return true;
-    if (random_below(&granted->engine->random, ++granted->seen) != 0) return true;
-    snprintf(granted->name, sizeof granted->name, "%s", key);
-    memcpy(granted->secret, value.data, value.size);
+static bool given_pick(void *context, const char *key, struct bytes value) {
+    struct given *given = context;
+    if (value.size != EPOCH_SECRET_BYTES || (given->row[0] && strcmp(key, given->row) != 0)) return true;
+    if (random_below(&given->engine->random, ++given->seen) != 0) return true;
+    snprintf(given->name, sizeof given->name, "%s", key);
+    memcpy(given->secret, value.data, value.size);
     return true;
 }
 
@@ -61,45 +61,45 @@ static bool block_again(void *context, uint64_t seq, bool verified, struct bytes
 
 /* Reads an epoch's blocks with that epoch's secret, which another node has sent to this one. OK: the stored secret is no longer
    needed. ERR_BUSY: more blocks remain to be read. ERR_NOT_FOUND: retry later. */
-static enum err granted_take(struct engine *engine, const struct granted *granted) {
-    const char *hex = granted->name + strlen(META_GRANTED);
+static enum err given_take(struct engine *engine, const struct given *given) {
+    const char *hex = given->name + strlen(META_LATE_GIVEN);
     uint8_t node_id[NODE_ID_BYTES];
     struct buf bytes = {0};
     struct entry entry;
     bool verified;
     if (strlen(hex) != 2 * NODE_ID_BYTES + 17 || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES))) return OK;
     struct rereading rereading = {.engine = engine, .epoch = strtoull(hex + 2 * NODE_ID_BYTES + 1, NULL, 16)};
-    enum err err = epochs_grant(engine, node_id, rereading.epoch, granted->secret);
+    enum err err = epochs_given(engine, node_id, rereading.epoch, given->secret);
     if (err != OK) return err == ERR_NOT_FOUND || err == ERR_BUSY ? ERR_NOT_FOUND : OK;
     err = store_entry(engine->store, node_id, rereading.epoch, &bytes, &verified);
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
     if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + PREKEY_DAY_MS / 12;
     buf_free(&bytes);
-    rereading.next = grants_of(engine)->next > 0 ? grants_of(engine)->next : rereading.epoch + 1;
+    rereading.next = late_epochs_of(engine)->next > 0 ? late_epochs_of(engine)->next : rereading.epoch + 1;
     if (err == OK) err = store_entries(engine->store, node_id, rereading.next, block_again, &rereading);
-    grants_of(engine)->next = rereading.next;
+    late_epochs_of(engine)->next = rereading.next;
     return err == OK && rereading.read == BLOCKS_EACH && rereading.next != 0 ? ERR_BUSY : OK;
 }
 
 void reader_reread(struct engine *engine) {
-    struct grants *grants = grants_of(engine);
+    struct late_epochs *late_epochs = late_epochs_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    if (grants->taken_ms == 0 || now_ms < grants->taken_ms || recalls_of(engine)->writing) return;
-    struct granted granted = {.engine = engine, .row = grants->row};
+    if (late_epochs->taken_ms == 0 || now_ms < late_epochs->taken_ms || recalls_of(engine)->writing) return;
+    struct given given = {.engine = engine, .row = late_epochs->row};
     store_wait(engine->store);
-    if (store_meta_each(engine->store, META_GRANTED, granted_pick, &granted) != OK || granted.seen == 0) {
-        grants->taken_ms = 0;
-        grants->row[0] = 0;
+    if (store_meta_each(engine->store, META_LATE_GIVEN, given_pick, &given) != OK || given.seen == 0) {
+        late_epochs->taken_ms = 0;
+        late_epochs->row[0] = 0;
         return;
     }
-    enum err err = granted_take(engine, &granted);
+    enum err err = given_take(engine, &given);
     struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
     if (batch) {
-        store_batch_meta_delete(batch, granted.name);
+        store_batch_meta_delete(batch, given.name);
         store_commit(engine->store, batch, 0);
     }
-    snprintf(grants->row, sizeof grants->row, "%s", err == ERR_BUSY ? granted.name : "");
-    if (err != ERR_BUSY) grants->next = 0;
-    grants->taken_ms = err == ERR_NOT_FOUND ? now_ms + SOON_MS / granted.seen : 1;
-    secret_wipe(granted.secret, sizeof granted.secret);
+    snprintf(late_epochs->row, sizeof late_epochs->row, "%s", err == ERR_BUSY ? given.name : "");
+    if (err != ERR_BUSY) late_epochs->next = 0;
+    late_epochs->taken_ms = err == ERR_NOT_FOUND ? now_ms + SOON_MS / given.seen : 1;
+    secret_wipe(given.secret, sizeof given.secret);
 }

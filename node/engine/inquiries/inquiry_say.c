@@ -5,7 +5,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/policy_file.h"
-#include "node/engine/recall/parts.h"
+#include "node/engine/recall/belongings.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/inquiries.h"
@@ -95,7 +95,7 @@ static enum err send(struct engine *engine, struct client *client, const struct 
     enum err err = topic_say(engine, batch, &said);
     row->marks = bytes_of_buf(&said.encoded);
     row->tlp = inquiry_tlp_kept(row->tlp);
-    if (err == OK) err = parts_remember(engine, batch, inquiry);
+    if (err == OK) err = belongings_remember(engine, batch, inquiry);
     if (err == OK) err = topic_keep(engine, batch, &topic_inquiries, SIZE_MAX, engine->agency_id, row);
     err = topic_done(engine, client, batch, err, "the request was not sent");
     buf_free(&said.encoded);

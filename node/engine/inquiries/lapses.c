@@ -3,7 +3,7 @@
 #include "gossip/statements/alert.h"
 #include "gossip/statements/share.h"
 #include "node/engine/cases/person_status.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
@@ -65,10 +65,10 @@ static bool record_lacks(struct engine *engine, const struct object_view *view) 
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!bytes_equal_text(view->item.type, ALERT_TYPE) || !is_own(engine, view->author)) return false;
     lapses_of(engine)->alerts = true;
-    const struct held_versions held = held_versions(engine, about_text(&view->item, room));
-    for (size_t i = 0; i < held.count; i++)
-        if (held.list[i].current) return false;
-    return held.err == OK;
+    const struct stored_versions stored = stored_versions(engine, about_text(&view->item, room));
+    for (size_t i = 0; i < stored.count; i++)
+        if (stored.list[i].current) return false;
+    return stored.err == OK;
 }
 
 static enum err list_add(struct engine *engine, const char *term) {

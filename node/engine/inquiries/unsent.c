@@ -71,11 +71,11 @@ bool unsent_objects_wait(struct engine *engine, struct schema_list objects) {
 }
 
 /* Has this agency's object left the outbox without this reader? */
-static bool is_withheld(struct engine *engine, struct held_versions held, const uint8_t *reader) {
-    const struct held_version *own = held_current(held, engine->agency_id);
+static bool is_withheld(struct engine *engine, struct stored_versions stored, const uint8_t *reader) {
+    const struct stored_version *own = stored_current(stored, engine->agency_id);
     struct holders holders = {0};
     if (!own || memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0) return false;
-    holders_of(engine, held, own->version.modified_ms, NULL, &holders);
+    holders_of(engine, stored, own->version.modified_ms, NULL, &holders);
     const bool withheld = !holders.unknown && !holders_agency(&holders, reader);
     holders_free(&holders);
     return withheld;
@@ -90,8 +90,8 @@ enum err unsent_objects_left(struct engine *engine, const struct inquiry_news *a
         return ERR_BUSY;
     }
     for (uint32_t i = 0; i < answer->objects.count && !lost; i++) {
-        const struct held_versions held = held_versions(engine, pack_read_str(&ids));
-        lost = held.count == 0 ? answer->reason.size == 0 : is_withheld(engine, held, reader);
+        const struct stored_versions stored = stored_versions(engine, pack_read_str(&ids));
+        lost = stored.count == 0 ? answer->reason.size == 0 : is_withheld(engine, stored, reader);
     }
     if (store_read_since(engine->store, reads) != OK) return ERR_BUSY;
     return lost ? ERR_NOT_FOUND : OK;

@@ -25,7 +25,7 @@ bool holders_node(const struct holders *holders, const uint8_t node_id[static NO
     return ids_have(bytes_of_buf(&holders->nodes), node_id, NODE_ID_BYTES);
 }
 
-bool holders_own(const struct engine *engine, const struct held_version *version) {
+bool holders_own(const struct engine *engine, const struct stored_version *version) {
     return !version->version.passed_on && memcmp(version->author, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
            !revocation_hides(engine, version->node_id, version->seq);
 }
@@ -69,24 +69,24 @@ static void queued_add(void *holders, const struct queued *queued) {
     if (!holders_agency(holders, queued->agency_id)) buf_put_raw(&((struct holders *)holders)->agencies, queued->agency_id, 8);
 }
 
-static bool is_stored(struct held_versions held, const struct item_place *place) {
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+static bool is_stored(struct stored_versions stored, const struct item_place *place) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->seq == place->seq && memcmp(each->node_id, place->node_id, NODE_ID_BYTES) == 0) return true;
     return false;
 }
 
-struct item_place holders_first_place(const struct engine *engine, const struct held_version *version) {
+struct item_place holders_first_place(const struct engine *engine, const struct stored_version *version) {
     struct item_place place = {.seq = version->seq, .index = version->version.index};
     memcpy(place.node_id, version->node_id, NODE_ID_BYTES);
     return recall_first_place(engine, place);
 }
 
-bool holders_refused(const struct engine *engine, const struct held_version *version, const uint8_t *agency_id) {
+bool holders_refused(const struct engine *engine, const struct stored_version *version, const uint8_t *agency_id) {
     const struct item_place first = holders_first_place(engine, version);
     return queued_refused(engine, &first, agency_id, 0);
 }
 
-enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
+enum err holders_copies(const struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                         struct buf *places) {
     struct item_place place = holders_first_place(engine, version);
     struct buf all = {0};
@@ -94,22 +94,22 @@ enum err holders_copies(const struct engine *engine, struct held_versions held, 
     /* A copy leads to its original, that to the copies for partners, and these to the copies that were made of them. */
     for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
-        if (!is_stored(held, &place) && all.size < COPIES_MAX * sizeof place) err = copied_to(engine, &place, &all);
+        if (!is_stored(stored, &place) && all.size < COPIES_MAX * sizeof place) err = copied_to(engine, &place, &all);
     }
     for (size_t at = 0; err == OK && at < all.size; at += sizeof place) {
         memcpy(&place, all.data + at, sizeof place);
-        if (!is_stored(held, &place) && !revocation_hides(engine, place.node_id, place.seq))
+        if (!is_stored(stored, &place) && !revocation_hides(engine, place.node_id, place.seq))
             buf_put_raw(places, &place, sizeof place);
     }
     buf_free(&all);
     return err != OK ? err : buf_result(places);
 }
 
-static void copies_add(struct engine *engine, struct holders *holders, struct held_versions held,
-                       const struct held_version *version) {
+static void copies_add(struct engine *engine, struct holders *holders, struct stored_versions stored,
+                       const struct stored_version *version) {
     struct buf places = {0};
     struct item_place place;
-    holders->unknown |= holders_copies(engine, held, version, &places) != OK;
+    holders->unknown |= holders_copies(engine, stored, version, &places) != OK;
     for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
         if (!reshare_was_recalled(engine, place.node_id, place.seq, place.index))
@@ -118,7 +118,7 @@ static void copies_add(struct engine *engine, struct holders *holders, struct he
     buf_free(&places);
 }
 
-static void shown_note(struct engine *engine, struct holders *holders, const struct held_version *version,
+static void shown_note(struct engine *engine, struct holders *holders, const struct stored_version *version,
                        const struct addressed *block, uint32_t index) {
     if (holders->addressed && !block->has_address) return;
     holders->shown = version;
@@ -130,7 +130,7 @@ static void shown_note(struct engine *engine, struct holders *holders, const str
         exclusion_of(engine->store, version->seq, &holders->withheld);
 }
 
-static bool is_like(struct engine *engine, const struct held_version *version, const struct item *like) {
+static bool is_like(struct engine *engine, const struct stored_version *version, const struct item *like) {
     struct page_head head;
     struct item item;
     struct bytes encoded;
@@ -138,11 +138,11 @@ static bool is_like(struct engine *engine, const struct held_version *version, c
            bytes_equal(item.marks, like->marks);
 }
 
-static size_t first_from(struct held_versions held, uint64_t modified_ms) {
-    size_t low = 0, high = held.count;
+static size_t first_from(struct stored_versions stored, uint64_t modified_ms) {
+    size_t low = 0, high = stored.count;
     while (low < high) {
         const size_t middle = low + (high - low) / 2;
-        if (held.list[middle].version.modified_ms < modified_ms)
+        if (stored.list[middle].version.modified_ms < modified_ms)
             low = middle + 1;
         else
             high = middle;
@@ -150,14 +150,14 @@ static size_t first_from(struct held_versions held, uint64_t modified_ms) {
     return low;
 }
 
-void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,
+void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,
                 struct holders *out) {
-    *out = (struct holders){.agencies = out->agencies, .nodes = out->nodes, .withheld = out->withheld, .unknown = held.err != OK};
+    *out = (struct holders){.agencies = out->agencies, .nodes = out->nodes, .withheld = out->withheld, .unknown = stored.err != OK};
     buf_clear(&out->agencies);
     buf_clear(&out->nodes);
     buf_clear(&out->withheld);
-    for (size_t i = first_from(held, modified_ms); i < held.count && held.list[i].version.modified_ms == modified_ms; i++) {
-        const struct held_version *version = &held.list[i];
+    for (size_t i = first_from(stored, modified_ms); i < stored.count && stored.list[i].version.modified_ms == modified_ms; i++) {
+        const struct stored_version *version = &stored.list[i];
         if (!holders_own(engine, version) || (like && !is_like(engine, version, like))) continue;
         const struct item_place first = holders_first_place(engine, version);
         if (first.seq != version->seq) readers_add(engine, out, address_of(engine, version->node_id, version->seq));
@@ -169,7 +169,7 @@ void holders_of(struct engine *engine, struct held_versions held, uint64_t modif
         waiting_add(engine, out, &block->address, &first, version->cursor);
         out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
         if (version->shown) shown_note(engine, out, version, block, first.index);
-        copies_add(engine, out, held, version);
+        copies_add(engine, out, stored, version);
     }
     if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
         engine_fail(engine, "out of memory for an object's readers");

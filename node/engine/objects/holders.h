@@ -3,7 +3,7 @@
 #define NODE_HOLDERS_H
 
 #include "node/engine/memory/address.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/memory/copied.h"
 
 /* Zero-initialise. */
@@ -15,7 +15,7 @@ struct holders {
     bool unknown;        /* the readers of one of its blocks are not known here */
     bool awaited;        /* and their facts are on their way */
     /* Of the last publication that is shown here; null: none is. It points into the versions that were passed. */
-    const struct held_version *shown;
+    const struct stored_version *shown;
     bool addressed; /* `effect` is known, and so is `withheld` if another node published it */
     enum address_effect effect;
     struct buf withheld;
@@ -23,18 +23,18 @@ struct holders {
 void holders_free(struct holders *holders);
 
 /* Is it a version that one of this agency's nodes published, and was entitled to? */
-bool holders_own(const struct engine *engine, const struct held_version *version);
+bool holders_own(const struct engine *engine, const struct stored_version *version);
 /* Appends a struct item_place for each copy of this version that another node has made, and that is not among `held`. */
-enum err holders_copies(const struct engine *engine, struct held_versions held, const struct held_version *version,
+enum err holders_copies(const struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                         struct buf *places) MUST_USE;
 /* Gets the holders of the version with this `modified`; with `like`, only under that item's label and marks. Other pages may be
    read, so `like` must be in the caller's memory. */
-void holders_of(struct engine *engine, struct held_versions held, uint64_t modified_ms, const struct item *like,
+void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,
                 struct holders *out);
 /* Where the version was first published, also if this node has it from a replacement. */
-struct item_place holders_first_place(const struct engine *engine, const struct held_version *version);
+struct item_place holders_first_place(const struct engine *engine, const struct stored_version *version);
 /* Has the policy refused a copy of this version that waited for the agency? */
-bool holders_refused(const struct engine *engine, const struct held_version *version, const uint8_t *agency_id);
+bool holders_refused(const struct engine *engine, const struct stored_version *version, const uint8_t *agency_id);
 bool holders_agency(const struct holders *holders, const uint8_t *agency_id);
 bool holders_node(const struct holders *holders, const uint8_t node_id[static NODE_ID_BYTES]);
 

@@ -7,8 +7,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/objects/held.h"
-#include "node/engine/passing/passing.h"
+#include "node/engine/objects/stored.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -140,10 +139,10 @@ bool object_shown(struct engine *engine, const struct principal *principal, cons
 
 enum err object_view_newest_for(struct engine *engine, struct object_view *out, struct bytes id, const uint8_t *author,
                                 const struct principal *principal) {
-    const struct held_versions held = held_versions(engine, id);
-    const struct held_version *best = NULL;
-    if (held.err != OK) return held.err;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, id);
+    const struct stored_version *best = NULL;
+    if (stored.err != OK) return stored.err;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (!each->shown || (author && memcmp(each->author, author, AGENCY_ID_BYTES) != 0)) continue;
         if (principal && (object_view_at(engine, out, each->cursor) != OK || !object_shown(engine, principal, out))) continue;
         if (best && memcmp(each->author, best->author, AGENCY_ID_BYTES) != 0) return ERR_EXISTS;

@@ -49,15 +49,15 @@ static bool siblings_read(struct engine *engine, const struct page_head *head) {
 
 /* Appends the copy with the first stored item of its form. It has none if that one was recalled alone. */
 static enum err twin_add(struct engine *engine, const struct object_view *view, struct buf *twins) {
-    const struct held_versions held = held_versions(engine, view->item.id);
-    const struct held_version *copy = held_at(held, view->item.modified_ms, view->cursor);
-    for (const struct held_version *each = held.list; copy && each < copy; each++) {
+    const struct stored_versions stored = stored_versions(engine, view->item.id);
+    const struct stored_version *copy = stored_at(stored, view->item.modified_ms, view->cursor);
+    for (const struct stored_version *each = stored.list; copy && each < copy; each++) {
         if (each->form != copy->form || !holders_own(engine, each) || owed_is_copy(engine, each->cursor)) continue;
         const struct twin twin = {holders_first_place(engine, each), item_place_of(&view->head, view->cursor)};
         buf_put_raw(twins, &twin, sizeof twin);
         break;
     }
-    return held.err;
+    return stored.err;
 }
 
 void old_copies_work(struct engine *engine) {

@@ -1,6 +1,6 @@
 #include "node/engine/objects/ranks.h"
 
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -31,10 +31,10 @@ struct rank ranks_of_page(struct engine *engine, const struct page_head *head) {
 }
 
 struct rank ranks_of_older(struct engine *engine, const struct item *item) {
-    const struct held_versions held = held_versions(engine, item->id);
-    const struct held_version *later = held_current(held, engine->agency_id);
+    const struct stored_versions stored = stored_versions(engine, item->id);
+    const struct stored_version *later = stored_current(stored, engine->agency_id);
     if (!later || later->version.passed_on || later->version.modified_ms <= item->modified_ms) return (struct rank){0};
-    for (const struct held_version *each = held.list; each < later; each++)
+    for (const struct stored_version *each = stored.list; each < later; each++)
         if (each->version.modified_ms == item->modified_ms && each->version.tlp < item->tlp) return (struct rank){0};
     const struct rank rank = later->rank.seq != 0 ? later->rank : ranks_unstated(engine, later->node_id, later->seq, NULL);
     const struct version version = {.modified_ms = item->modified_ms, .written_ms = rank.written_ms, .tlp = item->tlp};
@@ -47,8 +47,8 @@ struct rank ranks_of_statement(struct engine *engine, const struct item *stateme
     if (!bytes_equal_text(statement->type, SHARE_TYPE) || share_read(&share, &inside, statement->text) != OK)
         return (struct rank){0};
     const uint8_t *node_id = share.object.entry.node_id;
-    const struct held_versions held = held_versions(engine, inside.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, inside.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         const struct version *version = &each->version;
         if (each->rank.seq == 0 || version->modified_ms != inside.modified_ms || version->tlp != inside.tlp) continue;
         if (memcmp(version->node_id, node_id, NODE_ID_BYTES) != 0) continue;

@@ -3,7 +3,6 @@
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/passing/passing.h"
 #include "node/store/keys.h"
 #include "node/engine/delivery/queue/owed.h"
 

@@ -1,6 +1,6 @@
 #include "node/engine/objects/roll.h"
 
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/particular_terms.h"
 
@@ -13,7 +13,7 @@
 #define MARKS_AT       (SPANS_AT + SPANS)
 #define AHEAD_BYTES    64
 static_assert((IDSET_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits for an id");
-static_assert((HELDLABELS_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits for a value");
+static_assert((VALUE_LABELS_PLACES - 1) >> PLACE_BITS == 0, "a mark has too few bits for a value");
 
 static uint32_t version(void) { return particular_terms_version() << 8 | LAYOUT_VERSION; }
 
@@ -41,7 +41,7 @@ void roll_add(struct buf *roll, const struct engine *engine, const struct object
     roll->data[LABELS_AT] |= (uint8_t)(1u << item->tlp);
     for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
         buf_put_u32(roll, (uint32_t)item->tlp << PLACE_BITS |
-                              (heldlabels_hash(heldlabels_of(engine), item->observables[i]) & PLACE_MASK));
+                              (value_labels_hash(value_labels_of(engine), item->observables[i]) & PLACE_MASK));
 }
 
 static void marks_note(struct engine *engine, struct bytes roll) {
@@ -49,7 +49,7 @@ static void marks_note(struct engine *engine, struct bytes roll) {
         const uint32_t mark = get_be32(roll.data + at), label = mark >> PLACE_BITS;
         if (at + AHEAD_BYTES + 4 <= roll.size) idset_ahead(&engine->ids, get_be32(roll.data + at + AHEAD_BYTES));
         if (label == 0) idset_note(&engine->ids, mark);
-        if (label != 0 && label <= TLP_RED) heldlabels_set(heldlabels_of(engine), (enum tlp)label, mark);
+        if (label != 0 && label <= TLP_RED) value_labels_set(value_labels_of(engine), (enum tlp)label, mark);
     }
 }
 
@@ -59,7 +59,7 @@ bool roll_call(struct engine *engine, uint64_t stretch) {
     const bool usable = store_stretch(engine->store, (struct stretch_part){stretch, ROLL_PART}, &roll) == OK &&
                         roll.size >= MARKS_AT && get_be32(roll.data) == version();
     if (usable) {
-        heldlabels_of(engine)->labels |= roll.data[LABELS_AT];
+        value_labels_of(engine)->labels |= roll.data[LABELS_AT];
         for (uint64_t span = 0; span < SPANS; span++)
             for (enum tlp tlp = TLP_NONE; tlp <= TLP_RED; tlp++)
                 if (roll.data[SPANS_AT + span] >> tlp & 1) labelmap_note(&engine->labels, first + span * LABELMAP_SPAN, tlp);

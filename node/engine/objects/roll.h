@@ -1,4 +1,4 @@
-/* roll: what the filters of ids (versions.h), of values (heldlabels.h) and of labels (node/store/labelmap.h) need to know of one
+/* roll: what the filters of ids (versions.h), of values (value_labels.h) and of labels (node/store/labelmap.h) need to know of one
    stretch of cursors (node/store/store_stretch.h), so that a start fills them without reading its pages. It is made with the index
    of texts, and erased with it when a page changes.
 

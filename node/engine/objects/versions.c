@@ -6,9 +6,9 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/valueids.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/roll.h"
 #include "node/control/scope.h"
 
@@ -23,7 +23,7 @@ static void versions_note(struct engine *engine, const struct item *item) {
     struct item original;
     struct share_facts facts;
     bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
-    heldlabels_note(heldlabels_of(engine), passed_on ? &original : item);
+    value_labels_note(value_labels_of(engine), passed_on ? &original : item);
     if (!engine->ids.once) return;
     if (passed_on) idset_note(&engine->ids, store_id_mark(engine->store, original.id));
     idset_note(&engine->ids, store_id_mark(engine->store, item->id));
@@ -46,13 +46,13 @@ enum err versions_init(struct engine *engine) {
 }
 
 void versions_free(struct engine *engine) {
-    heldlabels_free(heldlabels_of(engine));
+    value_labels_free(value_labels_of(engine));
     valueids_free(valueids_of(engine));
 }
 
 void versions_start(struct engine *engine) {
-    heldlabels_of(engine)->key = store_id_mark(engine->store, bytes_of_text("\xfe held labels")); /* no id begins so */
-    heldlabels_of(engine)->before = store_cursor_next(engine->store);
+    value_labels_of(engine)->key = store_id_mark(engine->store, bytes_of_text("\xfe held labels")); /* no id begins so */
+    value_labels_of(engine)->before = store_cursor_next(engine->store);
     if (store_cursor_next(engine->store) > EARLY_ITEMS) versions_begin(engine);
 }
 
@@ -104,36 +104,36 @@ bool versions_none(const struct engine *engine, struct bytes id) {
     return complete(engine) && !idset_any(&engine->ids, store_id_mark(engine->store, id));
 }
 
-static bool is_within(const struct held_version *held, unsigned labels, const struct scope *scope) {
-    const struct bytes group = bytes_of(held->group_id, held->grouped ? HASH_BYTES : 0);
-    return held->shown && (labels >> held->version.tlp & 1) != 0 && scope_takes(scope, group);
+static bool is_within(const struct stored_version *stored, unsigned labels, const struct scope *scope) {
+    const struct bytes group = bytes_of(stored->group_id, stored->grouped ? HASH_BYTES : 0);
+    return stored->shown && (labels >> stored->version.tlp & 1) != 0 && scope_takes(scope, group);
 }
 
 /* Does the reader see another stored item with this one's id and date? */
-static bool is_copied(struct held_versions held, const struct held_version *own, unsigned labels, const struct scope *scope) {
-    const struct held_version *other = own;
-    while (other > held.list && other[-1].version.modified_ms == own->version.modified_ms) other--;
-    for (; other < held.list + held.count && other->version.modified_ms == own->version.modified_ms; other++)
+static bool is_copied(struct stored_versions stored, const struct stored_version *own, unsigned labels, const struct scope *scope) {
+    const struct stored_version *other = own;
+    while (other > stored.list && other[-1].version.modified_ms == own->version.modified_ms) other--;
+    for (; other < stored.list + stored.count && other->version.modified_ms == own->version.modified_ms; other++)
         if (other != own && is_within(other, labels, scope)) return true;
     return false;
 }
 
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct item *item, unsigned labels, const struct scope *scope) {
-    const struct held_versions held = held_rivals(engine, item->id);
-    const struct held_version *own = held_at(held, item->modified_ms, cursor);
+    const struct stored_versions stored = stored_rivals(engine, item->id);
+    const struct stored_version *own = stored_at(stored, item->modified_ms, cursor);
     if (!own) return CONTROL_VERSION_LAST | CONTROL_VERSION_FIRST;
-    const struct held_version *first = held.list;
+    const struct stored_version *first = stored.list;
     while (first < own && (!is_within(first, labels, scope) || memcmp(first->author, own->author, AGENCY_ID_BYTES) != 0)) first++;
     const unsigned versions = (own->current ? CONTROL_VERSION_LAST : 0) | (first == own ? CONTROL_VERSION_FIRST : 0);
-    return (versions ? versions : CONTROL_VERSION_BETWEEN) | (is_copied(held, own, labels, scope) ? PAGE_RECORD_COPIED : 0);
+    return (versions ? versions : CONTROL_VERSION_BETWEEN) | (is_copied(stored, own, labels, scope) ? PAGE_RECORD_COPIED : 0);
 }
 
 bool versions_superseded(struct engine *engine, const struct object_view *view) {
-    const struct held_versions held = held_rivals(engine, view->item.id);
-    const struct held_version *own = held_at(held, view->item.modified_ms, view->cursor);
-    if (held.err != OK && held.count > 0) return true; /* the version that cannot be read may be the later one */
+    const struct stored_versions stored = stored_rivals(engine, view->item.id);
+    const struct stored_version *own = stored_at(stored, view->item.modified_ms, view->cursor);
+    if (stored.err != OK && stored.count > 0) return true; /* the version that cannot be read may be the later one */
     if (own) return !own->current;
     /* It is not in the index yet. */
-    const struct held_version *current = held_current(held, view->author);
+    const struct stored_version *current = stored_current(stored, view->author);
     return current && current->version.modified_ms > view->item.modified_ms;
 }

@@ -32,6 +32,6 @@ void versions_arrived(struct engine *engine, struct store_batch *batch, const st
    version that the reader may not see (outside `labels` or the groups in `scope`) is considered only if it replaces this item. */
 unsigned versions_of(struct engine *engine, uint64_t cursor, const struct item *item, unsigned labels, const struct scope *scope);
 
-/* Is another version of this object its current one (held.h)? Other pages may be read. */
+/* Is another version of this object its current one (stored.h)? Other pages may be read. */
 bool versions_superseded(struct engine *engine, const struct object_view *view);
 #endif

@@ -390,7 +390,7 @@ enum err epochs_fit(struct engine *engine, const uint8_t node_id[static NODE_ID_
     return err;
 }
 
-enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+enum err epochs_given(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     uint8_t agency_id[AGENCY_ID_BYTES];
     enum err err = epochs_fit(engine, node_id, seq, secret, agency_id);

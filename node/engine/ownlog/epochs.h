@@ -94,7 +94,7 @@ enum err epochs_fit(struct engine *engine, const uint8_t node_id[static NODE_ID_
 /* Stores an epoch's secret that another node has sent to this node separately. ERR_NOT_FOUND: the epoch's entry is not stored yet.
    ERR_BUSY: the key process is opening the epoch. ERR_COMMITMENT: the secret belongs to another epoch. Must not be called from
    within a step of the core. */
-enum err epochs_grant(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
+enum err epochs_given(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq,
                       const uint8_t secret[static EPOCH_SECRET_BYTES]) MUST_USE;
 /* Called once a minute: deletes epoch secrets that are no longer needed, and asks the key process for secrets that are not stored
    yet, while the prekeys that open those epochs still exist. */

@@ -1,4 +1,5 @@
 #include "node/base/ids.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
 #include "node/engine/delivery/queue/owed.h"

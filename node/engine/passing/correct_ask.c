@@ -17,7 +17,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/sender.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/passing/corrections.h"
@@ -104,9 +104,10 @@ static enum err item_make(struct engine *engine, struct client *client, const st
 /* --- its recipients --- */
 
 /* Has another node published an earlier version? It may run a release that does not narrow it. */
-static bool earlier_elsewhere(const struct engine *engine, struct held_versions held, uint64_t modified_ms) {
-    for (size_t i = 0; i < held.count && held.list[i].version.modified_ms < modified_ms; i++)
-        if (holders_own(engine, &held.list[i]) && memcmp(held.list[i].node_id, engine->node_id, NODE_ID_BYTES) != 0) return true;
+static bool earlier_elsewhere(const struct engine *engine, struct stored_versions stored, uint64_t modified_ms) {
+    for (size_t i = 0; i < stored.count && stored.list[i].version.modified_ms < modified_ms; i++)
+        if (holders_own(engine, &stored.list[i]) && memcmp(stored.list[i].node_id, engine->node_id, NODE_ID_BYTES) != 0)
+            return true;
     return false;
 }
 
@@ -128,7 +129,7 @@ static const char *refusal_for(struct engine *engine, const struct publication *
 
 /* Is the version owed to the agency as a group's history? Another node may still be about to send it. */
 static bool is_newcomer(const struct engine *engine, const struct holders *holders, const uint8_t *agency_id) {
-    const struct held_version *version = holders->shown;
+    const struct stored_version *version = holders->shown;
     const struct group_known *known = version->grouped ? groups_find(engine, version->group_id) : NULL;
     if (!known || !known->group || known->group->roster.history != ROSTER_HISTORY_ALL || !holders->addressed) return false;
     const struct roster_member *member = roster_member(&known->group->roster, agency_id);
@@ -157,9 +158,10 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
 }
 
 /* The list that the correction joins, and later leaves: that of the corrected version, unless another publication has it too. */
-static struct list_id list_of_version(const struct engine *engine, struct held_versions held, const struct held_version *version) {
+static struct list_id list_of_version(const struct engine *engine, struct stored_versions stored,
+                                      const struct stored_version *version) {
     const struct list_id list = list_of_block(engine, version->node_id, version->seq);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->shown && holders_own(engine, each) && !list_same(list_of_block(engine, each->node_id, each->seq), list))
             return (struct list_id){0};
     return list;
@@ -171,15 +173,15 @@ static enum err form_add(struct engine *engine, struct correcting *correcting, c
     struct correction_form *form = &correcting->forms[correcting->form_count++];
     struct holders holders = {0};
     struct item item;
-    const struct held_versions held = held_versions(engine, before->id);
-    holders_of(engine, held, before->modified_ms, before, &holders);
+    const struct stored_versions stored = stored_versions(engine, before->id);
+    holders_of(engine, stored, before->modified_ms, before, &holders);
     const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
                                          (holders.addressed && !holders.unknown));
     enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
     item.tlp = before->tlp;
     item.marks = before->marks;
     form->publication.user = *user;
-    if (known) form->publication.list = list_of_version(engine, held, holders.shown);
+    if (known) form->publication.list = list_of_version(engine, stored, holders.shown);
     if (err == OK) err = item_encode(&form->item, &item);
     if (err == OK) err = readers_add(engine, &form->publication, &holders, &item);
     holders_free(&holders);
@@ -198,7 +200,7 @@ static bool is_further_form(struct engine *engine, struct client *client, uint64
     struct object_view view;
     struct item item;
     if (object_view_at(engine, &view, cursor) != OK || same_form(&view.item, current)) return false;
-    if (!restated_same(view.item.text, current->text, false) || successors_restricts(&view.item, current)) return false;
+    if (!restated_same(view.item.text, current->text, false) || later_restricts(&view.item, current)) return false;
     for (size_t i = 0; i < correcting->form_count; i++)
         if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &view.item)) return false;
     buf_clear(out);
@@ -210,12 +212,12 @@ static bool is_further_form(struct engine *engine, struct client *client, uint64
 /* A form that cannot be corrected is left out, so its readers get a recall. */
 static void further_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current) {
     struct correcting *correcting = correcting_of(client);
-    const struct held_versions held = held_versions(engine, current->id);
+    const struct stored_versions stored = stored_versions(engine, current->id);
     struct buf cursors = {0}, encoded = {0};
     struct item before;
-    for (size_t i = 0; i < held.count; i++)
-        if (held.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &held.list[i]))
-            buf_put_u64(&cursors, held.list[i].cursor);
+    for (size_t i = 0; i < stored.count; i++)
+        if (stored.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &stored.list[i]))
+            buf_put_u64(&cursors, stored.list[i].cursor);
     for (size_t at = 0; at < cursors.size && correcting->form_count + 1 < CORRECTION_FORMS_MAX; at += 8) {
         struct correction_form *form = &correcting->forms[correcting->form_count];
         struct item_verdict verdict = {.err = ERR_DENIED};
@@ -242,12 +244,12 @@ static bool gets_correction(const struct correcting *correcting, const uint8_t *
 /* Says of each holder of the corrected version what it gets, and decides whether that version is recalled. */
 static void readers_tell(struct engine *engine, struct correcting *correcting, const struct item *before) {
     const struct correction_form *current = &correcting->forms[correcting->form_count - 1];
-    const struct held_versions held = held_versions(engine, before->id);
+    const struct stored_versions stored = stored_versions(engine, before->id);
     struct holders holders = {0};
     struct item item;
     size_t pinned = 0;
-    holders_of(engine, held, before->modified_ms, NULL, &holders);
-    correcting->recalls = earlier_elsewhere(engine, held, before->modified_ms) || holders.unknown;
+    holders_of(engine, stored, before->modified_ms, NULL, &holders);
+    correcting->recalls = earlier_elsewhere(engine, stored, before->modified_ms) || holders.unknown;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
@@ -281,7 +283,7 @@ static enum err leaves_find(struct engine *engine, const struct item *before, st
         struct proof_facts facts;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK) continue;
         if (!author_is_ours(engine, head.agency_id) || item.modified_ms != before->modified_ms) continue;
-        if (!restated_same(item.text, before->text, false) || successors_restricts(&item, before)) continue;
+        if (!restated_same(item.text, before->text, false) || later_restricts(&item, before)) continue;
         if (prove_item(engine, cursors[i], &proof, &facts) == OK) buf_put_raw(leaves, facts.leaf, HASH_BYTES);
     }
     free(cursors);

@@ -17,7 +17,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/store/keys.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/policy/groups.h"
 
 #include <stdlib.h>
@@ -157,17 +157,17 @@ static void version_look(struct engine *engine, struct store_batch *batch, struc
 
 /* While an own share waited to be written, later versions may have come, or its source may have gone. */
 static void arrival_look(struct engine *engine, struct store_batch *batch, struct correction_row row) {
-    const struct held_versions held = held_versions(engine, row.id);
-    const struct held_version *share = held.list;
-    while (share < held.list + held.count && share->cursor != row.cursor) share++;
-    if (share == held.list + held.count || !agency_node_find(gossip_agency(engine->gossip, 0), share->node_id)) {
+    const struct stored_versions stored = stored_versions(engine, row.id);
+    const struct stored_version *share = stored.list;
+    while (share < stored.list + stored.count && share->cursor != row.cursor) share++;
+    if (share == stored.list + stored.count || !agency_node_find(gossip_agency(engine->gossip, 0), share->node_id)) {
         version_look(engine, batch, row, false);
         return;
     }
-    const struct held_version own = *share;
+    const struct stored_version own = *share;
     struct buf later = {0};
     bool sourced = memcmp(own.node_id, engine->node_id, NODE_ID_BYTES) != 0;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (memcmp(each->author, own.author, AGENCY_ID_BYTES) != 0 || memcmp(each->node_id, own.node_id, NODE_ID_BYTES) == 0)
             continue;
         sourced |= each->version.modified_ms == own.version.modified_ms;
@@ -186,8 +186,8 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* Has the author published an ordinary version after `since_ms`? One that cannot be read counts. Views end. */
 static bool changed_since(struct engine *engine, const struct correction_row *row, uint64_t since_ms) {
-    const struct held_versions held = held_versions(engine, row->id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, row->id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         struct page_head head;
         struct item item;
         struct bytes encoded;
@@ -245,8 +245,8 @@ static void rows_look(struct engine *engine, struct store_batch *batch) {
         }
         row.id = bytes_of(memcpy(id, row.id.data, row.id.size), row.id.size);
         const struct correction_row before = row;
-        if (!held_readable(engine, row.id)) {
-            corrections_of(engine)->due_ms = MIN(corrections_of(engine)->due_ms, engine_monotonic_ms(engine) + HELD_RETRY_MS);
+        if (!stored_readable(engine, row.id)) {
+            corrections_of(engine)->due_ms = MIN(corrections_of(engine)->due_ms, engine_monotonic_ms(engine) + STORED_RETRY_MS);
             i++;
         } else if (row.kind == CORRECTION_ARRIVED) {
             const uint64_t number = rows->rows[i].number;
@@ -405,7 +405,7 @@ static bool shown_to(struct engine *engine, const struct client *client, const s
 }
 
 /* One version of an object, copied out of its page. */
-struct stored_version {
+struct version_copy {
     struct buf text;
     uint8_t author[AGENCY_ID_BYTES];
     uint64_t modified_ms, arrived_ms;
@@ -413,7 +413,7 @@ struct stored_version {
 
 /* Finds the newest correction of the object or, if `later` is given, the same author's last version before `later`. */
 static bool version_find(struct engine *engine, const struct client *client, const struct ask_noted *ask,
-                         const struct stored_version *later, struct stored_version *out) {
+                         const struct version_copy *later, struct version_copy *out) {
     struct object_view view;
     uint64_t *cursors = NULL;
     size_t count = 0;
@@ -437,7 +437,7 @@ static bool version_find(struct engine *engine, const struct client *client, con
 
 enum err correction_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
-    struct stored_version correction = {0}, before = {0};
+    struct version_copy correction = {0}, before = {0};
     struct document_rows changes = {0}, fields = {0};
     struct correction_row like = {.kind = CORRECTION_UNREAD, .id = ask->name}, row;
     uint8_t room[CORRECTION_REASON_BYTES_MAX];

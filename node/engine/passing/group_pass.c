@@ -8,7 +8,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/lifetime.h"
 #include "gossip/records/recall.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/ranks.h"
 #include "node/formats/stix/correction.h"
 #include "node/store/read_failures.h"
@@ -78,17 +78,17 @@ static uint64_t written_by(const struct engine *engine, uint64_t written_ms) {
     return written_ms + running_ms < engine_wall_ms(engine) ? written_ms : written_ms + CLOCKS_MS;
 }
 
-static bool is_in_group(const struct passing *passing, const struct held_version *held) {
-    return held->grouped && memcmp(held->group_id, passing->known->id, HASH_BYTES) == 0 &&
-           memcmp(held->author, passing->sharing.author, AGENCY_ID_BYTES) == 0;
+static bool is_in_group(const struct passing *passing, const struct stored_version *stored) {
+    return stored->grouped && memcmp(stored->group_id, passing->known->id, HASH_BYTES) == 0 &&
+           memcmp(stored->author, passing->sharing.author, AGENCY_ID_BYTES) == 0;
 }
 
 /* Dates a version by its first publication. A late arrival, a replacement or a second copy does not make it newer. */
-static uint64_t version_published_by(const struct passing *passing, struct held_versions held, const struct page_head *own,
+static uint64_t version_published_by(const struct passing *passing, struct stored_versions stored, const struct page_head *own,
                                      uint64_t cursor, const struct item *item) {
     const struct rank rank = ranks_of_page(passing->engine, own);
     struct page_head head;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->cursor < cursor && each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp &&
             is_in_group(passing, each) && store_page_head(passing->engine->store, each->cursor, &head) == OK)
             return MIN(head.arrived_ms, written_by(passing->engine, each->version.written_ms));
@@ -98,15 +98,15 @@ static uint64_t version_published_by(const struct passing *passing, struct held_
 /* A correction is for those who got the version that it corrects, so it has that version's date. */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
     struct item item = passing->sharing.item;
-    const struct held_versions held = held_rivals(passing->engine, item.id);
-    uint64_t first_ms = version_published_by(passing, held, &view->head, view->cursor, &item);
-    for (size_t i = held.count; i-- > 0 && correction_is(item.text);) {
-        const struct held_version *each = &held.list[i];
+    const struct stored_versions stored = stored_rivals(passing->engine, item.id);
+    uint64_t first_ms = version_published_by(passing, stored, &view->head, view->cursor, &item);
+    for (size_t i = stored.count; i-- > 0 && correction_is(item.text);) {
+        const struct stored_version *each = &stored.list[i];
         struct page_head head;
         struct bytes encoded;
         if (each->version.modified_ms >= item.modified_ms || each->version.passed_on || !is_in_group(passing, each)) continue;
         if (store_item(passing->engine->store, each->cursor, &head, &item, &encoded) != OK) break;
-        first_ms = version_published_by(passing, held, &head, each->cursor, &item);
+        first_ms = version_published_by(passing, stored, &head, each->cursor, &item);
     }
     return first_ms;
 }
@@ -115,7 +115,7 @@ static uint64_t published_by(const struct passing *passing, const struct object_
    version that arrived before the cursor `until` counts. */
 static bool is_replaced(const struct passing *passing, uint64_t until) {
     const struct sharing *sharing = &passing->sharing;
-    const struct held_version *current = held_current(held_rivals(passing->engine, sharing->item.id), sharing->author);
+    const struct stored_version *current = stored_current(stored_rivals(passing->engine, sharing->item.id), sharing->author);
     if (!current || current->cursor >= until) return false;
     if (current->version.tlp > sharing->item.tlp) return true;
     if (!is_in_group(passing, current)) return false;
@@ -243,7 +243,7 @@ static enum err object_pass(struct passing *passing, uint64_t cursor) {
     if (group_place(group, view.author) != ROSTER_MEMBER || roster_admin(&group->roster, view.author) >= 0) return OK;
     *sharing = (struct sharing){0};
     enum err err = sharing_begin(sharing, engine, &view);
-    const enum err unread = err == OK ? held_rivals(engine, sharing->item.id).err : OK; /* older ones may have to be taken back */
+    const enum err unread = err == OK ? stored_rivals(engine, sharing->item.id).err : OK; /* older ones may have to be taken back */
     if (unread != OK) {
         sharing_free(sharing);
         return unread;
@@ -338,8 +338,8 @@ bool group_pass_has(struct engine *engine, struct bytes share) {
     if (share_read(&facts, &item, share) != OK || facts.permitted || marks_decode(&marks, item.marks) != OK) return false;
     const struct group_known *known = marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
     if (!known || !passes(engine, known) || group_place(known->group, facts.object.entry.agency_id) != ROSTER_MEMBER) return false;
-    const struct held_versions held = held_versions(engine, item.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    const struct stored_versions stored = stored_versions(engine, item.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (!each->version.passed_on && each->grouped && each->version.modified_ms == item.modified_ms &&
             memcmp(each->author, facts.object.entry.agency_id, AGENCY_ID_BYTES) == 0)
             return true;

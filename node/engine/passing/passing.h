@@ -17,8 +17,6 @@ const char *permission_codes_text(unsigned codes);
 
 /* reshare.c: handles a statement that passes on another agency's object. */
 statement_handler reshare_take;
-/* Is the object marked for a hidden group in which the agency `via` is allowed to forward objects to this agency? */
-bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
 /* Called when an author has recalled some items of a block. This node recalls the shares by which it passed those items on. For its
    shares of the block's other items, it records their new position in the block that republishes them. */
 void reshare_recalled(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],

@@ -16,7 +16,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/passed_on.h"
@@ -234,9 +234,9 @@ static bool tombstone_begin(struct engine *engine) {
     exchanges->withdraw_ms = 0;
     for (size_t i = 0; i < records->count; i++) {
         if (!share_row_read(&row, records_at(records, i)) || !row.gone) continue;
-        const enum err err = held_readable(engine, row.object_id) ? carrier_add(engine, &exchanges->withdrawn, &row) : ERR_BUSY;
+        const enum err err = stored_readable(engine, row.object_id) ? carrier_add(engine, &exchanges->withdrawn, &row) : ERR_BUSY;
         if (err == ERR_BUSY) {
-            exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+            exchanges->withdraw_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
             awaited = awaited || author_waits(engine, &row);
             continue;
         }
@@ -260,7 +260,7 @@ void reshare_pump(struct engine *engine) {
     recall_task_go_on(engine, task);
     if (!recall_task_done(engine, task)) return;
     if (task->failed)
-        exchanges->withdraw_ms = engine_monotonic_ms(engine) + HELD_RETRY_MS;
+        exchanges->withdraw_ms = engine_monotonic_ms(engine) + STORED_RETRY_MS;
     else
         tombstone_forget(engine);
     recall_task_free(task);
@@ -372,16 +372,16 @@ bool reshare_taking_back(struct engine *engine, const uint8_t author[static AGEN
     return false;
 }
 
-static bool is_copy(const struct held_version *held, const uint8_t *author, const struct item *item) {
-    return held->version.modified_ms == item->modified_ms && held->version.tlp == item->tlp &&
-           memcmp(held->author, author, AGENCY_ID_BYTES) == 0;
+static bool is_copy(const struct stored_version *stored, const uint8_t *author, const struct item *item) {
+    return stored->version.modified_ms == item->modified_ms && stored->version.tlp == item->tlp &&
+           memcmp(stored->author, author, AGENCY_ID_BYTES) == 0;
 }
 
 /* A copy of this version that this agency has sent, or has received; null: there is none besides that at `except`. */
-static const struct held_version *copy_of(struct engine *engine, const uint8_t *author, const struct item *item, bool sent,
-                                          uint64_t except) {
-    const struct held_versions held = held_versions(engine, item->id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+static const struct stored_version *copy_of(struct engine *engine, const uint8_t *author, const struct item *item, bool sent,
+                                            uint64_t except) {
+    const struct stored_versions stored = stored_versions(engine, item->id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->cursor != except && is_copy(each, author, item) &&
             sent == (agency_node_find(gossip_agency(engine->gossip, 0), each->node_id) != NULL))
             return each;
@@ -389,7 +389,7 @@ static const struct held_version *copy_of(struct engine *engine, const uint8_t *
 }
 
 uint64_t reshare_arrived_ms(struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *item) {
-    const struct held_version *source = copy_of(engine, author, item, false, 0);
+    const struct stored_version *source = copy_of(engine, author, item, false, 0);
     struct object_view view;
     return source && object_view_at(engine, &view, source->cursor) == OK ? view.head.arrived_ms : 0;
 }
@@ -401,7 +401,7 @@ void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const s
     if (!reshare_any(engine, item->id)) return;
     /* This does not come again. So a share whose source cannot be told goes too. */
     struct share_row row;
-    const bool unknown = !held_readable(engine, item->id);
+    const bool unknown = !stored_readable(engine, item->id);
     for (size_t i = 0; unknown && i < share_rows_of(engine)->count; i++)
         if (row_about(engine, i, object->author, item->id, &row)) row_take_back(engine, batch, i, &row);
     if (!copy_of(engine, object->author, item, true, 0) || copy_of(engine, object->author, item, false, object->cursor)) return;
@@ -523,8 +523,8 @@ enum err reshare_to(struct engine *engine, struct store_batch *batch, const stru
 
 /* Has an own node that still runs passed this version on to the restored node? */
 static bool heir_has(struct engine *engine, const uint8_t *author, const struct item *item, const uint8_t *heir) {
-    const struct held_versions held = held_versions(engine, item->id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, item->id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), each->node_id);
         if (node && !node->revoked && is_copy(each, author, item) &&
             sent_to_node(&address_of(engine, each->node_id, each->seq)->readers, heir))
@@ -540,7 +540,7 @@ static enum err share_again(struct engine *engine, struct store_batch *batch, st
     struct item original;
     if (share_read(&facts, &original, share) != OK) return ERR_FORMAT;
     if (heir && heir_has(engine, facts.object.entry.agency_id, &original, heir)) return OK;
-    const struct held_version *source = copy_of(engine, facts.object.entry.agency_id, &original, false, 0);
+    const struct stored_version *source = copy_of(engine, facts.object.entry.agency_id, &original, false, 0);
     if (source && source->grouped && !facts.permitted) /* it is left to group_pass_missed */
         return group_pass_has(engine, share) ? OK : ERR_DENIED;
     if (!source || object_view_at(engine, &view, source->cursor) != OK) return ERR_NOT_FOUND;

@@ -301,7 +301,7 @@ static void later_find(struct engine *engine, const struct row *row, struct hold
     if (row->parts == 0 || object_view_at(engine, &view, row->first) != OK) return;
     const uint64_t modified_ms = view.item.modified_ms;
     const struct bytes name = bytes_of(memcpy(id, view.item.id.data, view.item.id.size), view.item.id.size);
-    holders_of(engine, held_versions(engine, name), modified_ms, NULL, out);
+    holders_of(engine, stored_versions(engine, name), modified_ms, NULL, out);
 }
 
 static void sighters_note(struct answers *answers, const struct object_view *view) {

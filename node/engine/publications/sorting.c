@@ -3,7 +3,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/list_facts.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/delivery/queue/owed.h"
 #include "node/engine/ownlog/recipients.h"
@@ -235,10 +235,10 @@ static size_t standing_each(struct engine *engine, struct bytes id, struct buf *
    history for a new member, which joins several publications in one block. */
 static bool is_placed(const struct sight *sight, const struct object_view *view) {
     if (!is_own(sight->engine, view->author)) return sight_shows(sight, view);
-    const struct held_versions held = held_rivals(sight->engine, view->item.id);
-    const struct held_version *current = held_current(held, view->author), *first = current;
-    if (!current || held.err != OK) return sight_shows(sight, view);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    const struct stored_versions stored = stored_rivals(sight->engine, view->item.id);
+    const struct stored_version *current = stored_current(stored, view->author), *first = current;
+    if (!current || stored.err != OK) return sight_shows(sight, view);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->shown && !each->version.passed_on && each->form == current->form && each->seq < first->seq &&
             memcmp(each->node_id, current->node_id, NODE_ID_BYTES) == 0)
             first = each;

@@ -20,7 +20,7 @@ struct claim {
 
 /* A shown version of the object. */
 struct shown {
-    const struct held_version *held;
+    const struct stored_version *held;
     uint32_t version;
     bool listed; /* a value of a list: each list has a version of its own, and none replaces another */
     struct holders holders;
@@ -71,33 +71,33 @@ static enum err shown_gather(struct weighing *weighing, struct bytes id, const s
     struct engine *engine = weighing->engine;
     const struct read_mark reads = store_read_mark(engine->store);
     const uint64_t oldest_ms = narrow_oldest_kept(engine, id);
-    const struct held_versions held = held_versions(engine, id);
+    const struct stored_versions stored = stored_versions(engine, id);
     struct buf copy = {0};
     size_t current = 0;
-    enum err err = (weighing->shown = calloc(held.count + 1, sizeof *weighing->shown)) ? held.err : ERR_MEMORY;
+    enum err err = (weighing->shown = calloc(stored.count + 1, sizeof *weighing->shown)) ? stored.err : ERR_MEMORY;
     if (err == OK) err = store_read_since(engine->store, reads);
-    for (size_t i = held.count; i-- > 0 && err == OK;) {
+    for (size_t i = stored.count; i-- > 0 && err == OK;) {
         struct page_head head;
         struct item item;
         struct bytes encoded;
         size_t same = 0;
-        if (!held.list[i].shown || !holders_own(engine, &held.list[i])) continue;
-        if ((err = store_item(engine->store, held.list[i].cursor, &head, &item, &encoded)) != OK) break;
+        if (!stored.list[i].shown || !holders_own(engine, &stored.list[i])) continue;
+        if ((err = store_item(engine->store, stored.list[i].cursor, &head, &item, &encoded)) != OK) break;
         weighing->out->unseen |= principal && !principal_sees(principal, &item);
-        if (held.list[i].version.written_ms > weighing->out->written_ms)
-            weighing->out->written_ms = held.list[i].version.written_ms;
+        if (stored.list[i].version.written_ms > weighing->out->written_ms)
+            weighing->out->written_ms = stored.list[i].version.written_ms;
         if (item.modified_ms < oldest_ms) continue;
         const uint32_t version = part_version(&item);
         while (same < weighing->shown_count && weighing->shown[same].version != version) same++;
-        if (held.list[i].current) current = same;
+        if (stored.list[i].current) current = same;
         if (same < weighing->shown_count) continue;
         struct shown *shown = &weighing->shown[weighing->shown_count++];
-        *shown = (struct shown){.held = &held.list[i], .version = version};
-        shown->listed = held.count > 1 && generate_made(engine->agency_id, &item);
+        *shown = (struct shown){.held = &stored.list[i], .version = version};
+        shown->listed = stored.count > 1 && generate_made(engine->agency_id, &item);
         buf_clear(&copy);
         buf_put(&copy, encoded); /* its page may leave the cache */
         err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
-        if (err == OK) holders_of(engine, held, item.modified_ms, &item, &shown->holders);
+        if (err == OK) holders_of(engine, stored, item.modified_ms, &item, &shown->holders);
     }
     buf_free(&copy);
     if (current > 0) { /* versions with one date may have arrived in any order */

@@ -4,7 +4,7 @@
 #include "node/base/ids.h"
 #include "node/control/requests_publications.h"
 #include "node/engine/memory/memory_sync.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/policy/principals.h"
@@ -312,7 +312,7 @@ static bool waiting_take(void *context, const struct item *item, const struct ou
     struct engine *engine = step->engine;
     if (list_set(record->list) || !is_part(engine, step->job->id, item->id)) return false;
     if (!step->job->erasure && staying_awaited(engine, item->id, record->agencies)) return false;
-    if (held_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
+    if (stored_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
         end_put(step, item->id, item->modified_ms, END_RECALLED, ends_said(engine, step->batch, item));
     return true;
 }

@@ -12,9 +12,9 @@
 #include "node/formats/stix/restated.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/publish/sender.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/outdated.h"
 #include "node/store/read_failures.h"
@@ -68,7 +68,7 @@ static bool all_have_later(struct engine *engine, const struct buf *lacks, const
     bool any = false;
     for (const uint8_t *id = lacks->data; id && id < lacks->data + lacks->size; id += AGENCY_ID_BYTES) {
         if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0) continue;
-        if (successors_of(engine, item, engine_agency(engine, id)).read == 0) return false;
+        if (later_versions_of(engine, item, engine_agency(engine, id)).read == 0) return false;
         any = true;
     }
     return any;
@@ -76,14 +76,14 @@ static bool all_have_later(struct engine *engine, const struct buf *lacks, const
 
 /* Passes over an old version, if a further agency would get it without the version that has replaced it. A value from a list is
    exempt: it has a version for each list, and each is meant for its own recipients. */
-static void successor_judge(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
-                            struct item_verdict *verdict) {
+static void later_judge(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
+                        struct item_verdict *verdict) {
     const bool stored = publisher_of(engine)->same.size > 0; /* in this form; otherwise all recipients lack it */
     const struct buf *lacks = stored ? &publication->lacks : &publication->agencies;
     if (publisher_of(engine)->hit_count < 1u + stored || (flags & CONTROL_ITEM_GENERATED)) return;
     if (!stored && (verdict->err != OK || (flags & CONTROL_ITEM_AGAIN))) return;
-    const struct successors newest = successors_of(engine, item, NULL);
-    if (stored && verdict->err == OK && newest.same_date && successors_stand_in(engine, item, newest) &&
+    const struct later_versions newest = later_versions_of(engine, item, NULL);
+    if (stored && verdict->err == OK && newest.same_date && later_stands_in(engine, item, newest) &&
         all_have_later(engine, lacks, item))
         *verdict = ITEMS_REPLACED;
     if (newest.newest == 0 || (newest.same_date && !newest.restricts)) return;
@@ -93,7 +93,8 @@ static void successor_judge(struct engine *engine, struct publication *publicati
     for (size_t at = 0; at < lacks->size && verdict->err == OK; at += AGENCY_ID_BYTES) {
         const uint8_t *agency_id = lacks->data + at;
         if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || publisher_agency_reads(engine, agency_id)) continue;
-        if (successors_of(engine, item, engine_agency(engine, agency_id)).read == 0 && !owed_has(engine, agency_id, newest.newest))
+        if (later_versions_of(engine, item, engine_agency(engine, agency_id)).read == 0 &&
+            !owed_has(engine, agency_id, newest.newest))
             *verdict = ITEMS_REPLACED;
     }
 }
@@ -115,14 +116,15 @@ static bool takes_back(struct engine *engine, const struct publication *publicat
     if ((flags & CONTROL_ITEM_GENERATED) || !(ends || outlived_group(engine, publication))) return false;
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
-    const struct held_versions held = versions_none(engine, item->id) ? (struct held_versions){0} : held_versions(engine, item->id);
-    const struct held_version *current = held_current(held, author);
+    const struct stored_versions held =
+        versions_none(engine, item->id) ? (struct stored_versions){0} : stored_versions(engine, item->id);
+    const struct stored_version *current = stored_current(held, author);
     if (held.err != OK) return false;
     if (!current && publication->acknowledged) return ending_older_elsewhere(engine, engine->agency_id, engine->node_id, item);
     /* An outbox that flows is waited for (route.h). Only a login is sure to see what is in it. */
     if (!current) return ends && !sender_limited(&publication->user) && !outbox_flows(engine) && outbox_has(engine, item->id);
     if (current->version.modified_ms >= item->modified_ms + item->revoked) return false;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = held.list; each < held.list + held.count; each++) {
         struct page_head head;
         struct item stored;
         struct bytes encoded;
@@ -253,7 +255,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     else
         items_look(engine, publication, item, flags, verdict);
     if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
-    successor_judge(engine, publication, item, flags, verdict);
+    later_judge(engine, publication, item, flags, verdict);
     /* What could not be read may be a later version, or the value under a stricter label. */
     err = store_read_since(engine->store, reads);
     if (err != OK) refuse(verdict, err, RULE_UNREADABLE, "the stored objects that it must be compared with cannot be read");

@@ -1,6 +1,6 @@
 #include "node/engine/publish/outdated.h"
 
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/objects/register.h"
@@ -35,17 +35,17 @@ static bool is_namesake(const struct item *row, const struct item *correction) {
 }
 
 /* Finds the last version before `current` that is no correction. */
-static bool uncorrected_find(struct engine *engine, struct held_versions held, const struct held_version *current,
+static bool uncorrected_find(struct engine *engine, struct stored_versions stored, const struct stored_version *current,
                              struct item *out) {
-    for (size_t i = (size_t)(current - held.list); i-- > 0;)
-        if (holders_own(engine, &held.list[i]) && item_at(engine, held.list[i].cursor, out) && !correction_is(out->text))
+    for (size_t i = (size_t)(current - stored.list); i-- > 0;)
+        if (holders_own(engine, &stored.list[i]) && item_at(engine, stored.list[i].cursor, out) && !correction_is(out->text))
             return true;
     return false;
 }
 
 /* A row that has changed, or has stricter terms, is a new version. If the wrong version was recalled, its end bars the row. */
 static void row_judge(struct engine *engine, const struct publication *publication, const struct item *row,
-                      struct held_versions held, const struct held_version *current, bool on_purpose,
+                      struct stored_versions held, const struct stored_version *current, bool on_purpose,
                       struct item_verdict *verdict) {
     struct item stored;
     if (!item_at(engine, current->cursor, &stored) || !correction_is(stored.text)) return;
@@ -67,10 +67,10 @@ static void row_judge(struct engine *engine, const struct publication *publicati
 /* --- the file from before a stricter label --- */
 
 /* The weaker form leaves the store when another object of its block is recalled. The register still has it. */
-static bool label_was_raised(struct engine *engine, const struct item *item, struct held_versions held,
-                             const struct held_version *current) {
+static bool label_was_raised(struct engine *engine, const struct item *item, struct stored_versions stored,
+                             const struct stored_version *current) {
     if (current->version.modified_ms != item->modified_ms || current->version.tlp <= item->tlp) return false;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->version.modified_ms == item->modified_ms && each->version.tlp == item->tlp && holders_own(engine, each))
             return true;
     return register_open(engine) != OK || register_has_version(engine, item, current->version.written_ms);
@@ -81,24 +81,24 @@ bool outdated_relabelled(struct engine *engine, const struct item *item, unsigne
     const bool generated = flags & CONTROL_ITEM_GENERATED; /* each list's version is meant for its own recipients */
     if (publisher_of(engine)->hit_count < 2 || (generated && !(flags & CONTROL_ITEM_AGAIN))) return false;
     kept_author(author, engine, item);
-    const struct held_version *current = held_current(held_versions(engine, item->id), author);
+    const struct stored_version *current = stored_current(stored_versions(engine, item->id), author);
     return current && current->version.tlp != item->tlp && (generated || current->version.modified_ms == item->modified_ms);
 }
 
 /* Null: this node has no version of the item's object that counts. */
-static const struct held_version *current_find(struct engine *engine, const struct item *item, struct held_versions *held) {
+static const struct stored_version *current_find(struct engine *engine, const struct item *item, struct stored_versions *stored) {
     uint8_t author[AGENCY_ID_BYTES];
     if (publisher_of(engine)->hit_count == 0) return NULL;
     kept_author(author, engine, item);
-    *held = held_versions(engine, item->id);
-    return held_current(*held, author);
+    *stored = stored_versions(engine, item->id);
+    return stored_current(*stored, author);
 }
 
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags) {
     const bool row = flags & CONTROL_ITEM_GENERATED;
-    struct held_versions held;
+    struct stored_versions stored;
     struct item before;
-    const struct held_version *current = current_find(engine, item, &held);
+    const struct stored_version *current = current_find(engine, item, &stored);
     if (current || (flags & CONTROL_ITEM_AGAIN)) overruled_lift(engine, item, row);
     if (current && item_at(engine, current->cursor, &before)) overruled_note(engine, &before, item, row);
 }
@@ -107,15 +107,15 @@ void outdated_judge(struct engine *engine, const struct publication *publication
                     struct item_verdict *verdict) {
     const bool on_purpose = (flags & CONTROL_ITEM_AGAIN) || publication->lint; /* a lint ignores what was published */
     const bool row = flags & CONTROL_ITEM_GENERATED;
-    struct held_versions held;
-    const struct held_version *current = current_find(engine, item, &held);
+    struct stored_versions stored;
+    const struct stored_version *current = current_find(engine, item, &stored);
     if (current && row) {
-        row_judge(engine, publication, item, held, current, on_purpose, verdict);
+        row_judge(engine, publication, item, stored, current, on_purpose, verdict);
         return;
     }
-    /* What this node has published in this form is known, and successor_judge decides about further recipients. */
+    /* What this node has published in this form is known, and later_judge decides about further recipients. */
     if (on_purpose || (!row && (publisher_of(engine)->same.size > 0 || list_set(publication->list)))) return;
-    if (current ? label_was_raised(engine, item, held, current) : overruled(engine, item, row, false)) *verdict = ITEMS_REPLACED;
+    if (current ? label_was_raised(engine, item, stored, current) : overruled(engine, item, row, false)) *verdict = ITEMS_REPLACED;
 }
 
 /* --- a revocation that a correction has overtaken --- */
@@ -125,10 +125,10 @@ bool outdated_revokes(struct engine *engine, const struct sender *sender, const 
     struct item stored;
     if (!item->revoked) return false;
     kept_author(author, engine, item);
-    const struct held_versions held = held_versions(engine, item->id);
-    const struct held_version *current = held_current(held, author);
+    const struct stored_versions held = stored_versions(engine, item->id);
+    const struct stored_version *current = stored_current(held, author);
     if (held.err != OK || !current || current->version.modified_ms <= item->modified_ms) return false;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = held.list; each < held.list + held.count; each++) {
         if (each->version.passed_on || memcmp(each->author, author, AGENCY_ID_BYTES) != 0) continue;
         if (!item_at(engine, each->cursor, &stored) || !sender_replaces(sender, &stored)) return false;
         if (stored.modified_ms >= item->modified_ms && !correction_is(stored.text)) return false;

@@ -5,7 +5,7 @@
 #include "node/engine/objects/ends.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/lifetime.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/restated.h"
@@ -72,7 +72,7 @@ static void form_put(struct engine *engine, const struct item *item, bool row, c
 
 void overruled_note(struct engine *engine, const struct item *before, const struct item *item, bool row) {
     const bool corrects = correction_is(item->text) && !correction_is(before->text);
-    const bool restricts = (row || item->modified_ms == before->modified_ms) && successors_restricts(before, item);
+    const bool restricts = (row || item->modified_ms == before->modified_ms) && later_restricts(before, item);
     if (corrects || (restricts && !row)) form_put(engine, before, false, item);
     if (corrects || (restricts && row)) form_put(engine, before, true, item);
 }

@@ -2,7 +2,7 @@
 
 #include "gossip/statements/inquiry.h"
 #include "node/control/requests_publish.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/kept.h"
@@ -12,7 +12,7 @@
 #include "node/engine/recall/left.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
-#include "node/engine/recall/parts.h"
+#include "node/engine/recall/belongings.h"
 #include "node/engine/recall/relatives.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/request_answers.h"
@@ -45,10 +45,10 @@ struct recalling {
     struct ask_recall *ask; /* a copy: the ids of the parts are added to it */
     uint32_t asked_count;   /* of the ids that the client gave */
     struct buf ids;
-    struct parts parts, staying; /* of the versions that end, and of those that do not */
-    bool part;                   /* the object at hand is one: the cursors of the request do not choose among its versions */
-    struct store_batch *batch;   /* null in a dry run */
-    struct buf targets;          /* struct target */
+    struct belongings belongings, staying; /* of the versions that end, and of those that do not */
+    bool part;                 /* the object at hand is one: the cursors of the request do not choose among its versions */
+    struct store_batch *batch; /* null in a dry run */
+    struct buf targets;        /* struct target */
     struct buf blocks;
     struct secrecy source; /* of all that is recalled: the reason may mention any of it */
     struct name {
@@ -79,7 +79,7 @@ static struct target target_of(struct recalling *recalling, const struct item *i
     struct target target = {.id_bytes = item->id.size, .modified_ms = item->modified_ms, .alone = alone, .cursor = cursor};
     memcpy(target.id, item->id.data, item->id.size);
     kept_author(target.author, recalling->engine, item);
-    parts_add(&recalling->parts, recalling->engine, target.author, item);
+    belongings_add(&recalling->belongings, recalling->engine, target.author, item);
     if (recalling->batch) target.said = ends_said(recalling->engine, recalling->batch, item);
     secrecy_join(&recalling->source, secrecy_of_item(recalling->engine, item, recalling->engine->agency_id, NULL));
     return target;
@@ -183,9 +183,9 @@ struct versions_found {
 };
 
 /* The least `modified` of the author's versions that the request leaves alone; END_ALL: it leaves none. */
-static uint64_t staying_ms(const struct recalling *recalling, struct held_versions held, const uint8_t *author) {
+static uint64_t staying_ms(const struct recalling *recalling, struct stored_versions stored, const uint8_t *author) {
     struct engine *engine = recalling->engine;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         struct page_head head;
         struct item item;
         struct bytes encoded;
@@ -200,13 +200,13 @@ static uint64_t staying_ms(const struct recalling *recalling, struct held_versio
 
 /* Goes through the versions of this agency or of one kept list, from the oldest. One that the client may not see counts as not
    stored. */
-static struct versions_found author_add(struct recalling *recalling, struct held_versions held, const uint8_t *author,
+static struct versions_found author_add(struct recalling *recalling, struct stored_versions stored, const uint8_t *author,
                                         struct versions_found found) {
     struct engine *engine = recalling->engine;
     struct target upto = {0};
-    const uint64_t stays_ms = staying_ms(recalling, held, author);
+    const uint64_t stays_ms = staying_ms(recalling, stored, author);
     const bool keeps_older = bytes_equal_text(recalling->ask->reason, RECALL_REASON_ALONE);
-    for (const struct held_version *each = held.list; each < held.list + held.count && found.err == OK; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count && found.err == OK; each++) {
         struct page_head head;
         struct item item;
         struct bytes encoded;
@@ -219,7 +219,7 @@ static struct versions_found author_add(struct recalling *recalling, struct held
         const bool seen = principal_sees(&recalling->client->principal, &item);
         found.hidden = found.hidden || (ours && !seen);
         if (!seen || !chosen(recalling, each->cursor)) {
-            if (ours && each->shown) parts_add(&recalling->staying, engine, engine->agency_id, &item);
+            if (ours && each->shown) belongings_add(&recalling->staying, engine, engine->agency_id, &item);
             continue;
         }
         if (!here && !(ours && answers_for(engine, each->node_id))) {
@@ -241,21 +241,21 @@ static struct versions_found author_add(struct recalling *recalling, struct held
 }
 
 /* Is this the first version of a kept list among them? */
-static bool begins_list(struct held_versions held, const struct held_version *version) {
+static bool begins_list(struct stored_versions stored, const struct stored_version *version) {
     if (!list_is_author(version->author)) return false;
-    for (const struct held_version *earlier = version; earlier-- > held.list;)
+    for (const struct stored_version *earlier = version; earlier-- > stored.list;)
         if (memcmp(earlier->author, version->author, AGENCY_ID_BYTES) == 0) return false;
     return true;
 }
 
 /* `published`: also the versions that went to others, and not only those of kept lists. `whole`: only if all can go. */
 static struct versions_found versions_add(struct recalling *recalling, struct bytes id, bool published, bool whole) {
-    const struct held_versions held = held_versions(recalling->engine, id);
-    struct versions_found found = {.err = held.err};
-    for (size_t i = 0; i <= held.count; i++) {
-        const uint8_t *author = i == 0 ? recalling->engine->agency_id : held.list[i - 1].author;
-        if (!(i == 0 ? published : begins_list(held, &held.list[i - 1])) || !reaches(recalling, author)) continue;
-        if (!whole || staying_ms(recalling, held, author) == END_ALL) found = author_add(recalling, held, author, found);
+    const struct stored_versions stored = stored_versions(recalling->engine, id);
+    struct versions_found found = {.err = stored.err};
+    for (size_t i = 0; i <= stored.count; i++) {
+        const uint8_t *author = i == 0 ? recalling->engine->agency_id : stored.list[i - 1].author;
+        if (!(i == 0 ? published : begins_list(stored, &stored.list[i - 1])) || !reaches(recalling, author)) continue;
+        if (!whole || staying_ms(recalling, stored, author) == END_ALL) found = author_add(recalling, stored, author, found);
     }
     return found;
 }
@@ -384,19 +384,20 @@ static enum err targets_find(struct recalling *recalling) {
 /* Adds the parts that the request does not name yet, and that no staying version needs. False: there are none. */
 static bool parts_name(struct recalling *recalling) {
     struct schema_list *ids = &recalling->ask->ids;
-    struct pack_reader parts = pack_reader_of(bytes_of_buf(&recalling->parts.ids));
+    struct pack_reader belongings = pack_reader_of(bytes_of_buf(&recalling->belongings.ids));
     uint32_t added = 0;
-    if (recalling->parts.count == 0) return false;
+    if (recalling->belongings.count == 0) return false;
     if (recalling->ids.size == 0) buf_put(&recalling->ids, ids->values);
-    for (uint32_t i = 0; i < recalling->parts.count; i++) {
-        const struct bytes id = pack_read_str(&parts);
-        if (name_find(recalling, id) || parts_have(&recalling->staying, (struct object_name){recalling->engine->agency_id, id}))
+    for (uint32_t i = 0; i < recalling->belongings.count; i++) {
+        const struct bytes id = pack_read_str(&belongings);
+        if (name_find(recalling, id) ||
+            belongings_have(&recalling->staying, (struct object_name){recalling->engine->agency_id, id}))
             continue;
         pack_write_str(&recalling->ids, id);
         added++;
     }
     *ids = (struct schema_list){ids->count + added, bytes_of_buf(&recalling->ids)};
-    return added > 0 || recalling->parts.ids.failed;
+    return added > 0 || recalling->belongings.ids.failed;
 }
 
 static void targets_end(struct recalling *recalling) {
@@ -471,13 +472,13 @@ enum err recall_ask(struct engine *engine, struct client *client, const struct f
     if (!ask->dry_run && !(recalling.batch = store_batch_new(engine->store))) return ERR_MEMORY;
     enum err err = targets_find(&recalling);
     while (err == OK && parts_name(&recalling))
-        err = recalling.ids.failed || recalling.parts.ids.failed ? ERR_MEMORY : targets_find(&recalling);
+        err = recalling.ids.failed || recalling.belongings.ids.failed ? ERR_MEMORY : targets_find(&recalling);
     if (err == OK && recalling.batch) targets_end(&recalling);
     recall_blocks_count(recall_asked_of(client), &recalling.blocks);
     buf_free(&recalling.targets);
     buf_free(&recalling.ids);
-    parts_free(&recalling.parts);
-    parts_free(&recalling.staying);
+    belongings_free(&recalling.belongings);
+    belongings_free(&recalling.staying);
     free(recalling.names);
     if (recalling.batch) {
         store_commit(engine->store, recalling.batch, 0);

@@ -12,7 +12,7 @@
 #include "node/formats/values/stixid.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/publisher.h"
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/publish/sender.h"
 
@@ -46,14 +46,14 @@ struct look {
 /* --- stored objects --- */
 
 static bool held_known(const struct engine *engine) {
-    return heldlabels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
+    return value_labels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
 }
 
 /* Returns the labels (as bits of enum tlp) that are stricter than the item's label, occur on stored objects, and may be read by the
    publishing user. */
 static unsigned labels_above(const struct engine *engine, const struct publication *publication, const struct item *item) {
     unsigned above = publication->user.labels & ~((2u << item->tlp) - 1);
-    return held_known(engine) ? above & heldlabels_of(engine)->labels : above;
+    return held_known(engine) ? above & value_labels_of(engine)->labels : above;
 }
 
 /* Is the stored object's stricter label a reason to refuse the item? Not if a later version replaced it, if it belongs to a public
@@ -89,7 +89,7 @@ static bool value_held(const struct look *look, struct observable value, struct 
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     const struct observable same = search_key_for_identity(value, room);
     if (!strictest_distinctive(value)) return false;
-    if (held_known(look->engine) && (heldlabels_lookup(heldlabels_of(look->engine), value) & look->above) == 0) return false;
+    if (held_known(look->engine) && (value_labels_lookup(value_labels_of(look->engine), value) & look->above) == 0) return false;
     return value_found(look, value, out) || (!bytes_equal(same.value, value.value) && value_found(look, same, out));
 }
 

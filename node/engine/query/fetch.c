@@ -13,7 +13,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/siblings/history.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -170,7 +170,7 @@ struct tombstone_walk {
 
 /* Does the consumer get another version in place of the withdrawn one? One that it may not see leaves it with nothing. */
 static bool is_replaced(struct engine *engine, const struct fetch_state *take, const struct tombstone_row *row) {
-    const struct held_version *current = held_current(held_versions(engine, bytes_of_text(row->id)), row->author);
+    const struct stored_version *current = stored_current(stored_versions(engine, bytes_of_text(row->id)), row->author);
     struct object_view view;
     struct sight sight;
     if (!current || object_view_at(engine, &view, current->cursor) != OK) return false;

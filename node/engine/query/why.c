@@ -135,11 +135,11 @@ static bool is_hindered(struct engine *engine, const uint8_t *agency_id) {
            memory_lagging(engine, MEMORY_UNLINKED, NULL) > 0;
 }
 
-static void copies_add(struct engine *engine, const uint8_t *agency_id, struct held_versions held,
-                       const struct held_version *version, struct found_sent *found) {
+static void copies_add(struct engine *engine, const uint8_t *agency_id, struct stored_versions stored,
+                       const struct stored_version *version, struct found_sent *found) {
     struct buf places = {0};
     struct item_place place;
-    if (holders_copies(engine, held, version, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
+    if (holders_copies(engine, stored, version, &places) != OK) found->best = MAX(found->best, SENT_UNKNOWN);
     for (size_t at = 0; at + sizeof place <= places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
         struct page_head head = {.seq = place.seq};
@@ -153,12 +153,12 @@ static void copies_add(struct engine *engine, const uint8_t *agency_id, struct h
 /* Adds what the agency's other nodes have copied or queued, which is not stored here. */
 static void siblings_add(struct engine *engine, const uint8_t *agency_id, struct bytes id, uint64_t modified_ms, bool any_date,
                          struct found_sent *found) {
-    const struct held_versions held = held_versions(engine, id);
+    const struct stored_versions stored = stored_versions(engine, id);
     struct holders holders = {0};
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         if (!holders_own(engine, each) || (!any_date && each->version.modified_ms != modified_ms)) continue;
-        copies_add(engine, agency_id, held, each, found);
-        holders_of(engine, held, each->version.modified_ms, NULL, &holders);
+        copies_add(engine, agency_id, stored, each, found);
+        holders_of(engine, stored, each->version.modified_ms, NULL, &holders);
         if (memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) != 0 && !address_retired(engine, each->node_id))
             found->waits |= holders_agency(&holders, agency_id) && is_hindered(engine, agency_id);
     }

@@ -67,15 +67,15 @@ void awaited_add(struct engine *engine, struct store_batch *batch, const struct 
     item_add(engine, batch, place, object, cause, reason, engine_wall_ms(engine));
 }
 
-enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct held_versions held,
-                        const struct held_version *version, struct awaited_end end) {
+enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct stored_versions stored,
+                        const struct stored_version *version, struct awaited_end end) {
     struct buf places = {0};
     struct item_place place;
     struct page_head head;
     struct item item;
     struct bytes encoded;
     if (!holders_own(engine, version)) return OK;
-    enum err err = holders_copies(engine, held, version, &places);
+    enum err err = holders_copies(engine, stored, version, &places);
     if (err == OK && places.size > 0) err = store_item(engine->store, version->cursor, &head, &item, &encoded);
     for (size_t at = 0; err == OK && at < places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);

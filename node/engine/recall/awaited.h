@@ -6,7 +6,7 @@
 #define NODE_AWAITED_H
 
 #include "node/control/secrecy.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
@@ -45,8 +45,8 @@ struct awaited_end {
     bool left; /* it has left its list. A node tells its readers so without a recall (left.h), and is awaited while unlinked */
 };
 /* Call for each stored version that ends. Other nodes' copies of it are not stored here, and are awaited like their other items. */
-enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct held_versions held,
-                        const struct held_version *version, struct awaited_end end) MUST_USE;
+enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct stored_versions stored,
+                        const struct stored_version *version, struct awaited_end end) MUST_USE;
 void awaited_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall);
 /* Has that node, which may be this one, yet to recall an item that has ended here? */
 bool awaited_from(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);

@@ -3,7 +3,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/orders.h"
@@ -55,8 +55,8 @@ void ending_again(struct engine *engine, struct store_batch *batch, struct objec
 
 struct end ending_upto(struct engine *engine, struct object_name name, enum end_kind kind, uint64_t modified_ms) {
     struct end end = ends_now(engine, name, kind, modified_ms);
-    const struct held_versions held = held_versions(engine, name.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count && end.at_ms != END_ALL; each++)
+    const struct stored_versions stored = stored_versions(engine, name.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count && end.at_ms != END_ALL; each++)
         if (each->shown && !each->version.passed_on && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
             each->version.modified_ms <= modified_ms && each->version.written_ms >= end.at_ms)
             end.at_ms = each->version.written_ms + 1;
@@ -93,8 +93,8 @@ void ending_add(struct engine *engine, struct store_batch *batch, struct bytes i
 /* --- an older version never becomes current again --- */
 
 /* Appends the cursors of the object's other shown versions. */
-static void others_list(struct buf *out, struct held_versions held, const struct held_version *current) {
-    for (const struct held_version *other = held.list; other < held.list + held.count; other++)
+static void others_list(struct buf *out, struct stored_versions stored, const struct stored_version *current) {
+    for (const struct stored_version *other = stored.list; other < stored.list + stored.count; other++)
         if (other != current && other->shown && memcmp(other->author, current->author, AGENCY_ID_BYTES) == 0)
             buf_put_u64(out, other->cursor);
 }
@@ -111,15 +111,15 @@ static void expiry_follows(struct engine *engine, struct store_batch *batch, str
    they cannot be read, the end covers all earlier ones, except those with this date and label. */
 static struct end end_before(struct engine *engine, struct object_name name, const struct version *last) {
     struct end end = ends_now(engine, name, END_IMPLIED, last->modified_ms - 1);
-    const struct held_versions held = held_versions(engine, name.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, name.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         const struct version *version = &each->version;
         if (!each->shown || memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
         if (version->modified_ms != last->modified_ms || version->tlp == last->tlp) continue;
         if (end.modified_ms != last->modified_ms || version->written_ms > end.written_ms) end.written_ms = version->written_ms;
         end.modified_ms = last->modified_ms;
     }
-    if (held.err != OK && last->written_ms > 0) {
+    if (stored.err != OK && last->written_ms > 0) {
         end.modified_ms = last->modified_ms;
         end.written_ms = last->written_ms - 1;
         end.spared = last->tlp;
@@ -129,7 +129,7 @@ static struct end end_before(struct engine *engine, struct object_name name, con
 
 /* A reader only hides the older versions: it cannot know yet what else their author recalls. */
 static void removal_follows(struct engine *engine, struct store_batch *batch, struct object_name name,
-                            const struct held_version *last, enum tombstone_cause cause) {
+                            const struct stored_version *last, enum tombstone_cause cause) {
     struct end end = end_before(engine, name, &last->version);
     const uint64_t now_ms = end.at_ms;
     if (cause == TOMBSTONE_RECALL)
@@ -140,8 +140,8 @@ static void removal_follows(struct engine *engine, struct store_batch *batch, st
         end.at_ms = now_ms;
     }
     /* A consumer may have one of them, and never have seen the last. */
-    const struct held_versions held = held_versions(engine, name.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++)
+    const struct stored_versions stored = stored_versions(engine, name.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
         if (each->shown && memcmp(each->author, name.author, AGENCY_ID_BYTES) == 0 &&
             standing_ended((struct ends){&end, 1, OK}, &each->version))
             tombstones_hidden(engine, batch, each->cursor, cause);
@@ -223,29 +223,29 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
     if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
-    const struct held_versions held = held_rivals(engine, item->id);
-    const struct held_version *found = held_at(held, item->modified_ms, object->cursor);
+    const struct stored_versions stored = stored_rivals(engine, item->id);
+    const struct stored_version *found = stored_at(stored, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;
-    if (found && found->current) others_list(&ending->uncovered, held, found);
+    if (found && found->current) others_list(&ending->uncovered, stored, found);
     const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
-    const bool awaits = (held.count == 0 || (found && found->current)) && !passed_on && older_may_come(engine, object);
-    if (held.err == OK && ending->uncovered.size == before && !awaits) return;
-    ending->fence_due |= held.err != OK; /* consumers cannot be told which versions end */
-    struct held_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};
+    const bool awaits = (stored.count == 0 || (found && found->current)) && !passed_on && older_may_come(engine, object);
+    if (stored.err == OK && ending->uncovered.size == before && !awaits) return;
+    ending->fence_due |= stored.err != OK; /* consumers cannot be told which versions end */
+    struct stored_version last = {.version = object_version(engine, object->head, object->cursor, item, passed_on ? &facts : NULL)};
     memcpy(last.author, passed_on ? facts.object.entry.agency_id : object->head->agency_id, AGENCY_ID_BYTES);
     memcpy(last.node_id, object->head->node_id, NODE_ID_BYTES);
     const struct object_name name = {last.author, item->id};
     /* A share that could not be judged may be forged. And each list is meant for its own recipients, so its version of a value
        does not replace those of other lists. */
-    const bool alone = (passed_on && held.err != OK) || item->modified_ms == 0 || generate_made(last.author, item);
+    const bool alone = (passed_on && stored.err != OK) || item->modified_ms == 0 || generate_made(last.author, item);
     if (expires)
         expiry_follows(engine, batch, name, &last.version);
     else if (!alone)
         removal_follows(engine, batch, name, &last, cause);
 }
 
-void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct held_version *last) {
-    const struct held_version *current = held_current(held_rivals(engine, id), last->author);
+void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct stored_version *last) {
+    const struct stored_version *current = stored_current(stored_rivals(engine, id), last->author);
     if (!current || current->version.modified_ms > last->version.modified_ms) return;
     if (current->version.written_ms <= last->version.written_ms)
         removal_follows(engine, batch, (struct object_name){last->author, id}, last, TOMBSTONE_RECALL);
@@ -309,9 +309,9 @@ enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct 
     bool awaited = false;
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++) awaited |= end->kind == END_UNSEEN;
     if (!awaited) return OK;
-    const struct held_versions held = held_versions(engine, name.id);
-    for (size_t i = held.count; i-- > 0;) {
-        const struct held_version *each = &held.list[i];
+    const struct stored_versions stored = stored_versions(engine, name.id);
+    for (size_t i = stored.count; i-- > 0;) {
+        const struct stored_version *each = &stored.list[i];
         struct page_head head;
         struct item item;
         struct bytes encoded;
@@ -326,7 +326,7 @@ enum err ending_unseen(struct engine *engine, struct store_batch *batch, struct 
         ending_put(engine, batch, name, &end, reason_of("its author has withdrawn it"));
         break;
     }
-    return held.err;
+    return stored.err;
 }
 
 void ending_search(struct engine *engine, struct store_batch *batch) {

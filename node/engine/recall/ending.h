@@ -12,7 +12,7 @@
 #include "node/engine/recall/recalls.h"
 
 struct arrived;
-struct held_version;
+struct stored_version;
 
 /* What readers are told with the recall. */
 struct ending_reason {
@@ -77,7 +77,7 @@ bool ending_older_elsewhere(struct engine *engine, const uint8_t agency_id[stati
    end. */
 void ending_follows(struct engine *engine, struct store_batch *batch, const struct arrived *object, enum tombstone_cause cause);
 /* The same for a version that was passed on, when its author recalls it. */
-void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct held_version *last);
+void ending_follows_share(struct engine *engine, struct store_batch *batch, struct bytes id, const struct stored_version *last);
 /* Call for each notice of a recall. It may say that the older versions are to stay. */
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice);

@@ -5,7 +5,7 @@
 #include "gossip/records/features.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/memory/siblings.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/publisher.h"
@@ -63,18 +63,18 @@ enum fate { FATE_STAYS, FATE_HIDDEN, FATE_GOES };
 /* Must this version leave the store? What a revoked node wrote after its cut is no fact, and only an erasure touches it. What has
    left one of this agency's lists is only hidden (left.h), unless its node is lost and cannot tell the readers. Sets all->err if
    that is not known. */
-static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct held_version *held,
-                         struct held_versions *all) {
-    if (job->cursor != 0) return held->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
-    if (memcmp(held->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
-    const bool by_author = is_here(engine, held->version.node_id);
+static enum fate fate_of(struct engine *engine, const struct ending_job *job, const struct stored_version *stored,
+                         struct stored_versions *all) {
+    if (job->cursor != 0) return stored->cursor == job->cursor ? FATE_GOES : FATE_STAYS;
+    if (memcmp(stored->author, job->author, AGENCY_ID_BYTES) != 0) return FATE_STAYS;
+    const bool by_author = is_here(engine, stored->version.node_id);
     const struct ends ends = ends_of(engine, (struct object_name){job->author, job->id});
-    const struct end *end = standing_removal(ends, &held->version, by_author);
+    const struct end *end = standing_removal(ends, &stored->version, by_author);
     if (ends.err != OK) all->err = ends.err;
-    if (!end) return ending_orphaned(engine, held->node_id, held->seq, ends, &held->version) ? FATE_GOES : FATE_STAYS;
-    if (end->kind != END_ERASED && revocation_hides(engine, held->node_id, held->seq)) return FATE_STAYS;
-    const bool listed = end->kind == END_LEFT && author_is_ours(engine, held->author) && !held->version.passed_on;
-    return listed && !lost_recall_of(engine, held->node_id) ? FATE_HIDDEN : FATE_GOES;
+    if (!end) return ending_orphaned(engine, stored->node_id, stored->seq, ends, &stored->version) ? FATE_GOES : FATE_STAYS;
+    if (end->kind != END_ERASED && revocation_hides(engine, stored->node_id, stored->seq)) return FATE_STAYS;
+    const bool listed = end->kind == END_LEFT && author_is_ours(engine, stored->author) && !stored->version.passed_on;
+    return listed && !lost_recall_of(engine, stored->node_id) ? FATE_HIDDEN : FATE_GOES;
 }
 
 /* One step of a pass: jobs that follow each other and have one reason, so that a block is rewritten once for all of them. */
@@ -173,22 +173,22 @@ static bool others_find(void *context, const char *key, struct bytes value) {
     if (!step_takes(step, job_number(key), &job)) return false;
     const bool repeat = is_repeat(step, &job);
     const enum err unseen = repeat ? OK : ending_unseen(step->engine, step->batch, (struct object_name){job.author, job.id});
-    struct held_versions held = repeat ? (struct held_versions){0} : held_versions(step->engine, job.id);
-    if (unseen != OK) held.err = unseen;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        const enum fate fate = fate_of(step->engine, &job, each, &held);
+    struct stored_versions stored = repeat ? (struct stored_versions){0} : stored_versions(step->engine, job.id);
+    if (unseen != OK) stored.err = unseen;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
+        const enum fate fate = fate_of(step->engine, &job, each, &stored);
         const bool recalled = fate == FATE_GOES && is_here(step->engine, each->node_id);
         own = own || recalled;
         const struct awaited_end end = {job.cause, job.reason, fate == FATE_HIDDEN};
-        if (fate != FATE_STAYS && job.cursor == 0 && awaited_copies(step->engine, step->batch, held, each, end) != OK)
-            held.err = ERR_CORRUPT;
-        if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) held.err = ERR_CORRUPT;
+        if (fate != FATE_STAYS && job.cursor == 0 && awaited_copies(step->engine, step->batch, stored, each, end) != OK)
+            stored.err = ERR_CORRUPT;
+        if (fate != FATE_STAYS && !recalled && leaving_add(step, &job, each->cursor, fate) != OK) stored.err = ERR_CORRUPT;
     }
-    if (held.err != OK) {
+    if (stored.err != OK) {
         job_failed(step->engine, job_number(key));
         ending_of(step->engine)->untold = MAX(ending_of(step->engine)->untold, job_number(key));
     }
-    if (held.err == OK && !own) job_delete(step->batch, job_number(key), job.cause);
+    if (stored.err == OK && !own) job_delete(step->batch, job_number(key), job.cause);
     return true;
 }
 
@@ -244,13 +244,13 @@ static bool own_find(void *context, const char *key, struct bytes value) {
     struct ending_job job;
     if (!ending_job_read(&job, value)) return true;
     if (!step_takes(step, job_number(key), &job)) return false;
-    struct held_versions held = held_versions(engine, job.id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
-        if (fate_of(engine, &job, each, &held) != FATE_GOES) continue;
+    struct stored_versions stored = stored_versions(engine, job.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
+        if (fate_of(engine, &job, each, &stored) != FATE_GOES) continue;
         const enum err err = recall_task_add(engine, &ending_of(engine)->task, each->cursor);
-        if (err != OK && err != ERR_DENIED) held.err = err;
+        if (err != OK && err != ERR_DENIED) stored.err = err;
     }
-    if (held.err != OK) job_failed(engine, job_number(key));
+    if (stored.err != OK) job_failed(engine, job_number(key));
     /* An earlier job may have failed in either pass. If not, the next attempt deletes it. */
     if (job_number(key) > ending_of(engine)->failed) buf_put_u64(&ending_of(engine)->finished, job_number(key));
     return true;

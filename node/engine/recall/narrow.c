@@ -62,7 +62,7 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
 /* --- two versions --- */
 
 /* Would a group's new or hidden members get this form of the older version, but not the later one? */
-static bool group_left_out(const struct engine *engine, const struct held_version *form, const struct holders *older,
+static bool group_left_out(const struct engine *engine, const struct stored_version *form, const struct holders *older,
                            const struct holders *later) {
     const struct group_known *known = form->grouped ? groups_find(engine, form->group_id) : NULL;
     if (!known || (known->group && known->group->roster.history != ROSTER_HISTORY_ALL)) return false;
@@ -74,14 +74,14 @@ static bool came_afterwards(const struct holders *older, const struct holders *l
     return older->addressed && older->shown->cursor > later->shown->cursor;
 }
 
-static bool leaves_out(const struct engine *engine, struct held_versions held, const struct holders *older,
+static bool leaves_out(const struct engine *engine, struct stored_versions stored, const struct holders *older,
                        const struct holders *later) {
     for (size_t at = 0; at < older->agencies.size; at += 8)
         if (!holders_agency(later, older->agencies.data + at)) return true;
     for (size_t at = 0; came_afterwards(older, later) && at < older->nodes.size; at += NODE_ID_BYTES)
         if (!holders_node(later, older->nodes.data + at)) return true;
-    for (size_t i = (size_t)(older->shown - held.list) + 1; i-- > 0;) {
-        const struct held_version *form = &held.list[i];
+    for (size_t i = (size_t)(older->shown - stored.list) + 1; i-- > 0;) {
+        const struct stored_version *form = &stored.list[i];
         if (form->version.modified_ms != older->shown->version.modified_ms) break;
         if (form->shown && holders_own(engine, form) && group_left_out(engine, form, older, later)) return true;
     }
@@ -117,7 +117,7 @@ static bool covers_older(const struct holders *version) {
 
 struct judging {
     struct engine *engine;
-    struct held_versions held;
+    struct stored_versions held;
     const uint8_t *refused; /* the agency for which the later version was refused; null: any that it leaves out */
     struct holders older, later;
     bool ends, awaited;
@@ -127,7 +127,7 @@ struct judging {
 /* Compares the version whose first copy has this index with older ones, until one ends or covers the rest. */
 static void later_judge(struct judging *judging, size_t index) {
     struct engine *engine = judging->engine;
-    const struct held_version *list = judging->held.list;
+    const struct stored_version *list = judging->held.list;
     const struct holders *older = &judging->older, *later = &judging->later;
     holders_of(engine, judging->held, list[index].version.modified_ms, NULL, &judging->later);
     judging->awaited |= later->awaited;
@@ -167,7 +167,7 @@ static void versions_judge(struct judging *judging, uint64_t from_ms, uint64_t u
 }
 
 uint64_t narrow_oldest_kept(struct engine *engine, struct bytes id) {
-    struct judging judging = {.engine = engine, .held = held_rivals(engine, id)};
+    struct judging judging = {.engine = engine, .held = stored_rivals(engine, id)};
     versions_judge(&judging, 0, UINT64_MAX);
     holders_free(&judging.older);
     holders_free(&judging.later);
@@ -176,7 +176,7 @@ uint64_t narrow_oldest_kept(struct engine *engine, struct bytes id) {
 
 bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct item *item) {
     const struct read_mark reads = store_read_mark(engine->store);
-    struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id)};
+    struct judging judging = {.engine = engine, .held = stored_rivals(engine, item->id)};
     versions_judge(&judging, item->modified_ms, item->modified_ms);
     if (store_read_since(engine->store, reads) != OK) judging.ends = false; /* the review comes back to it */
     judging_end(&judging, batch, item->id);
@@ -184,7 +184,7 @@ bool narrow_judge(struct engine *engine, struct store_batch *batch, const struct
 }
 
 void narrow_refused(struct engine *engine, const struct item *item, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    struct judging judging = {.engine = engine, .held = held_rivals(engine, item->id), .refused = agency_id};
+    struct judging judging = {.engine = engine, .held = stored_rivals(engine, item->id), .refused = agency_id};
     size_t index = 0;
     while (index < judging.held.count && judging.held.list[index].version.modified_ms < item->modified_ms) index++;
     if (index < judging.held.count) later_judge(&judging, index);

@@ -106,9 +106,9 @@ struct around {
 };
 
 static struct around around_of(struct engine *engine, struct bytes object_id, uint64_t modified_ms) {
-    const struct held_versions held = held_versions(engine, object_id);
+    const struct stored_versions stored = stored_versions(engine, object_id);
     struct around around = {.next_ms = END_ALL};
-    for (const struct held_version *each = held.list; each < held.list + held.count && around.next_ms == END_ALL; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count && around.next_ms == END_ALL; each++) {
         if (each->version.passed_on || memcmp(each->author, engine->agency_id, AGENCY_ID_BYTES) != 0) continue;
         if (each->version.modified_ms > modified_ms)
             around.next_ms = each->version.modified_ms;
@@ -123,10 +123,10 @@ static struct around around_of(struct engine *engine, struct bytes object_id, ui
 static bool endangers_later(struct engine *engine, struct bytes object_id, uint64_t modified_ms) {
     uint8_t older[AGENCY_NODES_MAX][NODE_ID_BYTES];
     const size_t count = memory_lagging(engine, MEMORY_OLDER, older);
-    const struct held_versions held = held_versions(engine, object_id);
+    const struct stored_versions stored = stored_versions(engine, object_id);
     for (size_t i = 0; i < count; i++) {
         bool later = false, its_own = false;
-        for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+        for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
             if (!each->shown || !holders_own(engine, each) || each->version.modified_ms <= modified_ms) continue;
             later = true;
             its_own |= memcmp(each->node_id, older[i], NODE_ID_BYTES) == 0;

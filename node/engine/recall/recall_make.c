@@ -14,7 +14,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/secrecy_of.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/store/read_failures.h"
 
@@ -229,7 +229,7 @@ static void audience_again(struct making *making, struct audience *audience) {
 }
 
 /* Decides whether one item of a page remains. Items that are already removed, an earlier notice, expired items, those
-   that have left their list and those that a stricter copy has replaced (successors_overrule) do not remain. */
+   that have left their list and those that a stricter copy has replaced (later_overrules) do not remain. */
 static void item_sort(struct making *making, const struct page_head *head, uint32_t held, uint32_t index, struct bytes encoded) {
     const uint64_t now_ms = making->now_ms, cursor = making->place.cursor + held;
     struct item item;
@@ -241,9 +241,9 @@ static void item_sort(struct making *making, const struct page_head *head, uint3
     }
     if (recall_marked(&making->recall, index) || lifetime_over(&item, now_ms)) return;
     if (left_ended(making->engine, head, cursor, &item)) return;
-    if (!statement_is(item.type) && successors_overrule(making->engine, &item, making->place.holder, cursor)) return;
+    if (!statement_is(item.type) && later_overrules(making->engine, &item, making->place.holder, cursor)) return;
     making->stay[index] = true;
-    making->outdated = making->outdated || successors_outdate_share(making->engine, &item);
+    making->outdated = making->outdated || later_outdates_share(making->engine, &item);
     ledger_basis_add(&making->cause, &item, NULL);
     asked_note(making, &item);
     struct recall_stay stay = {.index = index, .encoded = encoded, .seq = head->rank.seq, .written_ms = head->rank.written_ms};

@@ -8,7 +8,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/recall/orders.h"
-#include "node/engine/recall/parts.h"
+#include "node/engine/recall/belongings.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
@@ -107,24 +107,24 @@ static void node_await(void *context, const uint8_t *node_id) { object_recall_aw
 
 /* Awaits the nodes whose ended versions are still stored here. *ended: the agency has ended some version of the object. */
 static enum err stored_await(struct engine *engine, struct bytes id, struct object_recall *recall, bool *ended) {
-    const struct held_versions held = held_versions(engine, id);
+    const struct stored_versions stored = stored_versions(engine, id);
     const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         *ended |= end->kind == END_RECALLED || end->kind == END_ERASED || end->kind == END_DROPPED;
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         /* An earlier release gets no order beside a later version, so it also leaves what it wrote after the end (orders.h). */
         const bool unordered = !each->current && sibling_lacks(engine, each->node_id, FEATURE_MEMORY);
         if (holders_own(engine, each) && standing_removal(ends, &each->version, unordered))
             object_recall_await(recall, each->node_id);
     }
-    return held.err != OK ? held.err : ends.err;
+    return stored.err != OK ? stored.err : ends.err;
 }
 
 /* A request's copy and attachments are in other blocks, which have readers and receipts of their own. */
 static enum err parts_get(struct engine *engine, struct bytes id, struct object_recall *recall) {
     struct buf parts = {0};
     bool ended = false;
-    enum err err = parts_remembered(engine, id, &parts);
+    enum err err = belongings_remembered(engine, id, &parts);
     struct pack_reader ids = pack_reader_of(bytes_of_buf(&parts));
     while (err == OK && ids.cursor.left > 0) {
         const struct bytes part = pack_read_str(&ids);
@@ -184,9 +184,9 @@ static enum err object_put(struct status *status, struct bytes id, struct object
 
 /* A sibling of an earlier release that has published an older version, and alone knows to whom. False: there is none. */
 static bool readers_untold(struct engine *engine, struct bytes id, char hex[static 9]) {
-    const struct held_versions held = held_versions(engine, id);
-    const struct held_version *current = held_current(held, engine->agency_id);
-    for (const struct held_version *each = held.list; current && each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, id);
+    const struct stored_version *current = stored_current(stored, engine->agency_id);
+    for (const struct stored_version *each = stored.list; current && each < stored.list + stored.count; each++) {
         if (!each->shown || !holders_own(engine, each) || each->version.modified_ms >= current->version.modified_ms) continue;
         if (memcmp(each->node_id, current->node_id, NODE_ID_BYTES) == 0 || !sibling_lacks(engine, each->node_id, FEATURE_MEMORY))
             continue;

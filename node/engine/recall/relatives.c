@@ -2,7 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/engine/memory/list_facts.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/text/uuid.h"
@@ -24,9 +24,9 @@ struct bytes relatives_turn(char out[static ITEM_ID_BYTES_MAX + 1], struct bytes
 
 /* The list in which the object is stored; zeros: none. `author` may be null. */
 static struct list_id list_of(struct engine *engine, struct bytes id, const uint8_t *author) {
-    const struct held_versions held = held_versions(engine, id);
+    const struct stored_versions stored = stored_versions(engine, id);
     struct list_id list = {0};
-    for (const struct held_version *each = held.list; each < held.list + held.count && !list_set(list); each++)
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count && !list_set(list); each++)
         if (!author || memcmp(each->author, author, AGENCY_ID_BYTES) == 0) list = list_of_block(engine, each->node_id, each->seq);
     return list;
 }

@@ -5,7 +5,7 @@
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/object.h"
 #include "node/formats/table/generate.h"
 #include "node/engine/runtime/list_rows.h"
@@ -73,10 +73,10 @@ static void failure_tell(struct engine *engine, enum err err) {
    agency in between may be off for days. `key` names the item of a recall that may not be stored yet. */
 static void shares_tell(struct engine *engine, struct store_batch *batch, struct object_name name, uint64_t modified_ms,
                         const char *key, uint64_t leaves) {
-    const struct held_versions held = held_versions(engine, name.id);
+    const struct stored_versions stored = stored_versions(engine, name.id);
     struct buf cursors = {0}; /* telling reads other versions */
     char its[RECALL_META_BYTES];
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         const struct version *version = &each->version;
         if (!version->passed_on || version->modified_ms != modified_ms || each->cursor == leaves) continue;
         if (memcmp(each->author, name.author, AGENCY_ID_BYTES) != 0) continue;
@@ -98,7 +98,7 @@ static void share_end(struct engine *engine, struct store_batch *batch, const ch
     const bool found = store_item(engine->store, cursor, &view.head, &view.item, &view.encoded) == OK;
     failure_tell(engine, store_read_since(engine->store, reads));
     if (!found || object_share_check(engine, &view, &original, &why) != OK) return;
-    struct held_version last = {.version = object_version(engine, &view.head, cursor, &original, &view.facts)};
+    struct stored_version last = {.version = object_version(engine, &view.head, cursor, &original, &view.facts)};
     memcpy(last.author, view.facts.object.entry.agency_id, AGENCY_ID_BYTES);
     const struct object_name name = {last.author, bytes_of(memcpy(id, original.id.data, original.id.size), original.id.size)};
     if (original.modified_ms != 0 && !generate_made(last.author, &original)) ending_follows_share(engine, batch, name.id, &last);
@@ -114,13 +114,13 @@ void secondhand_found(struct engine *engine, struct store_batch *batch, const st
 
 /* The cursor of another share with the item that `key` names; 0: there is none. */
 static uint64_t other_share(struct engine *engine, const char *key, struct bytes id, uint64_t cursor) {
-    const struct held_versions held = held_rivals(engine, id);
+    const struct stored_versions stored = stored_rivals(engine, id);
     char its[RECALL_META_BYTES];
-    for (size_t i = held.count; i-- > 0;) {
-        const struct version *version = &held.list[i].version;
-        if (!version->passed_on || held.list[i].cursor == cursor) continue;
+    for (size_t i = stored.count; i-- > 0;) {
+        const struct version *version = &stored.list[i].version;
+        if (!version->passed_on || stored.list[i].cursor == cursor) continue;
         if (key_follow(engine, its, version->node_id, version->seq, version->index) && strcmp(its, key) == 0)
-            return held.list[i].cursor;
+            return stored.list[i].cursor;
     }
     return 0;
 }
@@ -169,7 +169,7 @@ static enum err row_try(void *context, const char *key, struct bytes value) {
     struct item original;
     if (value.size != 8 || !recall_marked(following->recall, index_of(key))) return OK;
     if (store_item(following->engine->store, get_be64(value.data), &view.head, &view.item, &view.encoded) != OK) return OK;
-    return share_read(&view.facts, &original, view.item.text) == OK ? held_rivals(following->engine, original.id).err : OK;
+    return share_read(&view.facts, &original, view.item.text) == OK ? stored_rivals(following->engine, original.id).err : OK;
 }
 
 bool secondhand_readable(struct engine *engine, const uint8_t *node_id, const struct recall *recall) {

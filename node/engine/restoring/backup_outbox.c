@@ -6,7 +6,7 @@
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/inherited.h"
 #include "node/engine/recall/recalls.h"
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
@@ -115,7 +115,7 @@ static bool recalled_behind(struct engine *engine, const uint8_t *node_id, uint6
     return meta_load(engine->store, prefix, behind_look, &(struct behind){engine, node_id, end}) != OK;
 }
 
-static bool all_read(struct engine *engine, const struct held_version *version, struct bytes agencies) {
+static bool all_read(struct engine *engine, const struct stored_version *version, struct bytes agencies) {
     const struct sent_readers *readers = &address_of(engine, version->node_id, version->seq)->readers;
     for (size_t at = 0; at < agencies.size; at += AGENCY_ID_BYTES)
         if (memcmp(agencies.data + at, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
@@ -128,13 +128,13 @@ static bool is_stricter(struct engine *engine, const struct item *item, uint64_t
     struct page_head head;
     struct item stored;
     struct bytes encoded;
-    return store_item(engine->store, cursor, &head, &stored, &encoded) != OK || successors_restricts(&stored, item);
+    return store_item(engine->store, cursor, &head, &stored, &encoded) != OK || later_restricts(&stored, item);
 }
 
 /* Has the waiting item gone out since the backup? A second time, it would outrank whatever came after it. */
 static bool was_sent(struct engine *engine, const struct item *item, const struct outbox_record *record) {
-    const struct held_versions held = held_versions(engine, item->id);
-    for (const struct held_version *each = held.list; each < held.list + held.count; each++) {
+    const struct stored_versions stored = stored_versions(engine, item->id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
         uint64_t end;
         if (!holders_own(engine, each) || each->version.modified_ms != item->modified_ms || each->version.tlp != item->tlp)
             continue;

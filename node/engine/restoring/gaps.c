@@ -2,7 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
-#include "node/engine/restoring/successors.h"
+#include "node/engine/restoring/heirs.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/announced.h"
@@ -85,7 +85,7 @@ void gaps_begin(struct engine *engine, const struct heir *heir) {
     keep(engine, NULL);
 }
 
-void gaps_granted(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
+void gaps_given(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
     uint32_t features;
     /* Secrets come for other reasons too. A node that can answer the claim does so itself. */
     if (announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_RETIRED)) return;
@@ -154,7 +154,7 @@ static bool agency_ask(struct engine *engine, const struct agency *agency) {
         if (!answers(engine, node)) continue;
         if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked)
             continue;
-        asked |= successors_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
+        asked |= heirs_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;
     }
     return asked;
 }

@@ -1,4 +1,4 @@
-/* gaps: a restored node gets the secrets of the epochs since its backup from their authors (successors.h), but a retired author
+/* gaps: a restored node gets the secrets of the epochs since its backup from their authors (heirs.h), but a retired author
    can send none. The other nodes of that agency send copies of its objects instead, and say whether those are all. Until one has
    said so, the restored node has an open matter. It repeats its claim to every node until that one has answered.
    PROTOCOL.md 5.16
@@ -51,7 +51,7 @@ void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);
 void gaps_begin(struct engine *engine, const struct heir *heir);
 /* Call when a node has sent the secrets of its own epochs: the only answer that one of 0.3.0 or earlier gives. */
-void gaps_granted(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
+void gaps_given(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
 statement_handler gaps_take;
 /* The worst that is known of an agency's retired nodes. */
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

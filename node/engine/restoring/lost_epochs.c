@@ -2,7 +2,7 @@
 
 #include "crypto/secret.h"
 #include "gossip/codec/schema_table.h"
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
@@ -16,7 +16,7 @@
 #include <string.h>
 
 /* delay before a restored node asks partners for the epoch secrets that it lacks, since this agency's other nodes send the ones
-   they have without being asked (successors.h) */
+   they have without being asked (heirs.h) */
 #define SOON_MS   60000
 #define ANSWER_MS 20000
 #define GATHER_MS 5000 /* repeated requests for lost epoch secrets within this time get one reply */
@@ -32,7 +32,7 @@
 
 static bool asks_soundly(const void *record) { return ((const struct lost_ask *)record)->logs.size % LOST_LOG_BYTES == 0; }
 SCHEMA_WITH(lost_ask, 0, asks_soundly, IS(1), BIN(logs, LOST_LOG_BYTES, LOGS_MAX));
-SCHEMA(lost_given, IS(1), FIXED(node_id), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
+SCHEMA(lost_given, IS(1), FIXED(node_id), BIN(epochs, LATE_SECRET_BYTES, (uint64_t)LATE_SECRET_BYTES *LATE_SECRETS_MAX));
 
 /* --- the restored node --- */
 
@@ -91,7 +91,7 @@ static enum err node_ask(struct engine *engine, const struct announced_node *nod
 }
 
 static void lost_look(struct engine *engine, uint64_t now_ms) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     struct buf logs = {0}, text = {0};
     uint64_t last = 0;
     store_wait(engine->store);
@@ -122,19 +122,19 @@ static bool secrets_lacking(struct engine *engine) {
 static bool gap_known(struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct gossip_log_view log;
-    if (engine->replaying || grants_of(engine)->lost.due_ms == 0) return engine->replaying;
+    if (engine->replaying || late_epochs_of(engine)->lost.due_ms == 0) return engine->replaying;
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
         if (gossip_log_find(engine->gossip, node->id, &log) && log.missing > 0 && !log.linked) return true;
     return secrets_lacking(engine);
 }
 
 uint64_t lost_epochs_unseen_ms(struct engine *engine) {
-    const struct lost_epochs *lost = &grants_of(engine)->lost;
+    const struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     return gap_known(engine) ? UINT64_MAX : lost->due_ms != 0 ? lost->since_ms : 0;
 }
 
 bool lost_epochs_awaited(struct engine *engine) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (lost->until_ms == 0) {
         lost->until_ms = now_ms + ANSWER_MS;
@@ -149,18 +149,18 @@ void lost_epochs_begin(struct engine *engine) {
     if (!batch) return;
     meta_numbers_put(batch, META_LOST_EPOCHS, &now_ms, 1);
     store_commit(engine->store, batch, 0);
-    grants_of(engine)->lost.since_ms = now_ms;
-    grants_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
+    late_epochs_of(engine)->lost.since_ms = now_ms;
+    late_epochs_of(engine)->lost.due_ms = engine_monotonic_ms(engine) + SOON_MS;
 }
 
 void lost_epochs_arrived(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     const uint64_t soon_ms = engine_monotonic_ms(engine) + GATHER_MS;
     if (lost->due_ms > soon_ms && memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) lost->due_ms = soon_ms;
 }
 
 void lost_epochs_pinned(struct engine *engine) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     const uint64_t soon_ms = engine_monotonic_ms(engine) + SOON_MS;
     lost->again_ms = 0;
     if (lost->due_ms > soon_ms) lost->due_ms = soon_ms;
@@ -168,7 +168,7 @@ void lost_epochs_pinned(struct engine *engine) {
 
 /* Reports an open matter if epoch secrets are still missing a day after the restore; partners that are online reply sooner. */
 void lost_epochs_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct lost_epochs *lost = &grants_of(engine)->lost;
+    const struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     struct matter matter = {.source = secrecy_of_agency(), .since_ms = lost->since_ms};
     if (!lost->lacking || lost->since_ms == 0 || visitor->now_ms < lost->since_ms + AGAIN_MS) return;
     matter_id(&matter, MATTER_DELIVERY, "lost");
@@ -186,13 +186,13 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
     if (!lost_given_read(&given, seen->item->text) || !agency_node_find(gossip_agency(engine->gossip, 0), given.node_id)) return;
     memcpy(reader.node_id, seen->node_id, NODE_ID_BYTES);
     memcpy(reader.agency_id, seen->agency_id, AGENCY_ID_BYTES);
-    for (size_t at = 0; at + GRANT_BYTES <= given.epochs.size; at += GRANT_BYTES) {
+    for (size_t at = 0; at + LATE_SECRET_BYTES <= given.epochs.size; at += LATE_SECRET_BYTES) {
         uint64_t epoch = get_be64(given.epochs.data + at);
         const uint8_t *secret = given.epochs.data + at + 8;
         /* Several nodes may send the secret of the same epoch. Check each secret against the EPOCH entry, so that a wrong one
            cannot replace the right one. */
         if (epochs_fit(engine, given.node_id, epoch, secret, agency_id) != OK) continue;
-        if (is_wanted(engine, given.node_id, epoch)) grants_keep(engine, batch, given.node_id, epoch, secret);
+        if (is_wanted(engine, given.node_id, epoch)) late_epochs_keep(engine, batch, given.node_id, epoch, secret);
         sent_witness_note(engine, batch, given.node_id, epoch, &reader);
     }
 }
@@ -206,7 +206,7 @@ void lost_epochs_asked(struct engine *engine, struct store_batch *batch, const s
     hex_encode(hex, bytes_of(seen->node_id, NODE_ID_BYTES));
     snprintf(name, sizeof name, META_LOST_EPOCHS_ASK "%s", hex);
     store_batch_meta(batch, name, seen->item->text);
-    if (grants_of(engine)->lost.asked_ms == 0) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + GATHER_MS;
+    if (late_epochs_of(engine)->lost.asked_ms == 0) late_epochs_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + GATHER_MS;
 }
 
 struct giving_back {
@@ -239,7 +239,7 @@ static bool ask_serve(void *context, const char *key, struct bytes text) {
         back.last = get_be64(author + NODE_ID_BYTES + 8);
         if (gossip_gives_back(engine->gossip, author, node_id)) giving_epochs(&back.giving, author, epoch_give, &back);
     }
-    if (!giving_end(&back.giving, key)) grants_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + SOON_MS;
+    if (!giving_end(&back.giving, key)) late_epochs_of(engine)->lost.asked_ms = engine_monotonic_ms(engine) + SOON_MS;
     return true;
 }
 
@@ -257,7 +257,7 @@ static bool left_alone(struct engine *engine) {
 }
 
 void lost_epochs_work(struct engine *engine) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     uint64_t now_ms = engine_monotonic_ms(engine);
     if (lost->asked_ms != 0 && now_ms >= lost->asked_ms) {
         lost->asked_ms = 0;
@@ -275,7 +275,7 @@ void lost_epochs_work(struct engine *engine) {
 }
 
 enum err lost_epochs_load(struct engine *engine) {
-    struct lost_epochs *lost = &grants_of(engine)->lost;
+    struct lost_epochs *lost = &late_epochs_of(engine)->lost;
     enum err err = meta_numbers(engine->store, META_LOST_EPOCHS, &lost->since_ms, 1);
     lost->asked_ms = 1;
     if (err == OK && engine_wall_ms(engine) < lost->since_ms + WANTED_MS) lost->due_ms = engine_monotonic_ms(engine) + SOON_MS;

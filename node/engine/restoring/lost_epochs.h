@@ -23,7 +23,7 @@ struct lost_ask {
 };
 struct lost_given {
     uint8_t node_id[NODE_ID_BYTES]; /* the node in whose log the epochs were created whose secrets this message delivers */
-    struct bytes epochs;            /* concatenated epoch numbers and secrets, GRANT_BYTES each (grants.h) */
+    struct bytes epochs;            /* concatenated epoch numbers and secrets, LATE_SECRET_BYTES each (late_epochs.h) */
 };
 SCHEMA_FOR(lost_ask);
 SCHEMA_FOR(lost_given);

@@ -3,7 +3,7 @@
 #include "node/base/dir.h"
 #include "node/engine/restoring/backup_outbox.h"
 #include "node/engine/restoring/briefing.h"
-#include "node/engine/restoring/successors.h"
+#include "node/engine/restoring/heirs.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -34,7 +34,7 @@ static bool heir_load(struct heir *heir, const struct engine *engine) {
     struct buf mark = {0};
     const enum err err = dir_read(&mark, engine->settings.dir, engine->replaying ? DIR_RESTORED : DIR_HELD_BACK, MARK_BYTES_MAX);
     buf_put_u8(&mark, 0);
-    const bool found = err == OK && !mark.failed && successors_mark_read(heir, (const char *)mark.data);
+    const bool found = err == OK && !mark.failed && heirs_mark_read(heir, (const char *)mark.data);
     buf_free(&mark);
     return found;
 }
@@ -141,7 +141,7 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
     if (briefing_complete(engine, &linked)) briefing_end(engine);
     if (linked && monotonic_ms < recovery_of(engine)->asked_ms + BRIEFING_MS) return;
     struct heir heir;
-    if (heir_load(&heir, engine)) successors_announce(engine, &heir);
+    if (heir_load(&heir, engine)) heirs_announce(engine, &heir);
     lost_epochs_begin(engine);
     store_wait(engine->store);
     const enum err err = mark_remove(engine);

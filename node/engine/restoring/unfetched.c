@@ -1,6 +1,6 @@
 #include "node/engine/restoring/unfetched.h"
 
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 
@@ -101,7 +101,7 @@ static void log_look(struct looking *looking, struct store_batch *batch, const s
     looking->missed_ms = 0;
     const enum err err = store_entries(engine->store, view->node_id, log->mark, expired_visit, looking);
     if (looking->missed_ms != 0) {
-        grants_ask(engine, batch, view->node_id, looking->missed_ms);
+        late_epochs_ask(engine, batch, view->node_id, looking->missed_ms);
         log->ask_ms = engine_monotonic_ms(engine) + PAUSE_MS;
     }
     if (err != OK || looking->entries >= ENTRIES_EACH) return;

@@ -2,7 +2,7 @@
 #include "node/engine/exchange/traces.h"
 
 #include "gossip/codec/schema_table.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/ending.h"
@@ -28,11 +28,11 @@ static const struct topic *const TOPICS[] = {&topic_permissions, &topic_inquirie
 /* A permission outlasts its object unless that is erased: the list still shows who was allowed what. An object may return, so its
    end covers only what there is now. */
 static void source_look(struct engine *engine, struct store_batch *batch, const struct topic_source *source) {
-    const struct held_versions held = held_versions(engine, bytes_of_text(source->id));
+    const struct stored_versions stored = stored_versions(engine, bytes_of_text(source->id));
     struct object_notice notice;
-    if (held.err != OK) return;
-    for (size_t i = 0; i < held.count; i++)
-        if (memcmp(held.list[i].author, source->author, AGENCY_ID_BYTES) == 0) return;
+    if (stored.err != OK) return;
+    for (size_t i = 0; i < stored.count; i++)
+        if (memcmp(stored.list[i].author, source->author, AGENCY_ID_BYTES) == 0) return;
     const bool told = notices_find(engine, bytes_of_text(source->id), &notice) && notice.cause == RECALL_BY_ERASURE &&
                       memcmp(notice.agency_id, source->author, AGENCY_ID_BYTES) == 0;
     const bool erased = told || traces_has_end(engine, source, END_ERASED), request = traces_of_request(source);

@@ -4,7 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/common_records.h"
 #include "node/engine/siblings/shared_pins.h"
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/trust/trust.h"
 #include "node/engine/policy/groups.h"
@@ -149,9 +149,9 @@ void trust_changed(struct engine *engine, const char *name) {
     bool pinned = !name || engine_agency_of_name(engine, bytes_of_text(name), id);
     store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
     if (pinned) logs_load_known(engine, name ? id : NULL);
-    if (name && pinned) grants_pinned(engine, id);
+    if (name && pinned) late_epochs_pinned(engine, id);
     /* check again which nodes succeed lost nodes, since this change of pins may have confirmed a successor */
-    grants_of(engine)->heirs = true;
+    late_epochs_of(engine)->heirs = true;
     outbox_again(engine);
     statement_again(engine);
     /* Publications in progress chose their recipients under the old pins, so their clients have to start again. */

@@ -1,6 +1,6 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
 #include "tests/world/histories/run.h"
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
@@ -208,7 +208,7 @@ static void node_lose(struct run *run, unsigned slot, enum step_kind how) {
     for (int i = 0; i < 20 && mesh_node(run, slot)->engine->replaying; i++) mesh_settle(run);
     if (run->world->now_ms > 30 * DAY) world_run(run->world, 35 * SECOND); /* a direct message to a dropped prekey is repeated */
     /* `only-node`: no other node would know what a restored reader has yet to get. */
-    if (only && grants_of(mesh_node(run, slot)->engine)->due_ms != 0) world_run(run->world, 20 * SECOND);
+    if (only && late_epochs_of(mesh_node(run, slot)->engine)->due_ms != 0) world_run(run->world, 20 * SECOND);
     mesh_settle(run);
     hex_encode(run->places[slot].id, bytes_of(mesh_node(run, slot)->engine->node_id, NODE_ID_BYTES));
     mesh_save_card(run, slot);

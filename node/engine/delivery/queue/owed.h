@@ -63,7 +63,7 @@ struct owed_list {
     bool history, other; /* it has rows with OWED_HISTORY, and without */
     /* labels (bits of enum tlp) of the objects that the last attempt could not send to the agency, because they wait for its ML-KEM
        key */
-    unsigned held;
+    unsigned await_kem;
     bool added; /* more objects were queued for the agency since the last attempt to send began */
     /* Number of the newest stored row of objects that the agency must still get; further ranges of objects with the same flags are
        added to that row. 0: none. */

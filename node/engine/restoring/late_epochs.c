@@ -1,4 +1,4 @@
-#include "node/engine/restoring/grants.h"
+#include "node/engine/restoring/late_epochs.h"
 
 #include "crypto/secret.h"
 #include "gossip/codec/schema_table.h"
@@ -25,8 +25,8 @@
 #define SOON_MS  10000
 #define AGAIN_MS 60000
 
-SCHEMA(grant_ask, IS(1), UINT(since_ms));
-SCHEMA(grant, IS(1), BIN(epochs, GRANT_BYTES, (uint64_t)GRANT_BYTES *GRANTS_MAX));
+SCHEMA(late_ask, IS(1), UINT(since_ms));
+SCHEMA(late_given, IS(1), BIN(epochs, LATE_SECRET_BYTES, (uint64_t)LATE_SECRET_BYTES *LATE_SECRETS_MAX));
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const char *prefix, const uint8_t *node_id) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -48,7 +48,7 @@ static void times_owe(struct engine *engine, struct store_batch *batch, const ui
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf held = {0};
     uint64_t times[TIMES] = {more[SECRETS]};
-    name_of(name, META_GRANT_OWED, node_id);
+    name_of(name, META_LATE_OWED, node_id);
     if (store_meta(engine->store, name, &held) == OK) times_read(times, bytes_of_buf(&held));
     buf_free(&held);
     if (more[SECRETS] < times[SECRETS]) times[SECRETS] = more[SECRETS];
@@ -56,15 +56,15 @@ static void times_owe(struct engine *engine, struct store_batch *batch, const ui
         if (more[i] != 0 && (times[i] == 0 || more[i] < times[i])) times[i] = more[i];
     meta_numbers_put(batch, name, times, TIMES);
     /* A restored node is served at once: from now on this agency's other nodes count on it, also if this one is lost. */
-    grants_of(engine)->due_ms = engine_monotonic_ms(engine) + (more[RESTORED] != 0 ? 1 : SOON_MS);
+    late_epochs_of(engine)->due_ms = engine_monotonic_ms(engine) + (more[RESTORED] != 0 ? 1 : SOON_MS);
 }
 
-void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
-                uint64_t copies_ms) {
+void late_epochs_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                     uint64_t since_ms, uint64_t copies_ms) {
     times_owe(engine, batch, node_id, (uint64_t[TIMES]){[SECRETS] = since_ms, [RESTORED] = copies_ms});
 }
 
-void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
+void late_epochs_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     struct prekey prekey, before = {0};
     char name[STORE_META_KEY_BYTES_MAX + 1];
     struct buf held = {0};
@@ -75,20 +75,20 @@ void grants_prekey(struct engine *engine, struct store_batch *batch, const struc
     name_of(name, META_PREKEY, entry->node_id);
     if (store_meta(engine->store, name, &held) != OK || prekey_read(&before, bytes_of_buf(&held)) != OK) before.created_ms = 0;
     buf_free(&held);
-    if (before.created_ms < prekey.created_ms) grants_owe(engine, batch, entry->node_id, before.created_ms, 0);
+    if (before.created_ms < prekey.created_ms) late_epochs_owe(engine, batch, entry->node_id, before.created_ms, 0);
 }
 
-void grants_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    struct grant_ask ask;
-    if (!grant_ask_read(&ask, seen->item->text) || memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
+void late_epochs_asked(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct late_ask ask;
+    if (!late_ask_read(&ask, seen->item->text) || memcmp(seen->node_id, engine->node_id, NODE_ID_BYTES) == 0) return;
     times_owe(engine, batch, seen->node_id, (uint64_t[TIMES]){[SECRETS] = ask.since_ms, [ASKED] = ask.since_ms});
     if (ask.since_ms == 0) lost_epochs_pinned(engine); /* that node has just pinned this agency */
 }
 
-static enum err grant_text(struct buf *out, const struct giving *giving) {
-    const struct grant grant = {bytes_of_buf(&giving->epochs)};
-    struct lost_given back = {.epochs = grant.epochs};
-    if (!giving->author) return grant_write(out, &grant);
+static enum err given_text(struct buf *out, const struct giving *giving) {
+    const struct late_given late_given = {bytes_of_buf(&giving->epochs)};
+    struct lost_given back = {.epochs = late_given.epochs};
+    if (!giving->author) return late_given_write(out, &late_given);
     memcpy(back.node_id, giving->author, NODE_ID_BYTES);
     return lost_given_write(out, &back);
 }
@@ -113,7 +113,7 @@ static enum err giving_check(const struct giving *giving, struct gossip_log_view
 /* If the secret of one of this node's epochs is sent under weaker keys than the epoch was sealed with, lowers the epoch's recorded
    strength to that of those keys. */
 static void strengths_lower(const struct giving *giving, unsigned needs) {
-    for (size_t at = 0; !giving->author && at < giving->epochs.size; at += GRANT_BYTES) {
+    for (size_t at = 0; !giving->author && at < giving->epochs.size; at += LATE_SECRET_BYTES) {
         const uint64_t epoch = get_be64(giving->epochs.data + at);
         const unsigned strength = slots_of_epoch(giving->engine, epoch);
         if (!strength_covers(needs, strength)) slots_keep(giving->batch, epoch, strength & needs);
@@ -126,8 +126,8 @@ static void giving_send(struct giving *giving) {
     unsigned needs = STRENGTH_X25519;
     if (giving->epochs.size == 0 || giving->err != OK) return;
     giving->err = giving_check(giving, &log, &needs);
-    if (giving->err == OK) giving->err = grant_text(&text, giving);
-    const struct statement statement = {.type = giving->author ? LOST_GIVEN_TYPE : GRANT_TYPE,
+    if (giving->err == OK) giving->err = given_text(&text, giving);
+    const struct statement statement = {.type = giving->author ? LOST_GIVEN_TYPE : LATE_GIVEN_TYPE,
                                         .text = bytes_of_buf(&text),
                                         .agencies = log.agency_id,
                                         .agency_count = memcmp(log.agency_id, giving->engine->agency_id, AGENCY_ID_BYTES) != 0,
@@ -149,7 +149,7 @@ void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[stat
     buf_put_raw(&giving->epochs, secret, EPOCH_SECRET_BYTES);
     /* We cannot know which keys (ML-KEM, pre-shared) protect another node's epoch, so assume all of them. */
     giving->strength |= giving->author ? STRENGTH_ALL : slots_of_epoch(giving->engine, epoch);
-    if (giving->epochs.size == (size_t)GRANT_BYTES * GRANTS_MAX) giving_send(giving);
+    if (giving->epochs.size == (size_t)LATE_SECRET_BYTES * LATE_SECRETS_MAX) giving_send(giving);
 }
 
 void giving_epochs(struct giving *giving, const uint8_t author[static NODE_ID_BYTES], store_visit_meta *visit, void *context) {
@@ -217,7 +217,7 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     times_read(times, value);
     struct owing owing = {.giving = {.engine = engine, .node_id = node_id}, .since_ms = times[SECRETS]};
     struct gossip_log_view log;
-    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_GRANT_OWED)))) return true;
+    if (!hex_decode(node_id, sizeof node_id, bytes_of_text(key + strlen(META_LATE_OWED)))) return true;
     /* Copies are owed only once, so they wait while the node's agency is not pinned. */
     if ((times[RESTORED] != 0 || times[ASKED] != 0) && !gossip_log_find(engine->gossip, node_id, &log)) return true;
     if (!(owing.giving.batch = store_batch_new(engine->store))) return true;
@@ -225,7 +225,7 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
     if (owing.giving.err == OK && times[ASKED] != 0)
         owing.giving.err = makeup_asked(engine, owing.giving.batch, log.agency_id, node_id, times[ASKED]);
     if (owing.giving.err == OK && times[RESTORED] != 0) gaps_copy(engine, owing.giving.batch, node_id, times[RESTORED]);
-    if (!giving_end(&owing.giving, key)) grants_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    if (!giving_end(&owing.giving, key)) late_epochs_of(engine)->due_ms = engine_monotonic_ms(engine) + AGAIN_MS;
     return true;
 }
 
@@ -235,14 +235,14 @@ static bool owed_one(void *context, const char *key, struct bytes value) {
    its request has left this node. Meanwhile it has a second number, which marks it as asked. */
 
 static void ask_soon(struct engine *engine) {
-    if (grants_of(engine)->ask_ms == 0) grants_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
+    if (late_epochs_of(engine)->ask_ms == 0) late_epochs_of(engine)->ask_ms = engine_monotonic_ms(engine) + AGAIN_MS;
 }
 
 static enum err node_ask(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
                          uint64_t since_ms) {
-    const struct grant_ask ask = {since_ms};
-    const struct statement statement = {.type = GRANT_ASK_TYPE,
-                                        .schema = grant_ask_schema(),
+    const struct late_ask ask = {since_ms};
+    const struct statement statement = {.type = LATE_ASK_TYPE,
+                                        .schema = late_ask_schema(),
                                         .record = &ask,
                                         .agencies = agency_id,
                                         .agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0,
@@ -275,7 +275,7 @@ static bool row_reopen(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+void late_epochs_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct agency *agency = engine_agency(engine, agency_id);
     lost_epochs_pinned(engine);
     if (!agency || !may_have_missed(engine, agency)) return;
@@ -283,10 +283,10 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
     enum err err = batch ? OK : ERR_MEMORY;
     for (const struct agency_node *node = agency->nodes; err == OK && node < agency->nodes + agency->node_count; node++) {
         char rows[STORE_META_KEY_BYTES_MAX + 1];
-        name_of(rows, META_GRANT_ASK, node->id);
+        name_of(rows, META_LATE_ASK, node->id);
         err = store_meta_each(engine->store, rows, row_reopen, &(struct asking){.engine = engine, .batch = batch});
         if (err != OK || node->revoked) continue;
-        grants_owe(engine, batch, node->id, 0, 0);
+        late_epochs_owe(engine, batch, node->id, 0, 0);
         err = node_ask(engine, batch, agency_id, node->id, 0);
     }
     if (batch) store_commit(engine->store, batch, 0);
@@ -295,16 +295,17 @@ void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_
                       engine_agency_name(engine, agency_id), err_text(err));
 }
 
-void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms) {
+void late_epochs_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                     uint64_t since_ms) {
     char node[STORE_META_KEY_BYTES_MAX + 1];
     char name[STORE_META_KEY_BYTES_MAX + 18];
-    name_of(node, META_GRANT_ASK, node_id);
+    name_of(node, META_LATE_ASK, node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)since_ms);
     meta_numbers_put(batch, name, &since_ms, 1);
     ask_soon(engine);
 }
 
-void grants_epoch_known(struct engine *engine, const struct epoch *epoch) {
+void late_epochs_tried(struct engine *engine, const struct epoch *epoch) {
     if (epoch->state != EPOCH_NOT_OURS || epoch->missed_ms == 0 || memcmp(epoch->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         return;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -312,16 +313,16 @@ void grants_epoch_known(struct engine *engine, const struct epoch *epoch) {
         engine_fail(engine, "out of memory for an epoch that did not open");
         return;
     }
-    if (grants_of(engine)->ask_ms == 0)
+    if (late_epochs_of(engine)->ask_ms == 0)
         engine_notice(engine,
                       "ML-KEM ciphertexts of %s did not arrive in time, so this node cannot tell whether it is a recipient of some "
                       "blocks: it asks their author, and reads them once that node answers",
                       engine_agency_name(engine, epoch->agency_id));
-    grants_ask(engine, batch, epoch->node_id, epoch->missed_ms);
+    late_epochs_ask(engine, batch, epoch->node_id, epoch->missed_ms);
     store_commit(engine->store, batch, 0);
 }
 
-void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
+void late_epochs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     const uint64_t gone_ms = prekeys_of(engine)->gone[1];
     char node[STORE_META_KEY_BYTES_MAX + 1];
     char name[STORE_META_KEY_BYTES_MAX + 18];
@@ -329,12 +330,12 @@ void grants_epoch(struct engine *engine, struct store_batch *batch, const struct
     if (gone_ms < LATE_MS || entry->time_ms >= gone_ms - LATE_MS || memcmp(entry->node_id, engine->node_id, NODE_ID_BYTES) == 0)
         return;
     /* Before asking the author for this epoch's secret, check whether the answer to an earlier request has already brought it. */
-    name_of(node, META_GRANTED, entry->node_id);
+    name_of(node, META_LATE_GIVEN, entry->node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)entry->seq);
     const bool given = store_meta(engine->store, name, &secret) == OK;
     if (secret.size > 0) secret_wipe(secret.data, secret.size);
     buf_free(&secret);
-    if (!given) grants_ask(engine, batch, entry->node_id, entry->time_ms);
+    if (!given) late_epochs_ask(engine, batch, entry->node_id, entry->time_ms);
 }
 
 /* The other nodes of its agency answer for a revoked author. */
@@ -364,7 +365,7 @@ static bool late_one(void *context, const char *key, struct bytes value) {
     struct gossip_log_view log;
     uint8_t node_id[NODE_ID_BYTES];
     char row[STORE_META_KEY_BYTES_MAX + 1];
-    const char *hex = key + strlen(META_GRANT_ASK);
+    const char *hex = key + strlen(META_LATE_ASK);
     if (value.size < 8 || strlen(hex) < 2 * NODE_ID_BYTES || !hex_decode(node_id, sizeof node_id, bytes_of(hex, 2 * NODE_ID_BYTES)))
         return true;
     const struct agency *agency = gossip_log_find(engine->gossip, node_id, &log) ? engine_agency(engine, log.agency_id) : NULL;
@@ -385,12 +386,12 @@ static bool late_one(void *context, const char *key, struct bytes value) {
     return true;
 }
 
-static void late_ask(struct engine *engine, uint64_t now_ms) {
+static void authors_ask(struct engine *engine, uint64_t now_ms) {
     store_wait(engine->store);
     struct asking asking = {.engine = engine, .batch = store_batch_new(engine->store)};
-    grants_of(engine)->ask_ms = 0;
-    if (!asking.batch || store_meta_each(engine->store, META_GRANT_ASK, late_one, &asking) != OK)
-        grants_of(engine)->ask_ms = now_ms + AGAIN_MS;
+    late_epochs_of(engine)->ask_ms = 0;
+    if (!asking.batch || store_meta_each(engine->store, META_LATE_ASK, late_one, &asking) != OK)
+        late_epochs_of(engine)->ask_ms = now_ms + AGAIN_MS;
     if (asking.batch && store_batch_bytes(asking.batch) > 0)
         store_commit(engine->store, asking.batch, 0);
     else if (asking.batch)
@@ -399,33 +400,33 @@ static void late_ask(struct engine *engine, uint64_t now_ms) {
 
 /* --- receiving --- */
 
-void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
-                 const uint8_t secret[static EPOCH_SECRET_BYTES]) {
+void late_epochs_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
+                      const uint8_t secret[static EPOCH_SECRET_BYTES]) {
     char node[STORE_META_KEY_BYTES_MAX + 1], name[STORE_META_KEY_BYTES_MAX + 18];
-    name_of(node, META_GRANTED, node_id);
+    name_of(node, META_LATE_GIVEN, node_id);
     snprintf(name, sizeof name, "%s/%016llx", node, (unsigned long long)epoch);
     store_batch_meta(batch, name, bytes_of(secret, EPOCH_SECRET_BYTES));
-    grants_of(engine)->taken_ms = 1;
+    late_epochs_of(engine)->taken_ms = 1;
 }
 
-void grants_taken(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
-    struct grant grant;
-    if (!grant_read(&grant, seen->item->text)) return;
-    gaps_granted(engine, batch, seen->node_id);
+void late_epochs_taken(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct late_given late_given;
+    if (!late_given_read(&late_given, seen->item->text)) return;
+    gaps_given(engine, batch, seen->node_id);
     gossip_direct_again(engine->gossip, seen->node_id); /* it serves a restored node only from now on */
-    for (size_t at = 0; at + GRANT_BYTES <= grant.epochs.size; at += GRANT_BYTES)
-        grants_keep(engine, batch, seen->node_id, get_be64(grant.epochs.data + at), grant.epochs.data + at + 8);
+    for (size_t at = 0; at + LATE_SECRET_BYTES <= late_given.epochs.size; at += LATE_SECRET_BYTES)
+        late_epochs_keep(engine, batch, seen->node_id, get_be64(late_given.epochs.data + at), late_given.epochs.data + at + 8);
 }
 
-void grants_work(struct engine *engine) {
-    struct grants *grants = grants_of(engine);
+void late_epochs_work(struct engine *engine) {
+    struct late_epochs *late_epochs = late_epochs_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
-    if (grants->due_ms != 0 && now_ms >= grants->due_ms) {
-        grants->due_ms = 0;
+    if (late_epochs->due_ms != 0 && now_ms >= late_epochs->due_ms) {
+        late_epochs->due_ms = 0;
         store_wait(engine->store);
-        if (store_meta_each(engine->store, META_GRANT_OWED, owed_one, engine) != OK) grants->due_ms = now_ms + AGAIN_MS;
+        if (store_meta_each(engine->store, META_LATE_OWED, owed_one, engine) != OK) late_epochs->due_ms = now_ms + AGAIN_MS;
     }
-    if (grants->ask_ms != 0 && now_ms >= grants->ask_ms) late_ask(engine, now_ms);
+    if (late_epochs->ask_ms != 0 && now_ms >= late_epochs->ask_ms) authors_ask(engine, now_ms);
 }
 
 static bool any(void *context, const char *key, struct bytes value) {
@@ -435,8 +436,8 @@ static bool any(void *context, const char *key, struct bytes value) {
     return false;
 }
 
-enum err grants_load(struct engine *engine) {
-    enum err err = store_meta_each(engine->store, META_GRANT_OWED, any, &grants_of(engine)->due_ms);
-    if (err == OK) err = store_meta_each(engine->store, META_GRANT_ASK, any, &grants_of(engine)->ask_ms);
-    return err == OK ? store_meta_each(engine->store, META_GRANTED, any, &grants_of(engine)->taken_ms) : err;
+enum err late_epochs_load(struct engine *engine) {
+    enum err err = store_meta_each(engine->store, META_LATE_OWED, any, &late_epochs_of(engine)->due_ms);
+    if (err == OK) err = store_meta_each(engine->store, META_LATE_ASK, any, &late_epochs_of(engine)->ask_ms);
+    return err == OK ? store_meta_each(engine->store, META_LATE_GIVEN, any, &late_epochs_of(engine)->taken_ms) : err;
 }

@@ -1,11 +1,11 @@
-#include "node/engine/objects/heldlabels.h"
+#include "node/engine/objects/value_labels.h"
 
 #include "node/formats/values/search_key.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-void heldlabels_free(struct heldlabels *held) {
+void value_labels_free(struct value_labels *held) {
     memset(held->ahead, 0, sizeof held->ahead);
     for (int tlp = 0; tlp <= TLP_RED; tlp++) {
         free(held->places[tlp]);
@@ -13,10 +13,10 @@ void heldlabels_free(struct heldlabels *held) {
     }
 }
 
-static uint32_t places_of(int tlp) { return tlp == TLP_GREEN ? HELDLABELS_PLACES_GREEN : HELDLABELS_PLACES; }
+static uint32_t places_of(int tlp) { return tlp == TLP_GREEN ? VALUE_LABELS_PLACES_GREEN : VALUE_LABELS_PLACES; }
 
 /* A fast hash, not a secure one: forced collisions only cause extra index look-ups. */
-static uint64_t hash_of_value(const struct heldlabels *held, struct observable observable) {
+static uint64_t hash_of_value(const struct value_labels *held, struct observable observable) {
     const uint64_t odd = 0x9e3779b97f4a7c15u;
     uint64_t hash = (held->key ^ (uint64_t)observable.kind << 32 ^ observable.value.size) * odd, word = 0;
     const uint8_t *at = observable.value.data;
@@ -32,40 +32,40 @@ static uint64_t hash_of_value(const struct heldlabels *held, struct observable o
     return hash ^ hash >> 32;
 }
 
-uint32_t heldlabels_hash(const struct heldlabels *held, struct observable observable) {
+uint32_t value_labels_hash(const struct value_labels *held, struct observable observable) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     return (uint32_t)hash_of_value(held, search_key_for_identity(observable, room));
 }
 
-void heldlabels_set(struct heldlabels *held, enum tlp tlp, uint32_t hash) {
+void value_labels_set(struct value_labels *held, enum tlp tlp, uint32_t hash) {
     if (held->blind >> tlp & 1) return;
     if (!held->places[tlp] && !(held->places[tlp] = calloc(places_of(tlp) / 64, sizeof(uint64_t)))) {
         held->blind |= 1u << tlp;
         return;
     }
     const uint32_t place = hash & (places_of(tlp) - 1);
-    struct heldlabels_place *ahead = &held->ahead[held->ahead_next++ % HELDLABELS_AHEAD];
+    struct value_labels_place *ahead = &held->ahead[held->ahead_next++ % VALUE_LABELS_AHEAD];
     if (ahead->word) *ahead->word |= ahead->bit;
-    *ahead = (struct heldlabels_place){&held->places[tlp][place / 64], UINT64_C(1) << place % 64};
+    *ahead = (struct value_labels_place){&held->places[tlp][place / 64], UINT64_C(1) << place % 64};
     __builtin_prefetch(ahead->word, 1);
 }
 
-void heldlabels_note(struct heldlabels *held, const struct item *item) {
+void value_labels_note(struct value_labels *held, const struct item *item) {
     held->labels |= 1u << item->tlp;
     for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
-        heldlabels_set(held, item->tlp, heldlabels_hash(held, item->observables[i]));
+        value_labels_set(held, item->tlp, value_labels_hash(held, item->observables[i]));
 }
 
-static void ahead_write(struct heldlabels *held) {
-    for (unsigned i = 0; i < HELDLABELS_AHEAD; i++) {
+static void ahead_write(struct value_labels *held) {
+    for (unsigned i = 0; i < VALUE_LABELS_AHEAD; i++) {
         if (held->ahead[i].word) *held->ahead[i].word |= held->ahead[i].bit;
         held->ahead[i].word = NULL;
     }
 }
 
-unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable) {
+unsigned value_labels_lookup(struct value_labels *held, struct observable observable) {
     ahead_write(held);
-    const uint32_t hash = heldlabels_hash(held, observable);
+    const uint32_t hash = value_labels_hash(held, observable);
     unsigned labels = held->blind;
     for (int tlp = TLP_GREEN; tlp <= TLP_RED; tlp++) {
         uint32_t place = hash & (places_of(tlp) - 1);

@@ -1,4 +1,4 @@
-/* grants: epochs that arrived too late. A node deletes its prekeys within days (ownlog/prekeys.h). If an epoch sealed to a deleted
+/* late epochs: epochs that arrived too late. A node deletes its prekeys within days (ownlog/prekeys.h). If an epoch sealed to a deleted
    prekey arrives afterwards, the node can neither open it nor distinguish it from epochs sealed to other nodes. The author knows
    the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
    then late as well), and when a node asks for them, because it has only just pinned the author or has fetched its log late.
@@ -6,8 +6,8 @@
    Meta: "grant/NODE", a node to which secrets are owed: the start time, and those for copies, 8 bytes each.
    "grant-ask/NODE/TIME", an epoch of NODE from that time has arrived late, and NODE has not been asked yet.
    "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */
-#ifndef NODE_GRANTS_H
-#define NODE_GRANTS_H
+#ifndef NODE_LATE_EPOCHS_H
+#define NODE_LATE_EPOCHS_H
 
 #include "gossip/records/entry.h"
 #include "gossip/codec/schema.h"
@@ -16,24 +16,24 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"
 
-#define GRANT_ASK_TYPE "comity-epochs-ask"
-#define GRANT_TYPE     "comity-epochs"
+#define LATE_ASK_TYPE   "comity-epochs-ask"
+#define LATE_GIVEN_TYPE "comity-epochs"
 /* size of one resent epoch secret: the number of its EPOCH entry (8 bytes), then the secret */
-#define GRANT_BYTES (8 + EPOCH_SECRET_BYTES)
-#define GRANTS_MAX  100 /* most epoch secrets in one statement */
+#define LATE_SECRET_BYTES (8 + EPOCH_SECRET_BYTES)
+#define LATE_SECRETS_MAX  100 /* most epoch secrets in one statement */
 
-struct grant_ask {
+struct late_ask {
     uint64_t since_ms;
 };
-struct grant {
-    /* the epoch secrets being sent: for each, the number of its EPOCH entry and the secret, GRANT_BYTES in all */
+struct late_given {
+    /* the epoch secrets being sent: for each, the number of its EPOCH entry and the secret, LATE_SECRET_BYTES in all */
     struct bytes epochs;
 };
-SCHEMA_FOR(grant_ask);
-SCHEMA_FOR(grant);
+SCHEMA_FOR(late_ask);
+SCHEMA_FOR(late_given);
 
 /* State of sending and receiving the secrets of epochs that their readers could not open. Zero-initialise. */
-struct grants {
+struct late_epochs {
     /* monotonic times at which next to send the epoch secrets that other nodes lack (due_ms), and to read blocks with the secrets
        that this node has received (taken_ms); 0: there are none */
     uint64_t due_ms, taken_ms;
@@ -42,10 +42,10 @@ struct grants {
     uint64_t next;
     /* monotonic time at which to ask the authors of epochs that arrived late for their secrets; 0: no such epoch is waiting */
     uint64_t ask_ms;
-    bool heirs; /* there may be unhandled notices that a restored node has replaced a lost one (successors.h) */
+    bool heirs; /* there may be unhandled notices that a restored node has replaced a lost one (heirs.h) */
     struct lost_epochs lost;
 };
-MODULE_STATE(grants);
+MODULE_STATE(late_epochs);
 
 /* Epoch secrets that are being sent to one node. */
 struct giving {
@@ -65,28 +65,29 @@ void giving_put(struct giving *giving, uint64_t epoch, const uint8_t secret[stat
    key `row`. False: sending failed and nothing was committed; retry later. */
 bool giving_end(struct giving *giving, const char *row) MUST_USE;
 /* Stores an epoch's secret that another node has sent, until the epoch's blocks have been read with it. */
-void grants_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
-                 const uint8_t secret[static EPOCH_SECRET_BYTES]);
+void late_epochs_keep(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t epoch,
+                      const uint8_t secret[static EPOCH_SECRET_BYTES]);
 
-enum err grants_load(struct engine *engine) MUST_USE;
-void grants_work(struct engine *engine);
+enum err late_epochs_load(struct engine *engine) MUST_USE;
+void late_epochs_work(struct engine *engine);
 /* Records that the node `node_id` must be sent the secrets of this node's epochs since `since_ms` of which it is a reader.
    A restored node then also gets copies of what it lacks since `copies_ms` (gaps_copy); 0: it is none. */
-void grants_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms,
-                uint64_t copies_ms);
+void late_epochs_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                     uint64_t since_ms, uint64_t copies_ms);
 /* Schedules asking a node for what this one has missed of its log since this time. */
-void grants_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t since_ms);
+void late_epochs_ask(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                     uint64_t since_ms);
 /* Call when another node's PREKEY entry is stored. If it arrives days late, schedules sending that node our epochs' secrets. */
-void grants_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
+void late_epochs_prekey(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Call when an EPOCH entry is being stored. If another node's epoch arrives so late that its prekey may be deleted here, schedules
    asking its author for the secret. */
-void grants_epoch(struct engine *engine, struct store_batch *batch, const struct entry *entry);
+void late_epochs_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
 /* Call when an epoch has been tried. If it did not open and may depend on ML-KEM ciphertexts that this node missed, schedules
    asking its author for the secret. */
-void grants_epoch_known(struct engine *engine, const struct epoch *epoch);
+void late_epochs_tried(struct engine *engine, const struct epoch *epoch);
 /* Asks a newly pinned agency for the secrets of its epochs, and sends it those of this node. It may have sealed to prekeys that are
    deleted by now, and unpinning drops the requests and answers that wait. */
-void grants_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
-statement_handler grants_asked, grants_taken;
+void late_epochs_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+statement_handler late_epochs_asked, late_epochs_taken;
 
 #endif

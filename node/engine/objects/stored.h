@@ -1,17 +1,17 @@
-/* held: all versions that this node stores under one id, with their standing (standing.h). It is the only judge of which version is
+/* stored: all versions that this node stores under one id, with their standing (standing.h). It is the only judge of which version is
    current. What it has read of an id is cached, so that asking for each of n versions reads each of them once. */
-#ifndef NODE_HELD_H
-#define NODE_HELD_H
+#ifndef NODE_STORED_H
+#define NODE_STORED_H
 
 #include "crypto/hash.h"
 #include "node/engine/objects/ends.h"
 #include "node/store/store.h"
 
-#define HELD_RETRY_MS     10000
-#define HELD_SLOTS        1024
-#define HELD_VERSIONS_MAX 100000 /* in the cache, apart from those of the id that was asked for last */
+#define STORED_RETRY_MS     10000
+#define STORED_SLOTS        1024
+#define STORED_VERSIONS_MAX 100000 /* in the cache, apart from those of the id that was asked for last */
 
-struct held_version {
+struct stored_version {
     struct version version;
     struct rank rank; /* as its page states it (ranks.h) */
     uint64_t cursor;
@@ -27,38 +27,38 @@ struct held_version {
 };
 
 /* Sorted by `modified`, then by cursor. */
-struct held_versions {
-    const struct held_version *list;
+struct stored_versions {
+    const struct stored_version *list;
     size_t count;
     enum err err; /* not OK: some version could not be read, and is missing */
 };
 
-struct held_cache {
-    struct held_slot {
+struct stored_cache {
+    struct stored_slot {
         uint64_t mark;   /* of the id */
         uint64_t moment; /* at which it was compared with the index */
-        struct held_version *list;
+        struct stored_version *list;
         size_t count;
         enum err err;
-    } slots[HELD_SLOTS];
+    } slots[STORED_SLOTS];
     size_t total;
     uint64_t rounds; /* counts rounds of the engine and completed commits */
 };
-MODULE_STATE(held_cache);
+MODULE_STATE(stored_cache);
 
-void held_cache_free(struct engine *engine);
-void held_cache_age(struct engine *engine); /* once a round */
-void held_cache_stored(struct engine *engine, uint64_t ticket);
+void stored_cache_free(struct engine *engine);
+void stored_cache_age(struct engine *engine); /* once a round */
+void stored_cache_committed(struct engine *engine, uint64_t ticket);
 
 /* The versions of all authors, valid until the next call of a function of this file. Other pages may be read, so views end; `id`
    may point into one. */
-struct held_versions held_versions(struct engine *engine, struct bytes id);
+struct stored_versions stored_versions(struct engine *engine, struct bytes id);
 /* The same, but none if the id is stored only once. That is known without reading a page, and mostly without the index. */
-struct held_versions held_rivals(struct engine *engine, struct bytes id);
-/* Can all versions be read? Work that depends on them waits until then: it is tried again after HELD_RETRY_MS. */
-static inline bool held_readable(struct engine *engine, struct bytes id) { return held_versions(engine, id).err == OK; }
+struct stored_versions stored_rivals(struct engine *engine, struct bytes id);
+/* Can all versions be read? Work that depends on them waits until then: it is tried again after STORED_RETRY_MS. */
+static inline bool stored_readable(struct engine *engine, struct bytes id) { return stored_versions(engine, id).err == OK; }
 /* Null: it is not among them. */
-const struct held_version *held_at(struct held_versions held, uint64_t modified_ms, uint64_t cursor);
-const struct held_version *held_current(struct held_versions held, const uint8_t author[static AGENCY_ID_BYTES]);
+const struct stored_version *stored_at(struct stored_versions stored, uint64_t modified_ms, uint64_t cursor);
+const struct stored_version *stored_current(struct stored_versions stored, const uint8_t author[static AGENCY_ID_BYTES]);
 
 #endif

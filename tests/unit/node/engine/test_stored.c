@@ -5,7 +5,7 @@
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"
 #include "tests/unit/support/store_fixture.h"
-#include "node/engine/objects/held.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/object.h"
 
 #include <setjmp.h>
@@ -39,7 +39,7 @@ static int setup(void **state) {
 
 static int teardown(void **state) {
     (void)state;
-    held_cache_free(&engine);
+    stored_cache_free(&engine);
     gossip_close(engine.gossip);
     fixture_teardown(&fixture);
     fixture_engine_end(&engine);

@@ -1,11 +1,10 @@
-#include "node/engine/restoring/successors.h"
+#include "node/engine/restoring/heirs.h"
 
 #include "node/base/ids.h"
 #include "crypto/verify.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/restoring/gaps.h"
-#include "node/engine/restoring/grants.h"
-#include "node/engine/ingest/reader.h"
+#include "node/engine/restoring/late_epochs.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
 #include "node/store/keys.h"
@@ -19,7 +18,7 @@
 
 /* --- at the restored node --- */
 
-void successors_mark_put(struct buf *out, const struct heir *heir) {
+void heirs_mark_put(struct buf *out, const struct heir *heir) {
     struct buf text = {0};
     if (heir_write(&text, heir) == OK) {
         buf_put_text(out, MARK);
@@ -29,7 +28,7 @@ void successors_mark_put(struct buf *out, const struct heir *heir) {
     buf_free(&text);
 }
 
-bool successors_mark_read(struct heir *heir, const char *mark) {
+bool heirs_mark_read(struct heir *heir, const char *mark) {
     static uint8_t text[sizeof *heir + 64];
     const char *at = strstr(mark, "\n" MARK);
     if (!at) return false;
@@ -39,8 +38,8 @@ bool successors_mark_read(struct heir *heir, const char *mark) {
            heir_read(heir, bytes_of(text, size));
 }
 
-enum err successors_tell(struct engine *engine, const struct heir *heir, const struct agency *agency,
-                         const uint8_t node_id[static NODE_ID_BYTES]) {
+enum err heirs_tell(struct engine *engine, const struct heir *heir, const struct agency *agency,
+                    const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct statement statement = {.type = HEIR_TYPE,
                                         .schema = heir_schema(),
                                         .record = heir,
@@ -53,7 +52,7 @@ enum err successors_tell(struct engine *engine, const struct heir *heir, const s
     return statement_publish(engine, NULL, &statement);
 }
 
-void successors_announce(struct engine *engine, const struct heir *heir) {
+void heirs_announce(struct engine *engine, const struct heir *heir) {
     enum err err = OK;
     gaps_begin(engine, heir);
     for (size_t i = 0; err == OK && i < gossip_agency_count(engine->gossip); i++) {
@@ -63,7 +62,7 @@ void successors_announce(struct engine *engine, const struct heir *heir) {
             if (node->revoked || memcmp(node->id, heir->lost, NODE_ID_BYTES) == 0 ||
                 memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0)
                 continue;
-            err = successors_tell(engine, heir, agency, node->id);
+            err = heirs_tell(engine, heir, agency, node->id);
         }
     }
     if (err != OK && err != ERR_NOT_FOUND)
@@ -89,7 +88,7 @@ static bool is_claim_of_any(const struct agency *agency, const struct heir *heir
     return false;
 }
 
-void successors_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+void heirs_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct agency *agency = engine_agency(engine, seen->agency_id);
     struct heir heir;
     char name[STORE_META_KEY_BYTES_MAX + 1], hex[2 * NODE_ID_BYTES + 1];
@@ -104,7 +103,7 @@ void successors_take(struct engine *engine, struct store_batch *batch, const str
     put_be64(row, heir.since_ms);
     memcpy(row + 8, heir.lost, NODE_ID_BYTES);
     store_batch_meta(batch, name, bytes_of(row, sizeof row));
-    grants_of(engine)->heirs = true;
+    late_epochs_of(engine)->heirs = true;
 }
 
 struct inheriting {
@@ -154,7 +153,7 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     const bool repeated = sent_heir_before(engine, inheriting.node_id, engine->node_id, UINT64_MAX);
     sent_heir_note(engine, inheriting.batch, inheriting.node_id, inheriting.lost, since_ms);
     if (!repeated) recall_due_heir(engine, inheriting.batch, NULL);
-    grants_owe(engine, inheriting.batch, inheriting.node_id, since_ms, repeated ? engine_wall_ms(engine) : since_ms);
+    late_epochs_owe(engine, inheriting.batch, inheriting.node_id, since_ms, repeated ? engine_wall_ms(engine) : since_ms);
     gaps_serve(engine, inheriting.batch, inheriting.node_id, since_ms);
     store_batch_meta_delete(inheriting.batch, key);
     store_commit(engine->store, inheriting.batch, 0);
@@ -162,15 +161,15 @@ static bool heir_serve(void *context, const char *key, struct bytes row) {
     return true;
 }
 
-void successors_work(struct engine *engine) {
-    if (!grants_of(engine)->heirs || engine->unbriefed) return;
-    grants_of(engine)->heirs = false;
+void heirs_work(struct engine *engine) {
+    if (!late_epochs_of(engine)->heirs || engine->unbriefed) return;
+    late_epochs_of(engine)->heirs = false;
     store_wait(engine->store);
     if (store_meta_each(engine->store, META_HEIR, heir_serve, engine) != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the list of successors of lost nodes cannot be read");
 }
 
-enum err successors_load(struct engine *engine) {
-    grants_of(engine)->heirs = true;
+enum err heirs_load(struct engine *engine) {
+    late_epochs_of(engine)->heirs = true;
     return OK;
 }

@@ -1,22 +1,22 @@
-/* heldlabels: an in-memory filter, like a Bloom filter, that tells under which labels a value may be stored at this node.
+/* value_labels: an in-memory filter, like a Bloom filter, that tells under which labels a value may be stored at this node.
    Publishing then reads the index only where a match is possible. Each label has a bitmap, addressed by the values' hashes. The
    filter may report a label wrongly, but never misses one. Most stored objects are TLP:GREEN, so that bitmap is kept small enough
    for the CPU cache, and does not slow publishing. */
-#ifndef NODE_HELDLABELS_H
-#define NODE_HELDLABELS_H
+#ifndef NODE_VALUE_LABELS_H
+#define NODE_VALUE_LABELS_H
 
 #include "gossip/records/item.h"
 #include "node/engine/runtime/state.h"
 
 /* bits in the TLP:GREEN bitmap (1 MB): one false positive in nine with a million values */
-#define HELDLABELS_PLACES_GREEN (1u << 23)
-#define HELDLABELS_PLACES       (1u << 26) /* bits in the bitmap of each label but TLP:GREEN (8 MB, allocated on first use) */
+#define VALUE_LABELS_PLACES_GREEN (1u << 23)
+#define VALUE_LABELS_PLACES       (1u << 26) /* bits in the bitmap of each label but TLP:GREEN (8 MB, allocated on first use) */
 
 /* how many bits can wait to be set in the filter's bitmaps while their memory is prefetched into the CPU cache; must be a power of
    two */
-#define HELDLABELS_AHEAD 16
+#define VALUE_LABELS_AHEAD 16
 
-struct heldlabels {
+struct value_labels {
     /* for each label, a bitmap in which the hash of every value stored under that label sets a bit; null: nothing with that label
        is stored */
     uint64_t *places[TLP_RED + 1];
@@ -28,21 +28,21 @@ struct heldlabels {
        tells under which labels a value is stored */
     uint64_t before;
     uint64_t key; /* secret seed of the hash that maps a value to its bit; the same in every run */
-    struct heldlabels_place {
+    struct value_labels_place {
         uint64_t *word, bit;
         /* queue of bits that are yet to be set in the bitmaps; each waits here while its memory is prefetched into the CPU cache */
-    } ahead[HELDLABELS_AHEAD];
+    } ahead[VALUE_LABELS_AHEAD];
     unsigned ahead_next;
 };
-MODULE_STATE(heldlabels);
+MODULE_STATE(value_labels);
 
-void heldlabels_free(struct heldlabels *held);
-void heldlabels_note(struct heldlabels *held, const struct item *item);
-/* The two halves of heldlabels_note, for who keeps hashes: only the bits below HELDLABELS_PLACES count, and only values of
+void value_labels_free(struct value_labels *held);
+void value_labels_note(struct value_labels *held, const struct item *item);
+/* The two halves of value_labels_note, for who keeps hashes: only the bits below VALUE_LABELS_PLACES count, and only values of
    TLP:GREEN and above are set. */
-uint32_t heldlabels_hash(const struct heldlabels *held, struct observable observable);
-void heldlabels_set(struct heldlabels *held, enum tlp tlp, uint32_t hash);
+uint32_t value_labels_hash(const struct value_labels *held, struct observable observable);
+void value_labels_set(struct value_labels *held, enum tlp tlp, uint32_t hash);
 /* Returns the labels under which the value may be stored, as bits of enum tlp; only TLP:GREEN and above. */
-unsigned heldlabels_lookup(struct heldlabels *held, struct observable observable);
+unsigned value_labels_lookup(struct value_labels *held, struct observable observable);
 
 #endif

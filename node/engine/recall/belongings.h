@@ -1,10 +1,10 @@
-/* parts: what is recalled and erased together with an object: the content of a file, and the attachments and copy of a request.
+/* belongings: what is recalled and erased together with an object: the content of a file, and the attachments and copy of a request.
    Only objects of the same author count, or a partner could have anything erased by listing it.
 
    An erasure also takes what names the erased object as its own whole: the file or note that was made to answer a request, and the
    relationship that ties a file to something, with that file or with the person; and a request about the person's record. */
-#ifndef NODE_PARTS_H
-#define NODE_PARTS_H
+#ifndef NODE_BELONGINGS_H
+#define NODE_BELONGINGS_H
 
 #include "node/engine/objects/ends.h"
 #include "node/engine/ownlog/inflight.h"
@@ -14,7 +14,7 @@
 struct inquiry;
 
 /* Zero-initialise. A part may have parts itself, so the list grows while it is worked off. */
-struct parts {
+struct belongings {
     struct buf ids; /* MessagePack strings, once for each author */
     uint32_t count;
     struct inflight names;
@@ -22,19 +22,20 @@ struct parts {
     struct inflight erased;
 };
 
-void parts_add(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], const struct item *whole);
-bool parts_have(const struct parts *parts, struct object_name name);
-/* parts_add for a version that is erased. */
-void parts_erased(struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
-                  const struct item *whole);
+void belongings_add(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                    const struct item *whole);
+bool belongings_have(const struct belongings *belongings, struct object_name name);
+/* belongings_add for a version that is erased. */
+void belongings_erased(struct belongings *belongings, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
+                       const struct item *whole);
 /* Is the item listed as a part, or does it name a whole that is erased? Views of the store end; those of a walk stay. */
-bool parts_erase_takes(const struct parts *parts, struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES],
-                       const struct item *item);
-void parts_free(struct parts *parts);
+bool belongings_erase_takes(const struct belongings *belongings, struct engine *engine,
+                            const uint8_t author[static AGENCY_ID_BYTES], const struct item *item);
+void belongings_free(struct belongings *belongings);
 
 /* Call when an own request is accepted: its attachments must still be known when its text is gone. */
-enum err parts_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) MUST_USE;
+enum err belongings_remember(struct engine *engine, struct store_batch *batch, const struct inquiry *request) MUST_USE;
 /* If it is the item id of an own request, appends the ids of its copy and attachments as MessagePack strings. */
-enum err parts_remembered(const struct engine *engine, struct bytes id, struct buf *out) MUST_USE;
+enum err belongings_remembered(const struct engine *engine, struct bytes id, struct buf *out) MUST_USE;
 
 #endif

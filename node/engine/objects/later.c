@@ -1,4 +1,4 @@
-#include "node/engine/recall/successors.h"
+#include "node/engine/objects/later.h"
 
 #include "gossip/statements/share.h"
 #include "node/engine/objects/holders.h"
@@ -19,12 +19,12 @@ static bool sealed_to(struct engine *engine, const uint8_t *node_id, uint64_t bl
 }
 
 /* Was the version sealed to the agency, or a copy of it that another node has made? */
-static bool went_to(struct engine *engine, struct held_versions held, const struct held_version *version,
+static bool went_to(struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                     const struct agency *agency) {
     struct buf places = {0};
     struct item_place place;
     bool went = sealed_to(engine, version->node_id, version->seq, agency);
-    if (!went && holders_copies(engine, held, version, &places) != OK) buf_clear(&places);
+    if (!went && holders_copies(engine, stored, version, &places) != OK) buf_clear(&places);
     for (size_t at = 0; !went && at + sizeof place <= places.size; at += sizeof place) {
         memcpy(&place, places.data + at, sizeof place);
         went = sealed_to(engine, place.node_id, place.seq, agency);
@@ -34,12 +34,12 @@ static bool went_to(struct engine *engine, struct held_versions held, const stru
 }
 
 /* May the agency have the current form with this version's date? A copy of another form would then take its place. */
-static bool is_beaten_at(struct engine *engine, struct held_versions held, const struct held_version *version,
+static bool is_beaten_at(struct engine *engine, struct stored_versions stored, const struct stored_version *version,
                          const struct agency *agency) {
-    const struct held_version *current = held_current(held, engine->agency_id);
+    const struct stored_version *current = stored_current(stored, engine->agency_id);
     if (!current || current->version.modified_ms != version->version.modified_ms || current->form == version->form) return false;
     const bool untold = !address_of(engine, current->node_id, current->seq)->has_readers;
-    return (untold && !address_retired(engine, current->node_id)) || went_to(engine, held, current, agency);
+    return (untold && !address_retired(engine, current->node_id)) || went_to(engine, stored, current, agency);
 }
 
 static bool marks_stricter(struct bytes earlier, struct bytes later) {
@@ -48,7 +48,7 @@ static bool marks_stricter(struct bytes earlier, struct bytes later) {
     return marks_decode(&old, earlier) != OK || marks_decode(&new, later) != OK || conditions_stricter(&new, &old);
 }
 
-bool successors_restricts(const struct item *earlier, const struct item *later) {
+bool later_restricts(const struct item *earlier, const struct item *later) {
     if (later->tlp > earlier->tlp || later->revoked > earlier->revoked || marks_stricter(earlier->marks, later->marks)) return true;
     for (const struct observable *value = earlier->observables; value < earlier->observables + earlier->observable_count; value++) {
         const struct observable *other = later->observables, *end = other + later->observable_count;
@@ -63,18 +63,18 @@ static bool alike(const struct item *one, const struct item *other) {
     return one->tlp == other->tlp && bytes_equal(one->marks, other->marks) && bytes_equal(one->text, other->text);
 }
 
-struct successors successors_of(struct engine *engine, const struct item *item, const struct agency *agency) {
-    if (list_set(kept_list(item))) return (struct successors){0};
-    const struct held_versions held = held_versions(engine, item->id);
-    const struct held_version *current = held_current(held, engine->agency_id);
-    struct successors found = {0};
+struct later_versions later_versions_of(struct engine *engine, const struct item *item, const struct agency *agency) {
+    if (list_set(kept_list(item))) return (struct later_versions){0};
+    const struct stored_versions stored = stored_versions(engine, item->id);
+    const struct stored_version *current = stored_current(stored, engine->agency_id);
+    struct later_versions found = {0};
     struct page_head head;
     struct item other;
     struct bytes encoded;
     /* From the newest down. A copy keeps the place of its original. Versions with one date may have been stored in any order, so
        none ranks above the current one. */
-    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= item->modified_ms;) {
-        const struct held_version *version = &held.list[i];
+    for (size_t i = stored.count; i-- > 0 && stored.list[i].version.modified_ms >= item->modified_ms;) {
+        const struct stored_version *version = &stored.list[i];
         const bool same_date = version->version.modified_ms == item->modified_ms;
         if (!holders_own(engine, version) || store_item(engine->store, version->cursor, &head, &other, &encoded) != OK) continue;
         const bool later = !same_date || !alike(item, &other);
@@ -82,17 +82,17 @@ struct successors successors_of(struct engine *engine, const struct item *item, 
         const bool original = !outranked && !owed_is_copy(engine, version->cursor);
         if (original && !later) break;
         if (original && found.newest == 0)
-            found = (struct successors){version->cursor, successors_restricts(item, &other), same_date, found.read};
-        if (later && agency && found.read == 0 && went_to(engine, held, version, agency) &&
-            !is_beaten_at(engine, held, version, agency))
+            found = (struct later_versions){version->cursor, later_restricts(item, &other), same_date, found.read};
+        if (later && agency && found.read == 0 && went_to(engine, stored, version, agency) &&
+            !is_beaten_at(engine, stored, version, agency))
             found.read = version->cursor;
         if (found.newest != 0 && (!agency || found.read != 0)) break;
     }
-    return found.newest != 0 ? found : (struct successors){0};
+    return found.newest != 0 ? found : (struct later_versions){0};
 }
 
 /* The block in which this node has last sealed its version again, if that was after `since_ms`; otherwise 0. */
-static uint64_t sealed_again(struct engine *engine, const struct held_version *own, uint64_t since_ms) {
+static uint64_t sealed_again(struct engine *engine, const struct stored_version *own, uint64_t since_ms) {
     uint64_t seq = own->seq;
     uint32_t index = own->version.index;
     if (!recall_item_follow(engine, own->node_id, &seq, &index)) return 0;
@@ -100,20 +100,20 @@ static uint64_t sealed_again(struct engine *engine, const struct held_version *o
     return object_written_ms(engine, own->node_id, seq, since_ms) >= since_ms ? seq : 0;
 }
 
-void successors_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor) {
-    const struct held_versions held = held_rivals(engine, item->id);
-    const struct held_version *current = held_at(held, item->modified_ms, cursor);
+void later_restate(struct engine *engine, struct store_batch *batch, const struct item *item, uint64_t cursor) {
+    const struct stored_versions stored = stored_rivals(engine, item->id);
+    const struct stored_version *current = stored_at(stored, item->modified_ms, cursor);
     uint64_t oldest_ms = 0; /* an own version has followed the older ones when it was sealed */
     if (!current || !current->current) return;
-    for (size_t i = held.count; i-- > 0 && held.list[i].version.modified_ms >= oldest_ms;) {
-        const struct held_version *own = &held.list[i];
+    for (size_t i = stored.count; i-- > 0 && stored.list[i].version.modified_ms >= oldest_ms;) {
+        const struct stored_version *own = &stored.list[i];
         if (memcmp(own->node_id, engine->node_id, NODE_ID_BYTES) != 0 || !holders_own(engine, own)) continue;
         if (own->version.modified_ms >= item->modified_ms) continue;
         oldest_ms = own->version.modified_ms;
         const uint64_t block = sealed_again(engine, own, current->version.written_ms);
         for (size_t index = 0; block != 0 && index < gossip_agency_count(engine->gossip); index++) {
             const struct agency *agency = gossip_agency(engine->gossip, index);
-            if (!sealed_to(engine, own->node_id, block, agency) || !went_to(engine, held, current, agency)) continue;
+            if (!sealed_to(engine, own->node_id, block, agency) || !went_to(engine, stored, current, agency)) continue;
             const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
             owed_add(engine, batch, agency->id, named, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
         }
@@ -142,9 +142,9 @@ static bool last_differs(struct engine *engine, const struct item *item) {
 
 /* A group's form lasts only as long as the group and its memberships, so it stands in for the item only if it has other terms.
    Even then readers do not show it if it has crossed this agency's removal. */
-bool successors_stand_in(struct engine *engine, const struct item *item, struct successors later) {
+bool later_stands_in(struct engine *engine, const struct item *item, struct later_versions later) {
     struct marks marks;
-    const struct held_version *version = held_at(held_versions(engine, item->id), item->modified_ms, later.newest);
+    const struct stored_version *version = stored_at(stored_versions(engine, item->id), item->modified_ms, later.newest);
     const struct group_known *known = version && version->grouped ? groups_find(engine, version->group_id) : NULL;
     if (!known) return true;
     const bool same_group = marks_decode(&marks, item->marks) == OK && bytes_equal(marks.group, bytes_of(known->id, HASH_BYTES));
@@ -165,27 +165,28 @@ static bool has_other_readers(struct engine *engine, const struct item *item, ui
     return false;
 }
 
-bool successors_overrule(struct engine *engine, const struct item *item, uint64_t block, uint64_t cursor) {
+bool later_overrules(struct engine *engine, const struct item *item, uint64_t block, uint64_t cursor) {
     if (!last_differs(engine, item)) return false;
-    const struct successors later = successors_of(engine, item, NULL);
-    if (!later.same_date || !successors_stand_in(engine, item, later) || has_other_readers(engine, item, block)) return false;
+    const struct later_versions later = later_versions_of(engine, item, NULL);
+    if (!later.same_date || !later_stands_in(engine, item, later) || has_other_readers(engine, item, block)) return false;
     struct holders holders = {0};
     bool overruled = true;
-    if (!owed_is_copy(engine, cursor)) holders_of(engine, held_versions(engine, item->id), item->modified_ms, item, &holders);
+    if (!owed_is_copy(engine, cursor)) holders_of(engine, stored_versions(engine, item->id), item->modified_ms, item, &holders);
     for (size_t index = 0; index < gossip_agency_count(engine->gossip) && overruled; index++) {
         const struct agency *agency = gossip_agency(engine->gossip, index);
         if (sealed_to(engine, engine->node_id, block, agency) || holders_agency(&holders, agency->id))
-            overruled = successors_of(engine, item, agency).read != 0;
+            overruled = later_versions_of(engine, item, agency).read != 0;
     }
     holders_free(&holders);
     return overruled;
 }
 
-bool successors_outdate_share(struct engine *engine, const struct item *item) {
+bool later_outdates_share(struct engine *engine, const struct item *item) {
     struct share_facts facts;
     struct item inside;
     if (!bytes_equal_text(item->type, SHARE_TYPE) || share_read(&facts, &inside, item->text) != OK) return false;
-    const struct held_versions held = held_rivals(engine, inside.id);
-    const struct held_version *current = held_current(held, facts.object.entry.agency_id);
-    return held.err != OK || (current && (current->version.modified_ms > inside.modified_ms || current->version.tlp != inside.tlp));
+    const struct stored_versions stored = stored_rivals(engine, inside.id);
+    const struct stored_version *current = stored_current(stored, facts.object.entry.agency_id);
+    return stored.err != OK ||
+           (current && (current->version.modified_ms > inside.modified_ms || current->version.tlp != inside.tlp));
 }
