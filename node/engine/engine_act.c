@@ -10,7 +10,7 @@
 #include "node/engine/trust/own_chain.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/ownlog/announced.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"

@@ -3,7 +3,7 @@
 #include "tests/world/parts.h"
 
 #include "node/base/dir.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"

@@ -9,7 +9,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/slots.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"

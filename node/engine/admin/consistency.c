@@ -4,7 +4,7 @@
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/restoring/gaps.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/runtime/request_answers.h"
 #include "gossip/core/clocks.h"
 

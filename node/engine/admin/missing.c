@@ -10,7 +10,7 @@
 #include "node/base/moment.h"
 #include "node/identity/newnode.h"
 #include "node/engine/trust/own_chain.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/runtime/request_answers.h"
 
 #include <stdio.h>

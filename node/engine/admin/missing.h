@@ -27,7 +27,7 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
    - "unlinked_more": the number of rows that did not fit.
    With `all`, it lists every node without a link. Otherwise it lists the nodes that should have a link (all nodes in a full mesh,
    else the nodes whose log no peer carries here). It then adds the other causes that keep objects from their readers:
-   "forked_objects", "moved", "publications_dropped", "waiting_for" (node/engine/delivery/queue/owed.h) and "web_certificate_days" (nil:
+   "forked_objects", "moved", "publications_dropped", "waiting_for" (node/engine/owed/owed.h) and "web_certificate_days" (nil:
    there is no web certificate). */
 #define MISSING_ROWS_MAX 2048
 

@@ -4,7 +4,7 @@
 #include "node/base/dir.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"

@@ -2,7 +2,7 @@
 #ifndef NODE_DELIVERY_H
 #define NODE_DELIVERY_H
 
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/publisher.h"
 
 struct metrics;

@@ -1,7 +1,7 @@
 #include "node/engine/delivery/makeup.h"
 
 #include "gossip/codec/schema_table.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"

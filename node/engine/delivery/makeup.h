@@ -3,7 +3,7 @@
    Each round does the first of these that has work, so that what takes something away goes before what gives:
      1. rosters: a reader whose pin, keys or nodes have changed is told its groups and agreements again (makeup.c);
      2. review: the agency's new objects end the older versions that they narrow, and are filed as history (makeup_review.c);
-     3. objects: what a reader may lack is queued for it (makeup_objects.c), compared node by node and sent (delivery/queue/owed.h).
+     3. objects: what a reader may lack is queued for it (makeup_objects.c), compared node by node and sent (owed/owed.h).
 
    Meta keys: "secret/made-up/NUMBER", a struct makeup_reader. "reviewed": the cursor from which the review resumes at a start,
    and `retired` below. */

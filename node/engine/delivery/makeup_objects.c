@@ -1,11 +1,11 @@
-/* Finds the objects that a reader may lack, and queues them for it. The queue may hold too much: delivery/queue/owed.h compares each object
+/* Finds the objects that a reader may lack, and queues them for it. The queue may hold too much: owed/owed.h compares each object
    with what each node was sent, and asks the policy. */
 #include "node/engine/delivery/makeup.h"
 
 #include "node/base/ids.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"

@@ -7,7 +7,7 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/objects/later.h"

@@ -1,5 +1,5 @@
 #include "node/control/bodies.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"

@@ -23,7 +23,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-/* Sends agencies the stored objects that they still lack (delivery/queue/owed.h), one agency at a time. The objects are listed in stored
+/* Sends agencies the stored objects that they still lack (owed/owed.h), one agency at a time. The objects are listed in stored
    rows. A batch of one row's objects is sealed into blocks; once the blocks are on disk, the row is rewritten to list only the
    remaining objects. After a crash in between, that batch is checked again, and nodes that have its objects do not get them
    twice. */

@@ -2,7 +2,7 @@
 
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"

@@ -1,4 +1,4 @@
-/* copied: where this agency's nodes have sealed its objects again for a partner (delivery/queue/owed.h). Only the node that makes a copy
+/* copied: where this agency's nodes have sealed its objects again for a partner (owed/owed.h). Only the node that makes a copy
    stores it. The others learn from these facts who has the object, and what to recall if that node is lost. A sibling that gets a
    copy may never have the original, so for such a copy the fact leads the other way. gossip/AGENCY.md 6.3 */
 #ifndef NODE_COPIED_H

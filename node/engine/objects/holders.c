@@ -4,7 +4,7 @@
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/exclusion.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>

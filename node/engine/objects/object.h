@@ -28,7 +28,7 @@ struct object_view {
 };
 
 /* Fills `out` from the encoded item at store position `cursor`. ERR_EXISTS: the item is a copy of one that is shown
-   (node/engine/delivery/queue/owed.h). ERR_REVOKED: the version has ended (ends.h), or was written by a revoked node (its author's or the
+   (node/engine/owed/owed.h). ERR_REVOKED: the version has ended (ends.h), or was written by a revoked node (its author's or the
    forwarder's) after that node's last valid entry. An error of share_verify: the item was passed on in a way that its author did
    not allow (ERR_UNKNOWN_AUTHOR: this node does not pin the author); `why` then gives the reason. */
 enum err object_view_of(struct engine *engine, struct object_view *out, const struct page_head *head, uint64_t cursor,

@@ -4,7 +4,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/walk.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"

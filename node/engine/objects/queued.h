@@ -1,5 +1,5 @@
 /* queued: a node's own objects that a user has published again there for a further agency. They wait in that node's queue
-   (delivery/queue/owed.h), perhaps for weeks. By these facts the other nodes count that agency as a reader from the start, and send the
+   (owed/owed.h), perhaps for weeks. By these facts the other nodes count that agency as a reader from the start, and send the
    objects if that node is lost. Further facts say which waiting objects the policy has refused in the end: their agency is no
    reader. gossip/AGENCY.md 6.3 */
 #ifndef NODE_QUEUED_H

@@ -4,7 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/groups.h"
 #include "node/store/keys.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 
 #include <stdio.h>
 #include <string.h>

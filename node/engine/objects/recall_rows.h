@@ -69,7 +69,7 @@ bool recall_page_next(struct engine *engine, const struct recall_place *place, u
    gets the item's index in that block. False: the item is a recall notice, or `index` is out of range. */
 bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t *held);
 /* Queues the items of one of the agency's blocks for a reader, without those that `recall` marks unless it is null. `flags` are
-   those of delivery/queue/owed.h. */
+   those of owed/owed.h. */
 void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
                         const struct recall *recall, const uint8_t *agency_id, unsigned flags);
 /* Do the rules of the object's group allow the agency `via` to re-share this object? */

@@ -50,7 +50,7 @@ struct draft {
     struct buf originals;      /* likewise */
     struct buf moved;          /* for a BLOCK entry with republished items: their previous store positions */
     /* for a BLOCK entry: ids of the recipient agencies for which this node cannot encrypt yet; they get the objects later
-       (delivery/queue/owed.h) */
+       (owed/owed.h) */
     struct buf away;
     uint8_t group_id[HASH_BYTES]; /* for a BLOCK entry: the group of its publication, or zeros */
     /* For a BLOCK entry, flags of its publication. named: the publisher named the recipients. everybody: it goes to all pinned
@@ -179,7 +179,7 @@ struct publication {
     bool boxed;                             /* the publication is queued in the outbox */
     struct buf agencies; /* ids of all recipients, including this agency: for the policy decisions and the outbox */
     /* the publication's recipient agencies for which this node cannot encrypt at present; they get the objects later
-       (delivery/queue/owed.h) */
+       (owed/owed.h) */
     struct buf away;
     /* An item that was published before goes only to the recipients that lack it. The following fields hold the result of that
        check for the last item. */

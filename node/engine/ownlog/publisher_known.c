@@ -2,7 +2,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/restated.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
 

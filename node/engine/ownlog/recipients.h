@@ -19,7 +19,7 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
 
 /* Makes a pinned agency (index as in gossip_agency) a recipient: its nodes are added to those that the publication is encrypted
    for. An agency is *away* if nothing can be sealed to it now: it has no usable encryption key, its certificates expired, or it is
-   frozen. The objects are then sent to it later (node/engine/delivery/queue/owed.h). `rows` receives the agency's row of ANSWER_AUDIENCE,
+   frozen. The objects are then sent to it later (node/engine/owed/owed.h). `rows` receives the agency's row of ANSWER_AUDIENCE,
    and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 

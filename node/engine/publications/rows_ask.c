@@ -7,7 +7,7 @@
 #include "node/control/requests_publications.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/objects/holders.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"

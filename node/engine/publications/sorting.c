@@ -5,7 +5,7 @@
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/parts.h"

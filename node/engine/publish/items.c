@@ -2,7 +2,7 @@
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/ranks.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/publish/items.h"

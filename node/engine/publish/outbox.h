@@ -10,7 +10,7 @@
 #include "node/engine/publish/outbox_recent.h"
 #include "node/engine/publish/outbox_record.h"
 #include "node/engine/publish/pace.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/state.h"

@@ -1,4 +1,4 @@
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"

@@ -11,7 +11,7 @@
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/objects/recall_rows.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/siblings/history.h"
 #include "node/engine/exchange/reply.h"

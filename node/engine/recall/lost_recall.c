@@ -7,7 +7,7 @@
 #include "node/store/keys.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/objects/object.h"
 

@@ -42,7 +42,7 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
 enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, const struct agency *partner,
                             uint64_t since_ms) MUST_USE;
 /* Queues the marked items of one of this agency's blocks for a reader, in a lost node's place. `items` follows the block's
-   replacements. `flags` are those of delivery/queue/owed.h. */
+   replacements. `flags` are those of owed/owed.h. */
 enum lost_items { LOST_ITEMS_OWED, LOST_ITEMS_ENDED, LOST_ITEMS_ELSEWHERE };
 enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                                struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags);

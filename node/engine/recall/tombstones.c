@@ -8,7 +8,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/objects/object.h"
 #include "node/formats/stix/properties.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"

@@ -1,7 +1,7 @@
 #include "node/engine/siblings/history.h"
 
 #include "node/access/access_files.h"
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"

@@ -1,4 +1,4 @@
-#include "node/engine/delivery/queue/owed.h"
+#include "node/engine/owed/owed.h"
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
