@@ -2,6 +2,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/markings/marking.h"
 #include "node/formats/table/made.h"
 
 #include <string.h>
@@ -17,6 +18,7 @@ const char *cover_words_fault(const struct cover_words *words) {
 
 void cover_free(struct cover *cover) {
     buf_free(&cover->parts);
+    buf_free(&cover->left_out_marks);
     *cover = (struct cover){0};
 }
 
@@ -24,18 +26,45 @@ static struct bytes id_at(const struct cover *cover, size_t at) {
     return bytes_of(cover->parts.data + at + 2, cover->parts.data[at + 1]);
 }
 
-static size_t part_next(const struct cover *cover, size_t at) { return at + 2 + id_at(cover, at).size; }
+static struct bytes marks_at(const struct cover *cover, size_t at) {
+    const uint8_t *size = cover->parts.data + at + 2 + id_at(cover, at).size;
+    return bytes_of(size + 2, get_be16(size));
+}
+
+static size_t part_next(const struct cover *cover, size_t at) { return at + 4 + id_at(cover, at).size + marks_at(cover, at).size; }
+
+/* Restrictions that no one object can have together get the report refused, and none of its parts. */
+static void restrictions_take(struct marks *into, struct bytes encoded) {
+    struct marks marks;
+    if (encoded.size > 0 && (marks_decode(&marks, encoded) != OK || !marking_derive(into, &marks)))
+        *into = (struct marks){.unknown = bytes_of_text(MARKING_CONTRADICTION)};
+}
+
+static void left_out_note(struct cover *cover, const struct item *item) {
+    struct marks marks = {0};
+    struct buf merged = {0};
+    cover->left_out++;
+    cover->left_out_tlp = tlp_stricter(cover->left_out_tlp, item->tlp);
+    if (item->marks.size == 0) return;
+    restrictions_take(&marks, bytes_of_buf(&cover->left_out_marks));
+    restrictions_take(&marks, item->marks);
+    cover->parts.failed |= !marks_empty(&marks) && marks_write(&merged, &marks) != OK;
+    buf_free(&cover->left_out_marks);
+    cover->left_out_marks = merged;
+}
 
 void cover_add(struct cover *cover, const struct item *item) {
     if (item->tlp == TLP_NONE || item->id.size > ITEM_ID_BYTES_MAX) return;
     if (bytes_equal_text(item->type, "marking-definition") || bytes_equal_text(item->type, "extension-definition")) return;
     if (cover->count == COVER_PARTS_MAX) {
-        cover->left_out++;
+        left_out_note(cover, item);
         return;
     }
     buf_put_u8(&cover->parts, (uint8_t)item->tlp);
     buf_put_u8(&cover->parts, (uint8_t)item->id.size);
     buf_put(&cover->parts, item->id);
+    buf_put_u16(&cover->parts, (uint16_t)item->marks.size);
+    buf_put(&cover->parts, item->marks);
     cover->count++;
 }
 
@@ -69,7 +98,7 @@ static void source_put(struct json_out *json, struct bytes source) {
 /* The members that make the report what it is, and so its id. Returns the strictest label. */
 static enum tlp content_put(struct buf *out, const struct cover *cover, const struct cover_words *words) {
     struct json_out json = json_out_of(out);
-    enum tlp tlp = TLP_NONE;
+    enum tlp tlp = cover->left_out_tlp;
     json_out_keys(&json, KEY("name", words->title), KEY_IF(words->summary.size > 0, KEY("description", words->summary)));
     if (words->source.size > 0) source_put(&json, words->source);
     json_out_key(&json, "object_refs");
@@ -85,9 +114,14 @@ static enum tlp content_put(struct buf *out, const struct cover *cover, const st
 
 enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words) {
     struct buf content = {0};
+    struct marks marks = {.legal_basis = options->marks ? options->marks->legal_basis : bytes_of(NULL, 0)};
     if (words->title.size == 0 || cover->count == 0 || cover->parts.failed) return buf_result(&cover->parts);
     const enum tlp tlp = content_put(&content, cover, words);
-    const struct made made = {.type = "report", .name = bytes_of_buf(&content), .members = bytes_of_buf(&content), .tlp = tlp};
+    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at))
+        if (cover->parts.data[at] != TLP_NONE) restrictions_take(&marks, marks_at(cover, at));
+    restrictions_take(&marks, bytes_of_buf(&cover->left_out_marks));
+    const struct made made = {
+        .type = "report", .name = bytes_of_buf(&content), .members = bytes_of_buf(&content), .tlp = tlp, .marks = &marks};
     const enum err err = content.failed ? ERR_MEMORY : made_deliver(&made, options, (struct intake_place){.line = 1});
     buf_free(&content);
     return err;

@@ -1,5 +1,5 @@
 /* cover: the report that a title makes of a list, of pasted values or of any other input. It names the objects that went out, and
-   has the strictest of their labels. The same words and objects give the same report. Pure. */
+   has their strictest label and restrictions (marking_derive), since its words describe them. The same words and objects give the same report. Pure. */
 #ifndef NODE_COVER_H
 #define NODE_COVER_H
 
@@ -19,9 +19,12 @@ const char *cover_words_fault(const struct cover_words *words);
 
 /* Zero-initialise. */
 struct cover {
-    struct buf parts; /* each: the label (TLP_NONE: dropped), the size of the id, the id */
-    size_t count;     /* that were not dropped */
-    uint64_t left_out;
+    /* Each: the label (TLP_NONE: dropped), the size of the id, the id, the size of the marks (2 bytes), the marks. */
+    struct buf parts;
+    size_t count;      /* that were not dropped */
+    uint64_t left_out; /* parts beyond COVER_PARTS_MAX, which bind the report too, by these two: */
+    enum tlp left_out_tlp;
+    struct buf left_out_marks;
     size_t at; /* where the last drop was: refusals come in the order of the items */
 };
 void cover_free(struct cover *cover);

@@ -8,6 +8,7 @@
 #include "node/cmd/publish/own_object.h"
 #include "node/control/requests_sharing.h"
 #include "node/formats/json/document.h"
+#include "node/formats/markings/marking.h"
 #include "node/formats/stix/request_object.h"
 
 #include <stdio.h>
@@ -90,6 +91,18 @@ static enum outcome note_write(const struct invocation *invocation, struct buf *
     return out->failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY)) : OUTCOME_SUCCESS;
 }
 
+/* A note stands in for the reply's own words, which would have all restrictions of the request. The options may change the purposes
+   and the retention (marks_inherit). */
+static enum outcome note_protect(const struct invocation *invocation, const struct answered *answered, enum tlp *tlp,
+                                 struct marks *marks) {
+    struct marks asked = answered->marks;
+    asked.purposes = marks->purposes;
+    asked.retain_until_ms = marks->retain_until_ms;
+    *tlp = tlp_stricter(*tlp, answered->tlp);
+    if (marking_derive(marks, &asked)) return OUTCOME_SUCCESS;
+    return command_fail(invocation, OUTCOME_REFUSED, "the request stays open: these options contradict its conditions of use");
+}
+
 /* --- the whole answer --- */
 
 static enum outcome words_read(const struct invocation *invocation, struct bytes *words) {
@@ -146,7 +159,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     if (outcome == OUTCOME_SUCCESS && records.size > 0) outcome = objects_publish(invocation, &task);
     task.path = "the answer";
     task.data = bytes_of_buf(&note);
-    if (request.tlp == TLP_NONE) request.tlp = answered.tlp;
+    if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = note_protect(invocation, &answered, &request.tlp, &marks);
     if (outcome == OUTCOME_SUCCESS && note.size > 0) outcome = objects_publish(invocation, &task);
     if (outcome == OUTCOME_SUCCESS && out->ids.left_out > 0)
         command_fail(invocation, OUTCOME_SUCCESS, "note: the answer names the first %d objects only; all were published",

@@ -77,3 +77,12 @@ bool marking_merge(struct marks *into, const struct marks *more) {
            text_merge(&into->legal_basis, more->legal_basis) && text_merge(&into->case_ref, more->case_ref) &&
            text_merge(&into->group, more->group);
 }
+
+bool marking_derive(struct marks *into, const struct marks *source) {
+    struct marks binding = *source; /* so a new mark is handed on, unless it is taken out here */
+    binding.grade_count = 0;
+    binding.case_ref = binding.selector = bytes_of(NULL, 0);
+    binding.sightings = 0;
+    if (into->legal_basis.size > 0) binding.legal_basis = into->legal_basis;
+    return marking_merge(into, &binding);
+}
