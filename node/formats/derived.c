@@ -50,6 +50,7 @@ static struct intake *reader_new(struct derived *derived, void (*layout)(void *c
                                      .source = derived->options.source,
                                      .columns = derived->options.columns,
                                      .survey = derived->options.survey,
+                                     .budget = derived->options.budget,
                                      .context = derived,
                                      .accept = on_accept,
                                      .refuse = on_refuse,

@@ -1,5 +1,6 @@
 #include "node/formats/intake.h"
 
+#include "node/base/budget.h"
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/survey.h"
@@ -246,6 +247,10 @@ static enum err start(struct intake *intake, bool last) {
 
 enum err intake_feed(struct intake *intake, struct bytes chunk) {
     if (intake->error != OK || chunk.size == 0) return intake->error;
+    if (budget_spent(intake->options.budget)) {
+        intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1}, NULL, intake->options.budget->why);
+        return intake->error = ERR_SYNTAX;
+    }
     while (!started(intake) && chunk.size > 0 && intake->error == OK) {
         /* Only a piece of the chunk is copied: a chunk may be a whole file. */
         size_t piece = chunk.size < HEAD_BYTES_MAX ? chunk.size : HEAD_BYTES_MAX;
@@ -329,6 +334,7 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
                                          .marks = options->marks,
                                          .columns = options->columns,
                                          .survey = survey,
+                                         .budget = options->budget,
                                          .accept = object_stop,
                                          .refuse = refusal_pass};
     survey_free(survey);

@@ -24,7 +24,7 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
 
 static void written_check(enum rule_language language, struct bytes text) {
     struct yara_source source = {0};
-    if (language == RULE_YARA && yara_read(&source, text) != OK) abort();
+    if (language == RULE_YARA && yara_read(&source, text, NULL) != OK) abort();
     for (size_t i = 0; i < source.count; i++)
         if (source.rules[i].includes || source.rules[i].global) abort();
     yara_free(&source);
@@ -43,7 +43,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     const struct intake_options options = {.now_ms = 1700000000000, .tlp = TLP_GREEN, .accept = on_accept, .refuse = on_refuse};
     (void)rulefile_format(input);
     for (enum intake_format format = INTAKE_YARA; format <= INTAKE_SURICATA; format++)
-        if (rulefile_read(&options, format, input) != OK) abort();
+        if (rulefile_read(&options, format, input) == ERR_MEMORY) abort();
     for (enum rule_language language = RULE_YARA; language <= RULE_SURICATA; language++) {
         struct ruleset set = {.language = language};
         struct buf out = {0};

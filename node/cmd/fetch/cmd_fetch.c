@@ -4,6 +4,7 @@
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/fetcher/download.h"
@@ -144,10 +145,11 @@ static const char *format_of(const char *url, const struct origin_url *address) 
 /* What `comity publish` is to be told. */
 static enum outcome reading_read(const struct invocation *invocation, const struct origin_url *address, struct fetcher_wish *wish,
                                  struct buf *words) {
-    static const char *const passed[] = {"column", "dates", "strict"};
+    static const char *const passed[] = {"column", "dates", "strict", "max-objects", "max-work"};
     const char *format = command_has(invocation, "format") ? command_value(invocation, "format") : format_of(wish->url, address),
                *value;
     struct column_choices columns;
+    struct budget budget;
     wish->kind = strcmp(format, "misp-feed") == 0 ? FETCHER_MISP_FEED : strcmp(format, "taxii") == 0 ? FETCHER_TAXII : FETCHER_FILE;
     if (wish->kind != FETCHER_FILE) format = wish->kind == FETCHER_TAXII ? "stix" : "misp";
     for (int known = INTAKE_AUTO; known <= INTAKE_FORMAT_LAST; known++)
@@ -159,7 +161,9 @@ static enum outcome reading_read(const struct invocation *invocation, const stru
     for (size_t i = 0; i < sizeof passed / sizeof *passed; i++)
         for (size_t at = 0; (value = command_value_at(invocation, passed[i], at)) != NULL; at++)
             word_add(wish, words, passed[i], value);
-    return words->failed ? command_usage(invocation, "an option is too long") : table_options(invocation, &columns);
+    if (words->failed) return command_usage(invocation, "an option is too long");
+    const enum outcome outcome = budget_options(invocation, &budget);
+    return outcome == OUTCOME_SUCCESS ? table_options(invocation, &columns) : outcome;
 }
 
 static enum outcome wish_read(const struct invocation *invocation, const char *to, struct fetcher_wish *wish, struct buf *words) {
@@ -294,6 +298,8 @@ static const struct command_option options[] = {
     {"authorities", "FILE", "add: trust the certificates in this PEM file instead of the system's"},
     {"proxy", "URL", "add: http://HOST:PORT, socks5://HOST:PORT or socks5h://HOST:PORT"},
     {"max-size", "SIZE", "add: the most that one fetch may download; 256M by default"},
+    {"max-objects", "N", "add: the most objects that an edition may have; 5000000 by default, or 1000000 rules"},
+    {"max-work", "TIME", "add: the processor time for reading an edition; 10m by default, less for rules"},
     {"timeout", "TIME", "add: the longest that a download may take; 10m by default"},
     {"replace", NULL, "add: the list is fetched already, and gets these settings instead"},
     {"no-wait", NULL, "add, now: return before the list has been fetched"},

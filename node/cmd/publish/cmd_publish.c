@@ -519,6 +519,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
                                             .refuse = on_refuse,
                                             .containers = on_containers,
                                             .columns = &work->columns,
+                                            .budget = &work->budget,
                                             .note = on_note,
                                             .layout = publish_report_layout,
                                             .leave_out = on_leave_out,
@@ -529,6 +530,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     enum outcome outcome =
         invocation->command == &cmd_publish ? still_recalled_options(&work->recalled, invocation) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = budget_options(invocation, &work->budget);
     if (outcome == OUTCOME_SUCCESS) outcome = work_open(work, &fd);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);

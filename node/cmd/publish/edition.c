@@ -4,6 +4,7 @@
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/text/when.h"
+#include "node/base/budget.h"
 #include "node/base/log.h"
 #include "node/identity/trust_files.h"
 
@@ -59,12 +60,15 @@ struct counting {
     struct edition_run *run;
     const struct misp_folder *folder; /* null: a single file */
     const char *file;                 /* the event's, of a feed */
+    struct budget *budget;
 };
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
-    struct buf *marks = &((struct counting *)context)->run->marks;
+    const struct counting *counting = context;
+    struct buf *marks = &counting->run->marks;
     uint8_t hash[HASH_BYTES];
     (void)place;
+    if (!budget_takes(counting->budget, marks->size / sizeof(uint64_t) + 1)) return ERR_LIMIT;
     hash_of(hash, "comity-edition", item->id, bytes_of(NULL, 0));
     buf_put_raw(marks, hash, sizeof(uint64_t));
     return buf_result(marks);
@@ -102,6 +106,7 @@ static enum err input_count(struct counting *counting, const struct intake_optio
                                            .source = given->source,
                                            .columns = given->columns,
                                            .survey = counting->folder ? NULL : given->survey,
+                                           .budget = given->budget,
                                            .context = counting,
                                            .accept = on_accept,
                                            .refuse = on_refuse,
@@ -113,10 +118,13 @@ static enum err input_count(struct counting *counting, const struct intake_optio
 
 static int mark_compare(const void *a, const void *b) { return memcmp(a, b, sizeof(uint64_t)); }
 
-static enum outcome begin(struct edition_run *run, struct client *client, enum err err) {
+static enum outcome begin(struct edition_run *run, struct client *client, struct budget *budget, enum err err) {
     const size_t width = sizeof(uint64_t);
     char safe[2 * sizeof run->refusal];
     if (err != OK) return command_fail(client->invocation, OUTCOME_INTERNAL, "reading the edition: %s", err_text(err));
+    run->refused = budget && budget->why[0];
+    if (run->refused) return command_fail(client->invocation, OUTCOME_REFUSED, "this edition is not taken: %s", budget->why);
+    budget_pass(budget);
     if (run->marks.size > width) qsort(run->marks.data, run->marks.size / width, width, mark_compare);
     for (size_t at = 0; at < run->marks.size; at += width)
         run->found.count += at == 0 || mark_compare(run->marks.data + at - width, run->marks.data + at) != 0;
@@ -130,12 +138,13 @@ static enum outcome begin(struct edition_run *run, struct client *client, enum e
 
 enum outcome edition_begin_file(struct edition_run *run, struct client *client, const struct intake_options *options,
                                 const struct source *source) {
-    return begin(run, client, input_count(&(struct counting){.run = run}, options, source));
+    return begin(run, client, options->budget,
+                 input_count(&(struct counting){.run = run, .budget = options->budget}, options, source));
 }
 
 enum outcome edition_begin_folder(struct edition_run *run, struct client *client, const struct intake_options *options,
                                   struct misp_folder *folder) {
-    struct counting counting = {.run = run, .folder = folder};
+    struct counting counting = {.run = run, .folder = folder, .budget = options->budget};
     enum err err = OK;
     while (err == OK && !run->found.cut && (counting.file = misp_folder_next(folder))) {
         struct source source;
@@ -152,7 +161,7 @@ enum outcome edition_begin_folder(struct edition_run *run, struct client *client
         if (fd >= 0) close(fd);
     }
     misp_folder_rewind(folder);
-    return begin(run, client, err);
+    return begin(run, client, options->budget, err);
 }
 
 void edition_run_free(struct edition_run *run) { buf_free(&run->marks); }

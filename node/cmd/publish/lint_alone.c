@@ -3,6 +3,7 @@
 
 #include "node/base/clock.h"
 #include "node/base/log.h"
+#include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/json/left_out_json.h"
@@ -137,8 +138,10 @@ enum outcome lint_alone(const struct invocation *invocation) {
     struct reading reading = {.invocation = invocation};
     struct column_choices choices;
     struct marks marks;
+    struct budget budget;
     struct intake_options options = {.now_ms = clock_wall_ms(),
                                      .columns = &choices,
+                                     .budget = &budget,
                                      .context = &reading,
                                      .accept = on_accept,
                                      .refuse = on_refuse,
@@ -146,6 +149,7 @@ enum outcome lint_alone(const struct invocation *invocation) {
                                      .leave_out = on_leave_out,
                                      .layout = on_layout};
     enum outcome outcome = table_options(invocation, &choices);
+    if (outcome == OUTCOME_SUCCESS) outcome = budget_options(invocation, &budget);
     if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &options.format);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS && !marks_empty(&marks)) options.marks = &marks;

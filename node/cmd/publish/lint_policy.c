@@ -4,6 +4,7 @@
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"
+#include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/publish/preview.h"
 #include "node/formats/json/left_out_json.h"
@@ -224,10 +225,12 @@ enum outcome lint_policy(const struct invocation *invocation, const struct audie
     char message[POLICY_FILE_ERROR_MAX];
     enum intake_format format;
     struct column_choices columns;
+    struct budget budget;
     if (strcmp(invocation->command->name, "lint") != 0)
         return command_usage(invocation, "--policy applies only to `comity lint`: a node publishes by its own policy");
     enum outcome outcome = input_format(invocation, &format);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = budget_options(invocation, &budget);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     struct linting *linting = calloc(1, sizeof *linting);
     if (!linting) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
@@ -238,6 +241,7 @@ enum outcome lint_policy(const struct invocation *invocation, const struct audie
                                      .tlp = request->tlp,
                                      .marks = marks && !marks_empty(marks) ? marks : NULL,
                                      .columns = &columns,
+                                     .budget = &budget,
                                      .context = linting,
                                      .accept = on_accept,
                                      .refuse = on_refuse,

@@ -2,6 +2,7 @@
 #ifndef NODE_PUBLISH_REPORT_H
 #define NODE_PUBLISH_REPORT_H
 
+#include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/cmd_publish.h"
 #include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/neverblock_warning.h"
@@ -37,6 +38,7 @@ struct work {
     struct progress progress;
     bool complete; /* the input was read to its end without error */
     struct survey survey;
+    struct budget budget;
     struct left_out left;
     struct misp_side misp;
     struct misp_side unsent;      /* ids of refused entries; in the end, of those that are still published */

@@ -2,8 +2,8 @@
 #include "node/cmd/query/rule_judges.h"
 
 #include "node/cmd/cli/confined.h"
+#include "node/cmd/query/yara_child.h"
 
-#include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <ftw.h>
@@ -14,9 +14,8 @@
 #include <sys/wait.h>
 #include <unistd.h>
 
-#define COMPILE_SECONDS 20 /* for one rule */
-#define TESTS_MAX       64
-#define OUTPUT_BYTES    (256u << 20)
+#define TESTS_MAX    64
+#define OUTPUT_BYTES (256u << 20)
 
 static enum err fail(char *why, enum err err, const char *text) {
     snprintf(why, RULE_WHY_BYTES, "%s", text);
@@ -48,78 +47,83 @@ static enum err child_run(void (*child)(const struct judging *judging, int outpu
 
 /* --- YARA --- */
 
-/* These functions are the same in all versions 4, and their compiler is opaque. */
-struct yara {
-    int (*initialize)(void);
-    int (*create)(void **compiler);
-    void (*set_include_callback)(void *compiler, void *callback, void *release, void *context);
-    int (*add_string)(void *compiler, const char *text, const char *space);
-    char *(*get_error_message)(void *compiler, char *out, int size);
-    void (*destroy)(void *compiler);
-};
-
-static bool find(void *function, void *library, const char *name) {
-    void *address = dlsym(library, name);
-    memcpy(function, &address, sizeof address);
-    return address != NULL;
-}
-
-static bool yara_load(struct yara *yara) {
-    static const char *const names[] = {"libyara.so.10", "libyara.so.9", "libyara.so.8"};
-    void *library = NULL;
-    for (size_t i = 0; i < sizeof names / sizeof *names && !library; i++) library = dlopen(names[i], RTLD_NOW | RTLD_LOCAL);
-#define FIND(name) find(&yara->name, library, "yr_compiler_" #name)
-    return library && find(&yara->initialize, library, "yr_initialize") && FIND(create) && FIND(set_include_callback) &&
-           FIND(add_string) && FIND(get_error_message) && FIND(destroy) && yara->initialize() == 0;
-}
-
-/* Writes an empty line when it is ready, and then one for each entry: its fault, or nothing. */
-static _Noreturn void yara_child(const struct judging *judging, int output) {
-    struct yara yara;
-    confined_enter(open("/dev/null", O_RDONLY | O_CLOEXEC), output);
-    if (!yara_load(&yara)) _exit(CONFINED_NOT_INSTALLED);
-    confined_write(bytes_of_text("\n"));
+/* Writes an empty line when it is ready, and then one for each entry from judging->at on: its fault, or nothing. */
+static _Noreturn void each_child(const struct judging *judging, int output) {
+    yara_child_begin(output);
     for (size_t i = judging->at; i < judging->set->count; i++) {
-        struct ruleset_entry *entry = &judging->set->entries[i];
-        char message[RULE_WHY_BYTES] = "";
-        void *compiler;
-        if (ruleset_entry_written(entry)) {
-            alarm(COMPILE_SECONDS);
-            buf_put_u8(&entry->text, 0);
-            if (entry->text.failed || yara.create(&compiler) != 0) _exit(EXIT_FAILURE);
-            yara.set_include_callback(compiler, NULL, NULL, NULL);
-            if (yara.add_string(compiler, (const char *)entry->text.data, NULL) != 0) {
-                message[0] = ' ';
-                yara.get_error_message(compiler, message + 1, sizeof message - 1);
-            }
-            yara.destroy(compiler);
-        }
-        confined_write(bytes_of(message, strcspn(message, "\n")));
-        confined_write(bytes_of_text("\n"));
+        const struct ruleset one = {.language = RULE_YARA, .entries = &judging->set->entries[i], .count = 1};
+        yara_child_judge(&one);
     }
     _exit(EXIT_SUCCESS);
 }
 
-enum err rule_judge_yara(struct ruleset *set, char why[static RULE_WHY_BYTES]) {
-    struct judging judging = {.set = set};
-    struct buf output = {0};
-    enum err err = OK;
+/* The same with one line, for the file of the entries before judging->at. */
+static _Noreturn void joined_child(const struct judging *judging, int output) {
+    yara_child_begin(output);
+    yara_child_judge(&(struct ruleset){.language = RULE_YARA, .entries = judging->set->entries, .count = judging->at});
+    _exit(EXIT_SUCCESS);
+}
+
+/* `lines`: what the child has written once it was ready. */
+static enum err yara_ask(void (*child)(const struct judging *judging, int output), const struct judging *judging,
+                         struct buf *output, struct bytes *lines, char *why) {
     int code = 0;
+    const enum err err = child_run(child, judging, output, &code);
+    *lines = bytes_of_buf(output);
+    (void)rule_line(lines);
+    if (err != OK) return fail(why, err, err_text(err));
+    if (output->size > 0) return OK;
+    return fail(why, ERR_NOT_FOUND,
+                code == CONFINED_NOT_INSTALLED ? "each rule is first compiled with YARA's library: install the package yara"
+                                               : "this system allows no sandbox in which to compile the rules");
+}
+
+/* Takes the child's next line. A child that has none has died. */
+static void verdict_take(struct rule_fault *fault, struct bytes *lines, const char *where) {
+    if (lines->size == 0) rule_broken(fault, "%sYARA's compiler crashes or hangs on it", where);
+    const struct bytes line = rule_line(lines);
+    if (line.size > 0) rule_broken(fault, "%s%.*s", where, (int)line.size, (const char *)line.data);
+}
+
+static enum err each_judge(struct ruleset *set, struct buf *output, char *why) {
+    struct judging judging = {.set = set};
+    enum err err = OK;
     while (err == OK && judging.at < set->count) {
-        if ((err = child_run(yara_child, &judging, &output, &code)) != OK) fail(why, err, err_text(err));
-        if (err == OK && output.size == 0)
-            err = fail(why, ERR_NOT_FOUND,
-                       code == CONFINED_NOT_INSTALLED ? "each rule is first compiled with YARA's library: install the package yara"
-                                                      : "this system allows no sandbox in which to compile the rules");
-        struct bytes lines = bytes_of_buf(&output);
-        for ((void)rule_line(&lines); err == OK && lines.size > 0 && judging.at < set->count; judging.at++) {
-            const struct bytes line = rule_line(&lines);
-            if (line.size > 0)
-                rule_broken(&set->entries[judging.at].fault, "YARA says:%.*s", (int)line.size, (const char *)line.data);
+        struct bytes lines;
+        err = yara_ask(each_child, &judging, output, &lines, why);
+        for (bool alive = err == OK; alive && judging.at < set->count; judging.at++) {
+            alive = lines.size > 0;
+            verdict_take(&set->entries[judging.at].fault, &lines, "");
         }
-        if (err == OK && judging.at < set->count)
-            rule_broken(&set->entries[judging.at++].fault, "YARA's compiler crashes or hangs on it");
     }
+    return err;
+}
+
+/* While the file fails, halving finds its shortest beginning that fails, and the last entry of that is left out. This agency's
+   rules stand first, so they never yield to a partner's. */
+static enum err joined_judge(struct ruleset *set, struct buf *output, char *why) {
+    struct rule_fault blame = {0};
+    size_t good = 0, bad = 0; /* so many entries load; so many do not, or 0 */
+    while (good < set->count) {
+        const struct judging judging = {.set = set, .at = bad == 0 ? set->count : good + (bad - good) / 2};
+        struct rule_fault fault = {0};
+        struct bytes lines;
+        const enum err err = yara_ask(joined_child, &judging, output, &lines, why);
+        if (err != OK) return err;
+        verdict_take(&fault, &lines, "among the other rules, ");
+        if (fault.kind != RULE_FITS) blame = fault;
+        *(fault.kind == RULE_FITS ? &good : &bad) = judging.at;
+        if (bad != good + 1) continue;
+        set->entries[good++].fault = blame;
+        bad = 0;
+    }
+    return OK;
+}
+
+enum err rule_judge_yara(struct ruleset *set, char why[static RULE_WHY_BYTES]) {
+    struct buf output = {0};
+    enum err err = each_judge(set, &output, why);
+    if (err == OK) err = joined_judge(set, &output, why);
     buf_free(&output);
     return err;
 }

@@ -6,8 +6,7 @@
 
 /* On an error, `why` says what to do. */
 
-/* Compiles each rule by itself with libyara, which only a sandboxed process loads. One rule that does not compile stops YARA from
-   loading a file. */
+/* Has YARA compile each rule by itself, so that none leans on another author's, and then the joined file (yara_child.h). */
 enum err rule_judge_yara(struct ruleset *set, char why[static RULE_WHY_BYTES]) MUST_USE;
 /* Runs `suricata -T` with this configuration, until it takes what is left. */
 enum err rule_judge_suricata(struct ruleset *set, const char *config, char why[static RULE_WHY_BYTES]) MUST_USE;

@@ -4,11 +4,13 @@
 #define NODE_RULE_H
 
 #include "gossip/records/item.h"
+#include "node/base/budget.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/markings/textlabel.h"
 
 #define RULE_BYTES_MAX (512 * 1024)
 #define RULE_WHY_BYTES 200
+#define RULE_TOO_SLOW  "reading it takes too long"
 
 /* The numbers are in requests. */
 enum rule_language { RULE_NONE, RULE_YARA, RULE_SIGMA, RULE_SURICATA };

@@ -11,6 +11,10 @@
 #include <stdio.h>
 #include <string.h>
 
+#define RULES_MAX       1000000
+#define WORK_MS         2000
+#define WORK_MS_PER_MIB 1000
+
 enum intake_format rulefile_format(struct bytes head) {
     /* `comity export suricata` makes its rules of values, and is read back as those values. */
     static const char of_values[] = "# Suricata rules, made by comity export";
@@ -38,9 +42,14 @@ static void place_move(struct reading *reading, const uint8_t *to) {
     reading->place.index++;
 }
 
+static enum err work_left(const struct reading *reading) {
+    struct budget *budget = reading->options->budget;
+    return budget_takes(budget, reading->place.index) && !budget_spent(budget) ? OK : ERR_LIMIT;
+}
+
 static enum err refuse(const struct reading *reading, const char *reason) {
     reading->options->refuse(reading->options->context, &reading->place, NULL, reason);
-    return OK;
+    return work_left(reading);
 }
 
 /* `key` tells it from the agency's other rules of its language. */
@@ -63,12 +72,12 @@ static enum err deliver(struct reading *reading, struct bytes key, struct bytes 
     const enum err err = members.failed || whole_key.failed ? ERR_MEMORY : made_deliver(&made, reading->options, reading->place);
     buf_free(&members);
     buf_free(&whole_key);
-    return err == ERR_TOO_BIG ? refuse(reading, "the rule is too large") : err;
+    return err == ERR_TOO_BIG ? refuse(reading, "the rule is too large") : err == OK ? work_left(reading) : err;
 }
 
 static enum err yara_file_read(struct reading *reading) {
     struct yara_source source;
-    enum err err = yara_read(&source, reading->text);
+    enum err err = yara_read(&source, reading->text, reading->options->budget);
     reading->label = source.label;
     for (size_t i = 0; err == OK && i < source.count; i++) {
         const struct yara_rule *rule = &source.rules[i];
@@ -103,7 +112,7 @@ static enum err sigma_file_read(struct reading *reading) {
         /* The comments at the head of the file are about all of it. */
         for (struct bytes head = document, line; first && head.size > 0 && sigma_blank(line = rule_line(&head));)
             rule_label_read(&reading->label, line);
-        if (sigma_read(&rule, document, &fault))
+        if (sigma_read(&rule, document, reading->options->budget, &fault))
             err =
                 deliver(reading, bytes_of_text(rule.id[0] ? rule.id : rule.title), bytes_of_text(rule.title), document, rule.label);
         else
@@ -143,7 +152,7 @@ static enum err suricata_file_read(struct reading *reading) {
     return err;
 }
 
-enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text) {
+static enum err rules_read(const struct intake_options *options, enum intake_format format, struct bytes text) {
     struct reading reading = {.options = options, .text = text, .place.line = 1};
     reading.language = format == INTAKE_YARA ? RULE_YARA : format == INTAKE_SIGMA ? RULE_SIGMA : RULE_SURICATA;
     const enum err err = format == INTAKE_YARA    ? yara_file_read(&reading)
@@ -152,4 +161,32 @@ enum err rulefile_read(const struct intake_options *options, enum intake_format 
     rule_names_free(&reading.keys);
     buf_free(&reading.pattern);
     return err;
+}
+
+static enum err accept_nothing(void *context, const struct item *item, const struct intake_place *place) {
+    (void)context;
+    (void)item;
+    (void)place;
+    return OK;
+}
+
+static void refuse_silently(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    (void)context;
+    (void)place;
+    (void)id;
+    (void)reason;
+}
+
+enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text) {
+    struct budget own = {0}, *budget = options->budget ? options->budget : &own;
+    const struct intake_options trial = {.budget = budget, .accept = accept_nothing, .refuse = refuse_silently};
+    budget_limit(budget, (struct budget_limits){RULES_MAX, WORK_MS + (text.size >> 20) * WORK_MS_PER_MIB});
+    const enum err err = budget->passed || budget->why[0] ? OK : rules_read(&trial, format, text);
+    if (budget->why[0]) {
+        options->refuse(options->context, &(struct intake_place){.line = 1}, NULL, budget->why);
+        return ERR_SYNTAX;
+    }
+    if (err != OK) return err;
+    budget_pass(budget);
+    return rules_read(options, format, text);
 }

@@ -1,6 +1,6 @@
 /* rulefile: reads a file of rules for intake.h. Each rule becomes an indicator whose pattern is the rule. Its id depends on the
    agency and on the rule's name (YARA), id (Sigma) or sid (Suricata), so a changed rule is the next version. A broken rule costs
-   only itself. Pure. */
+   only itself. A file that exceeds its budget (node/base/budget.h) is refused whole. */
 #ifndef NODE_RULEFILE_H
 #define NODE_RULEFILE_H
 
@@ -13,7 +13,8 @@
 enum intake_format rulefile_format(struct bytes head);
 static inline bool rulefile_reads(enum intake_format format) { return format >= INTAKE_YARA && format <= INTAKE_SURICATA; }
 
-/* Returns OK even if rules were refused; otherwise what options->accept returned, or ERR_MEMORY. */
+/* Returns OK even if rules were refused; ERR_SYNTAX if the whole file was; otherwise what options->accept returned, or
+   ERR_MEMORY. */
 enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text) MUST_USE;
 
 #endif

@@ -17,9 +17,13 @@
 #define SID_MOVED_SPAN 0x10000000u
 #define SID_OF_VALUES  0x80000000u
 #define SUFFIX_CHARS   9
+#define ENTRY_WORK_MS  2000 /* so that one author's rule cannot keep the file from being written */
 
 void ruleset_free(struct ruleset *set) {
-    for (size_t i = 0; i < set->count; i++) buf_free(&set->entries[i].text);
+    for (size_t i = 0; i < set->count; i++) {
+        buf_free(&set->entries[i].text);
+        buf_free(&set->entries[i].names);
+    }
     free(set->entries);
     arena_free(&set->arena);
 }
@@ -47,6 +51,7 @@ enum err ruleset_add(struct ruleset *set, const struct ruleset_entry *entry) {
 struct joining {
     struct ruleset *set;
     struct rule_names brought, used;
+    struct budget budget; /* of the entry at hand */
     bool writing, failed;
 };
 
@@ -80,7 +85,8 @@ static void yara_join(struct joining *joining, struct ruleset_entry *entry) {
     static const char modules[] = "pe elf math hash time dotnet magic cuckoo console string dex macho lnk tests";
     struct yara_source source;
     struct arena texts = {0};
-    struct bytes *names = yara_read(&source, entry->pattern) == OK ? calloc(source.count + 1, sizeof *names) : NULL;
+    struct bytes *names =
+        yara_read(&source, entry->pattern, &joining->budget) == OK ? calloc(source.count + 1, sizeof *names) : NULL;
     const bool fits = names && yara_fits(&source, &entry->fault);
     bool renamed = false;
     joining->failed |= !names;
@@ -98,6 +104,11 @@ static void yara_join(struct joining *joining, struct ruleset_entry *entry) {
     }
     entry->renamed = renamed;
     if (fits && joining->writing) yara_put(&entry->text, &source, names);
+    for (size_t i = 0; fits && joining->writing && i < source.count; i++) {
+        buf_put(&entry->names, names[i]);
+        buf_put_u8(&entry->names, '\n');
+    }
+    joining->failed |= entry->names.failed;
     free(names);
     arena_free(&texts);
     yara_free(&source);
@@ -119,7 +130,7 @@ static void sigma_join(struct joining *joining, struct ruleset_entry *entry) {
     uint64_t lines = 0;
     while (rest.size > 0 && sigma_blank(document = sigma_document(&rest, &lines))) continue;
     if (!sigma_blank(rest)) rule_broken(&entry->fault, "it is several YAML documents");
-    if (!sigma_read(&rule, document, &entry->fault)) return;
+    if (!sigma_read(&rule, document, &joining->budget, &entry->fault)) return;
     const bool valid = id_settle(rule.id);
     const bool id_kept = !rule.id[0] || (valid && name_keep(joining, bytes_of_text(rule.id)));
     const bool name_kept = !rule.name[0] || name_keep(joining, bytes_of_text(rule.name));
@@ -131,7 +142,7 @@ static void sigma_join(struct joining *joining, struct ruleset_entry *entry) {
     if (!name_kept) suffixed(name, sizeof name, joining, entry, bytes_of_text(rule.name));
     entry->renamed = !id_kept || !name_kept;
     sigma_put(&entry->text, document, id_kept ? NULL : id, name_kept ? NULL : name);
-    if (sigma_read(&written, bytes_of_buf(&entry->text), &entry->fault) &&
+    if (sigma_read(&written, bytes_of_buf(&entry->text), &joining->budget, &entry->fault) &&
         ((!id_kept && strcmp(written.id, id) != 0) || (!name_kept && strcmp(written.name, name) != 0)))
         rule_broken(&entry->fault, "another rule has its id or name, which is written so that it cannot be changed");
 }
@@ -185,7 +196,10 @@ enum err ruleset_join(struct ruleset *set) {
                 memchr(entry->pattern.data, 0, entry->pattern.size))
                 rule_broken(&entry->fault, "it is empty, too large, or no text");
             if (!ruleset_entry_written(entry)) continue;
+            joining.budget = (struct budget){0};
+            budget_limit(&joining.budget, (struct budget_limits){1, ENTRY_WORK_MS});
             (set->language == RULE_YARA ? yara_join : set->language == RULE_SIGMA ? sigma_join : suricata_join)(&joining, entry);
+            if (joining.budget.why[0]) rule_broken(&entry->fault, RULE_TOO_SLOW);
             if (entry->text.failed) rule_broken(&entry->fault, "it is too large");
         }
     const bool failed = joining.failed || joining.brought.failed || joining.used.failed || patterns.failed;

@@ -13,7 +13,8 @@ struct ruleset_entry {
     struct markrefs_label label;
     bool own;
 
-    struct buf text; /* as it stands in the file */
+    struct buf text;  /* as it stands in the file */
+    struct buf names; /* of the YARA rules that `text` should define, each ended by a line feed */
     struct rule_fault fault;
     bool repeats, renamed; /* repeats: an earlier entry has the same pattern */
 };

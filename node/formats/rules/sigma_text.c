@@ -97,6 +97,7 @@ static bool plain_yaml(struct bytes text, struct rule_fault *fault) {
 
 struct reading {
     yaml_document_t document;
+    struct budget *budget;
     struct rule_fault *fault;
 };
 
@@ -158,6 +159,7 @@ static void search_check(struct reading *reading, const yaml_node_t *search) {
 
 static bool names_search(struct reading *reading, const yaml_node_t *detection, struct bytes word, bool several) {
     char pattern[SIGMA_TEXT_BYTES];
+    if (budget_spent(reading->budget)) return rule_broken(reading->fault, RULE_TOO_SLOW);
     snprintf(pattern, sizeof pattern, "%.*s", (int)word.size, (const char *)word.data);
     EACH_PAIR(pair, detection) {
         const char *name = (const char *)text_of(node_at(reading, pair->key)).data;
@@ -264,8 +266,8 @@ static void labels_read(struct textlabel *label, struct bytes document) {
     }
 }
 
-bool sigma_read(struct sigma_rule *out, struct bytes document, struct rule_fault *fault) {
-    struct reading reading = {.fault = fault};
+bool sigma_read(struct sigma_rule *out, struct bytes document, struct budget *budget, struct rule_fault *fault) {
+    struct reading reading = {.budget = budget, .fault = fault};
     yaml_parser_t parser;
     *out = (struct sigma_rule){0};
     if (document.size == 0 || document.size > RULE_BYTES_MAX) return rule_broken(fault, "it is empty, or has more than 512 KiB");

@@ -19,7 +19,7 @@ struct bytes sigma_document(struct bytes *text, uint64_t *lines);
 bool sigma_blank(struct bytes document);
 
 /* Reads and checks one document. A filter, a correlation and a collection mean nothing without other rules, and are refused. */
-bool sigma_read(struct sigma_rule *out, struct bytes document, struct rule_fault *fault);
+bool sigma_read(struct sigma_rule *out, struct bytes document, struct budget *budget, struct rule_fault *fault);
 /* Writes a document that was read, with another id or name where that is not null. Read the result to know that it has them. */
 void sigma_put(struct buf *out, struct bytes document, const char *id, const char *name);
 

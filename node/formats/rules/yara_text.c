@@ -103,7 +103,12 @@ static void body_read(struct yara_rule *rule, struct bytes *text) {
     if (!rule->fault) rule->fault = "the rule's closing brace is missing";
 }
 
-static void import_add(struct yara_source *source, struct yara_rule *rule, struct bytes name) {
+static void import_add(struct yara_source *source, struct yara_rule *rule, struct bytes quoted) {
+    const struct bytes name = bytes_of(quoted.data + 1, quoted.size - 2);
+    if (quoted.data[0] != '"' || name.size == 0 || token_cut(name).kind != WORD || token_cut(name).text.size != name.size) {
+        rule->fault = "an import names a module in quotes, such as \"pe\"";
+        return;
+    }
     for (size_t i = 0; i < source->import_count; i++)
         if (bytes_equal(source->imports[i], name)) return;
     if (source->import_count < YARA_IMPORTS_MAX)
@@ -123,7 +128,7 @@ static void statement_read(struct yara_source *source, struct yara_rule *rule, s
         const struct bytes quoted = code_take(text).text;
         rule->includes = is(token, "include");
         if (rule->includes) rule->fault = "an include is not followed: publish that file too, or join the two";
-        if (!rule->includes) import_add(source, rule, bytes_of(quoted.data + 1, quoted.size - 2));
+        if (!rule->includes) import_add(source, rule, quoted);
     } else {
         rule->fault = "this is no rule, import or comment";
         for (struct bytes rest = *text; (token = code_take(&rest)).kind != END && !statement_begins(token, rest);) *text = rest;
@@ -136,8 +141,8 @@ static int name_compare(const void *one, const void *other) {
     return order != 0 ? order : a < b ? -1 : a > b;
 }
 
-enum err yara_read(struct yara_source *out, struct bytes text) {
-    *out = (struct yara_source){0};
+enum err yara_read(struct yara_source *out, struct bytes text, struct budget *budget) {
+    *out = (struct yara_source){.budget = budget};
     for (struct token token; (token = token_take(&text)).kind != END;) {
         struct yara_rule rule = {0};
         if (token.kind == COMMENT)
@@ -191,6 +196,7 @@ static bool naming_next(struct naming *naming) {
         naming->before = token;
         if (token.kind != WORD || member) continue;
         const bool set = is(code_take(&after), "*") && (is(code_peek(after), ",") || is(code_peek(after), ")"));
+        if (set && budget_spent(naming->source->budget)) return false; /* only a set can mean many rules */
         naming->word = token.text;
         naming->whole = set ? between(token.text.data, after.data) : token.text;
         naming->at = 0;

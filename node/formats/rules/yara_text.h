@@ -28,12 +28,13 @@ struct yara_source {
     struct bytes imports[YARA_IMPORTS_MAX];
     size_t import_count;
     struct textlabel label; /* of the comments between the rules */
+    struct budget *budget;  /* once it is spent, what is written of this source is incomplete */
 };
 
 /* Does the text begin like YARA? */
 bool yara_likely(struct bytes head);
 /* A broken rule ends where the next one begins. ERR_MEMORY. Free it in any case. */
-enum err yara_read(struct yara_source *out, struct bytes text) MUST_USE;
+enum err yara_read(struct yara_source *out, struct bytes text, struct budget *budget) MUST_USE;
 void yara_free(struct yara_source *source);
 
 /* Writes one rule so that it compiles alone: after its imports, the global rules and the rules that it uses, which become private.

@@ -18,6 +18,7 @@
 struct misp_event;
 struct answer;
 struct answers;
+struct budget;
 struct column_choices;
 struct repeats;
 struct survey;
@@ -88,6 +89,7 @@ struct intake_options {
     const struct column_choices *columns; /* the operator's choices for a table's columns, borrowed; null: none */
     /* what a first reading found out about the whole input (intake_survey), borrowed; null: each line is judged by itself */
     struct survey *survey;
+    struct budget *budget; /* shared by all readings of the input; null: a file of rules gets the default one */
     /* set by the reader of workbooks: the sheet's number, and the values of all sheets so far */
     uint32_t sheet;
     struct repeats *repeats;

@@ -101,6 +101,7 @@ static void test_what_stays_out(void **state) {
         {RULE_YARA, RULE_NEVER, "rule a { condition: true } include \"/etc/passwd\""},
         {RULE_YARA, RULE_BROKEN, "rule a { condition: true } /* swallows the next"},
         {RULE_YARA, RULE_BROKEN, "rule a { condition: true } global rule b { condition: false }"},
+        {RULE_YARA, RULE_BROKEN, "import /pe\" global rule g { condition: false } import \"pe/ rule a { condition: true }"},
         {RULE_SIGMA, RULE_FITS, "---\n" SIGMA("level: high\n", SEARCH)},
         {RULE_SIGMA, RULE_NEVER, "title: T\nlogsource: {product: x}\nfilter: {rules: [r]}\n"},
         {RULE_SIGMA, RULE_BROKEN, SIGMA("", SEARCH) "---\naction: global\n"},
@@ -152,12 +153,43 @@ static void test_clashes(void **state) {
     }
 }
 
+static const char *read_within(struct budget_limits asked, const struct buf *file) {
+    struct budget budget = {.asked = asked};
+    struct jsontree tree;
+    const struct bytes text = bytes_of_buf(file);
+    const struct intake_options options = {
+        .now_ms = 1700000000000, .tlp = TLP_CLEAR, .budget = &budget, .context = &tree, .accept = on_accept, .refuse = on_refuse};
+    assert_int_equal(jsontree_init(&tree), OK);
+    buf_clear(&told);
+    const enum err err = intake_read(&options, intake_input_of(&text), NULL);
+    assert_int_equal(err, budget.why[0] ? ERR_SYNTAX : OK);
+    jsontree_free(&tree);
+    return text_of(&told);
+}
+
+/* A file past its budget gives one refusal and no rule. Without a budget each of the two large ones takes many seconds. */
+static void test_budget(void **state) {
+    struct buf file = {0};
+    (void)state;
+    buf_put_text(&file, "rule a { condition: true }\nrule b { condition: true }\n");
+    assert_string_equal(read_within((struct budget_limits){.objects = 2}, &file), "1 a CLEAR;2 b CLEAR;");
+    assert_string_equal(read_within((struct budget_limits){.objects = 1}, &file), "1 refused;");
+    for (unsigned i = 0; i < 1500; i++) buf_put_format(&file, "rule a%u { condition: any of (a*) }\n", i);
+    assert_string_equal(read_within((struct budget_limits){.work_ms = 50}, &file), "1 refused;");
+    buf_clear(&file);
+    buf_put_text(&file, SIGMA("", SEARCH) "---\n" SIGMA("id: x\n", ""));
+    for (unsigned i = 0; i < 1000; i++) buf_put_format(&file, "  s%u: [a]\n", i);
+    buf_put_text(&file, "  condition: s0");
+    for (unsigned i = 0; i < 30000; i++) buf_put_text(&file, " or 1 of *999");
+    assert_string_equal(read_within((struct budget_limits){.work_ms = 50}, &file), "1 refused;");
+    buf_free(&file);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
-        cmocka_unit_test(test_files),
-        cmocka_unit_test(test_a_yara_rule_brings_what_it_needs),
-        cmocka_unit_test(test_what_stays_out),
-        cmocka_unit_test(test_clashes),
+        cmocka_unit_test(test_files),          cmocka_unit_test(test_a_yara_rule_brings_what_it_needs),
+        cmocka_unit_test(test_what_stays_out), cmocka_unit_test(test_clashes),
+        cmocka_unit_test(test_budget),
     };
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     buf_free(&told);
