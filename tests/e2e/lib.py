@@ -171,6 +171,40 @@ def must_hold(node, count, seconds, text, *details):
     check_equal(len(node.feed()), count, "%s (within %g s)" % (text, seconds), *details)
 
 
+QUIET_SECONDS = 1.5  # longer than the engine's pause before it tries unfinished upkeep again
+
+
+def _unsettled(statuses):
+    """What is still under way among the nodes with these statuses, as a line each."""
+    agencies, authors = {status["agency"] for status in statuses}, {status["node"] for status in statuses}
+    lines, seen = [], {}
+    for status in statuses:
+        queues = {"objects in the outbox": status["outbox"],
+                  "objects to send again": sum(row["objects"] for row in status["waiting_for"] if row["agency"] in agencies),
+                  "payloads to fetch": sum(log["missing"] for log in status["logs"] if log["node"] in authors),
+                  "entries to sync": sum(log["head"] - log["entries"] for log in status["logs"])}
+        lines += ["%s has %d %s" % (status["agency"], count, queue) for queue, count in queues.items() if count]
+        for log in status["logs"]:
+            seen.setdefault((log["agency"], log["node"]), set()).add((log["head"], log["revoked"]))
+    return lines + ["the log of %s, node %s, stands at (head, revoked) %s" % (*log, sorted(ends))
+                    for log, ends in seen.items() if len(ends) > 1]
+
+
+def settle(nodes, seconds=60):
+    """Waits until these running nodes have nothing more to tell each other: outboxes are empty, they agree on every log's head and
+    on revocations, their queues are drained, and nothing has moved for a moment. Call it before a story counts, compares, or checks
+    that something did not arrive. Work that a longer timer begins, such as an expiry, needs `must`."""
+    def look():
+        statuses = [node.now() for node in nodes]
+        return _unsettled(statuses), [(status["cursor"], [log["head"] for log in status["logs"]]) for status in statuses]
+
+    def settled():
+        first = look()
+        return not first[0] and not happens(lambda: look() != first, QUIET_SECONDS)
+
+    must(settled, seconds, "%s settle" % ", ".join(node.name for node in nodes), lambda: "\n".join(look()[0]))
+
+
 # --- processes -------------------------------------------------------------------------------------------------------------
 
 _PR_SET_PDEATHSIG = 1

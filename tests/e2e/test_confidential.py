@@ -2,7 +2,7 @@
 """C carries what it cannot read: no plaintext of it stands in C's directory, and nothing at C tells who the readers are."""
 import uuid
 
-from lib import carried_unread, check, check_equal, indicators, main, must, must_hold, story
+from lib import carried_unread, check, check_equal, indicators, main, must, must_hold, settle, story
 from world import virtual
 
 
@@ -96,8 +96,7 @@ def readers_look_alike(place):
     seen = []
     begun = lambda node: next(log["head"] for log in node.status()["logs"] if log["own"]) >= 3  # its keys, and the end of its ledger
     must(lambda: all(begun(node) for node in (a, b, c, d)), 45, "all have said what nodes say at their start", c.log_tail)
-    must(lambda: all(log["head"] >= 3 for log in c.status()["logs"]), 45, "and C has heard it", c.log_tail)
-    must(lambda: all(log["head"] >= 3 for log in a.status()["logs"]), 45, "and so has A", a.log_tail)
+    settle([a, b, c, d])
     # The first publication, for whomever, also brings the ML-KEM ciphertexts for all partners.
     a.publish_good(indicators("first", 1)[0], "TLP:AMBER", [c])
     must_hold(c, 1, 45, "C has the first", c.log_tail)

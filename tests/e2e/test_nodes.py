@@ -5,7 +5,7 @@ import socket
 import threading
 
 import web
-from lib import Node, OK, NOT_FOUND, REFUSED, USAGE, check, check_equal, happens, indicator, indicators, main, must, must_hold, story
+from lib import Node, OK, NOT_FOUND, REFUSED, USAGE, check, check_equal, happens, indicator, indicators, main, must, must_hold, settle, story
 
 DAY_MS = 24 * 3600 * 1000
 
@@ -297,9 +297,7 @@ def a_new_key(place):
     must(lambda: links(a), 30, "A is linked again", a.log_tail, b.log_tail)
     a.publish_good(more, "TLP:RED", [b])
     must_hold(b, 8, 30, "B has the entries of both keys", b.log_tail)
-    # A revocation that arrives during a publication stops it.
-    must(lambda: any(row["node"] == old and row["revoked"] for row in b("status", "--json").value["logs"]), 30,
-         "B knows of the revocation", b.log_tail)
+    settle([a, b])  # a revocation that arrives during a publication stops it
     back, _ = indicators("back", 4)
     b.publish_good(back, "TLP:RED", [a])
     must_hold(a, 12, 30, "and A reads under its new one", a.log_tail)

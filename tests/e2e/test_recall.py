@@ -11,7 +11,7 @@ import threading
 import time
 
 from bystanders import learned_nothing, stands
-from lib import (BUILD, COMITY, NOT_FOUND, OK, REFUSED, USAGE, bundle, check, check_equal, happens, indicator, indicators, main, must, must_hold, note, story)
+from lib import (BUILD, COMITY, NOT_FOUND, OK, REFUSED, USAGE, bundle, check, check_equal, happens, indicator, indicators, main, must, must_hold, note, settle, story)
 from world import now, virtual
 
 
@@ -335,7 +335,8 @@ def broken_off(place):
     heads = lambda: {log["agency"]: log["head"] for log in a.status()["logs"]}
     # Three entries each at least, and the publication's epoch and block; on a slow machine what belongs together may stand in two.
     begun = lambda: all(heads()[node.name] >= least for node, least in ((a, 5), (b, 3), (c, 3)))
-    must(lambda: begun() and not happens(lambda now=heads(): heads() != now, 2), 45, "all have said what nodes say at their start", a.log_tail)
+    must(begun, 45, "all have said what nodes say at their start", a.log_tail)
+    settle([a, b, c])
     before = heads()
     check(recall(a, objects[3]["id"], "--reason", "a mistake").code != OK, "A stops in the midst of a recall")
     a.stop()

@@ -8,7 +8,7 @@ import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from lib import (COMITY, NOT_RUNNING, OK, PATIENCE, REFUSED, USAGE, _die_with_parent, check, check_equal, indicator,  # noqa: E402
-                 json_lines, main, must, story)
+                 json_lines, main, must, settle, story)
 
 WORDS = ["publish", "-", "--follow", "--tlp", "green", "--to-all", "--json"]
 
@@ -62,7 +62,7 @@ def stays_open(place):
     pipe.process.stdin.write(b"half.example.co")
     pipe.process.send_signal(signal.SIGTERM)
     check_equal(pipe.process.wait(10 * PATIENCE), REFUSED, "SIGTERM ends it, and the exit code tells of the refusals")
-    must(a.writes, 20, "what came before the link has left the outbox")
+    settle([a])
     check_equal(len(a.feed()), 5, "half a line is not published")
 
 
