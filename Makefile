@@ -12,8 +12,8 @@ MAKEFLAGS += --no-builtin-rules
 PREFIX  ?= /usr/local
 CC      ?= cc
 SAN     ?=
-# DEBUG_INFO=-g1 gives the same code with line numbers only, and compiles a fifth faster.
-DEBUG_INFO ?= $(if $(SAN),-g1,-g)
+# Line numbers, for traces and profiles. DEBUG_INFO=-g gives the same code with variables and types for a debugger, and takes longer to compile and link.
+DEBUG_INFO ?= -g1
 # Unit and world tests are not optimised: that would take longer than they run. Under sanitizers, only the code that the simulator repeats
 # millions of times gets more than -Og.
 IN_TESTS = $(filter $(B)/tests/unit/% $(B)/tests/world/%,$@)
@@ -283,13 +283,14 @@ E2E_TOOLS = $(patsubst %.c,$(B)/%,$(wildcard tests/e2e/*.c)) $(B)/tests/e2e/host
 TESTS     = $(UNIT_TESTS) $(WORLD_TESTS) $(SIM_TESTS) $(E2E_TOOLS)
 
 # `make check` runs the quick tests, `make check-all` all of them (tests/builds.py); with SAN=1, under the sanitizers alone.
-# JOBS=N tests at once; FILTER=name for a part of all tests. Ends with "N passed, N failed".
-JOBS ?= 2
-RUN = tests/run.py $(if $(filter check-all,$@),--all) $(if $(SAN),--build build-san) $(FILTER)
+# JOBS=N processors; FILTER=name for a part of all tests; SAN_SHARE=K/N for a share of the sanitized runs. Ends with "N passed, N failed".
+JOBS ?= $(shell nproc)
+RUN  = tests/run.py $(if $(filter check-all,$@),--all) $(if $(SAN),--build build-san) $(if $(SAN_SHARE),--share $(SAN_SHARE)) $(FILTER)
+STEP = tests/tools/costs.py
 check check-all:
-	@$(RUN) --provide
-	@programs=$$($(RUN) --programs build) && $(MAKE) --no-print-directory SAN= programs PROGRAMS="$$programs"
-	@programs=$$($(RUN) --programs build-san) && $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
+	@$(STEP) "get packages" $(RUN) --provide
+	@programs=$$($(RUN) --programs build) && $(STEP) "build" $(MAKE) --no-print-directory SAN= programs PROGRAMS="$$programs"
+	@programs=$$($(RUN) --programs build-san) && $(STEP) "build (sanitized)" $(MAKE) --no-print-directory SAN=1 programs PROGRAMS="$$programs"
 	@$(RUN) --jobs $(JOBS) $(if $(RESULTS),--results $(RESULTS))
 
 # Stories and the tests of the network process are left out: a sandboxed process may not write its counters. The table comes even if a test failed.

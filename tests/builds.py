@@ -3,6 +3,8 @@
 `make check` runs every unit and world test, the simulator's gate and the main stories, on the plain build. `make check-all` adds
 a run of every test under the sanitizers, unless it is listed here for the plain build. A new test needs no line here.
 """
+import zlib
+
 PLAIN, SANITIZED = "build", "build-san"
 
 # The stories of `make check`: the promises of README.md and its session. They need neither root nor a foreign judge.
@@ -55,6 +57,14 @@ PLAIN_STORIES = {
     "e2e/test_taxii": ["labels", "looking", "groups", "kept", "rare"],
 }
 
+# These run as so many processes, with `--shard K/N`. `make check` runs the last shard alone.
+SHARDS = {"world/test_histories": 12}
+
+# Every share of the sanitized runs (SAN_SHARE=K/N, which .ci/run sets) has the fuzzers' corpus and the unit tests, for they read
+# foreign bytes; but not those of the engine, which start a node for each case.
+ALWAYS_SANITIZED = ("fuzz/", "unit/")
+NO_PARSERS = ("unit/node/engine/",)
+
 # Endurance tests run at a tenth of their size. COMITY_LONG=1 gives them these variables; stories look at COMITY_LONG themselves.
 WHOLE = {
     "unit/crypto/test_mlkem": {"COMITY_VECTORS": "1"},
@@ -66,7 +76,7 @@ WHOLE = {
     "world/test_switch": {"COMITY_KILL_MINUTES": "10"},
 }
 
-NAMED = MAIN_STORIES | ONLY_PLAIN | BOTH | set(PLAIN_STORIES) | set(WHOLE)
+NAMED = MAIN_STORIES | ONLY_PLAIN | BOTH | set(PLAIN_STORIES) | set(WHOLE) | set(SHARDS)
 
 
 def quick(test):
@@ -74,8 +84,16 @@ def quick(test):
     return test.startswith(("unit/", "world/")) or test == "sim/simfast" or test in MAIN_STORIES
 
 
-def of(test):
-    """The runs of a test in `make check-all`: for each, the build and the arguments."""
+def in_share(test, share):
+    """Does this share (K, N) of the sanitized runs have the test? The N shares together have all."""
+    always = test.startswith(ALWAYS_SANITIZED) and not test.startswith(NO_PARSERS)
+    return always or zlib.crc32(test.encode()) % share[1] == share[0] - 1
+
+
+def of(test, share=(1, 1)):
+    """The runs of a test in `make check-all`: for each, the build and the arguments. Outside the share, on the plain build."""
+    if not in_share(test, share):
+        return [(PLAIN, [])]
     runs = []
     if quick(test) or test in ONLY_PLAIN or test in BOTH:
         runs.append((PLAIN, []))
@@ -84,3 +102,11 @@ def of(test):
     if test not in ONLY_PLAIN:
         runs.append((SANITIZED, ["--without"] + PLAIN_STORIES[test] if test in PLAIN_STORIES else []))
     return runs
+
+
+def shards(test, everything):
+    """The arguments of each process of a run."""
+    count = SHARDS.get(test)
+    if not count:
+        return [[]]
+    return [["--shard", "%d/%d" % (number, count)] for number in range(1 if everything else count, count + 1)]

@@ -2,14 +2,15 @@
 """run: runs tests and ends with "N passed, N failed[, N skipped]"; exit 1 when one failed.
 
 Usage: tests/run.py [--all] [--build DIR] [--jobs N] [--suite NAME[,NAME]] [--without SUITE/NAME[,...]] [--results FILE]
-                    [--list | --programs DIR | --provide [--no-judges]] [FILTER...]
+                    [--share K/N] [--list | --programs DIR | --provide [--no-judges]] [FILTER...]
 It runs the tests of `make check`, or all that a FILTER names, on the plain build. With --all it runs every test on the builds that
-tests/builds.py gives it; with --build, once on that build. --programs lists what make has to build in DIR for them, and --provide gets the
+tests/builds.py gives it; with --build, once on that build; with --share, only that share of them under the sanitizers.
+--programs lists what make has to build in DIR for them, and --provide gets the
 packages that they need. --results keeps the results in FILE; those that stand there already are counted, and only tests that skipped
 something run again.
 Suites: tidy (tests/rules/tidy.sh, tests/rules/lint.sh), unit, world, sim and fuzz (binaries below DIR/tests), e2e (tests/e2e/test_*.py). A FILTER is a part of a test's name.
 Each test is a process that prints TAP (cmocka does with CMOCKA_MESSAGE_OUTPUT=TAP). Its output is kept below tests/log of its build and shown
-only when it fails. JOBS sets how many processors to fill (default 2): as many tests that compute run at once, or three times as many
+only when it fails. JOBS sets how many processors to fill (default: all): as many tests that compute run at once, or three times as many
 stories, which mostly wait, and up to six times as many while processors are idle. COMITY_TEST_SECONDS is the longest time of one process.
 """
 import argparse
@@ -24,7 +25,7 @@ import threading
 import time
 
 import builds
-from tools import needs
+from tools import costs, needs
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
 RESULT = re.compile(r"^\s*(not ok|ok)\b(?:\s+\d+)?(.*)$")
@@ -52,12 +53,17 @@ SECONDS = {"tidy": 1200, "unit": 600, "world": 1200, "sim": 900, "fuzz": 600, "e
 class Test:
     def __init__(self, suite, name, build, arguments):
         self.suite, self.name, self.build, self.arguments = suite, name, os.path.join(ROOT, build), arguments
+        self.shard = arguments[-1] if "--shard" in arguments else ""
         self.sanitized = build.rstrip("/").endswith("-san")
         self.passed = self.failed = self.skipped = 0
         self.whole = False  # did it run without leaving anything out?
         self.trouble, self.output, self.took, self.used = "", "", 0.0, 0.0
 
     def __str__(self):
+        return (self.title + " " + self.shard).rstrip()
+
+    @property
+    def title(self):
         return "%-5s %s%s" % (self.suite, self.name, " (sanitized)" if self.sanitized else "")
 
     @property
@@ -89,7 +95,7 @@ class Test:
 
     @property
     def log(self):
-        return os.path.join(self.build, "tests", "log", self.suite, self.name + ".log")
+        return os.path.join(self.build, "tests", "log", self.suite, self.name + self.shard.split("/")[0] + ".log")
 
 
 def discover():
@@ -112,8 +118,9 @@ def chosen(options):
         test = suite + "/" + name
         wanted = any(each in name for each in options.filters) if options.filters else options.all or builds.quick(test)
         if wanted and suite in options.suite.split(",") and test not in options.without.split(","):
-            runs = builds.of(test) if options.all and not options.build else [(options.build or builds.PLAIN, [])]
-            tests += [Test(suite, name, build, arguments) for build, arguments in runs]
+            runs = builds.of(test, options.share) if options.all and not options.build else [(options.build or builds.PLAIN, [])]
+            shards = builds.shards(test, options.all or options.filters)
+            tests += [Test(suite, name, build, arguments + shard) for build, arguments in runs for shard in shards]
     return tests
 
 
@@ -167,7 +174,7 @@ def environment(test):
     usual = {"COMITY_PATIENCE": "3" if test.sanitized else "2"}
     if os.environ.get("COMITY_LONG") == "1":
         usual.update(builds.WHOLE.get(test.suite + "/" + test.name, {}))
-    return {**usual, **os.environ, "CMOCKA_MESSAGE_OUTPUT": "TAP", "COMITY_BUILD": test.build, "PYTHONDONTWRITEBYTECODE": "1"}
+    return {**usual, **os.environ, "COMITY_COSTS": "", "CMOCKA_MESSAGE_OUTPUT": "TAP", "COMITY_BUILD": test.build, "PYTHONDONTWRITEBYTECODE": "1"}
 
 
 def run(test):
@@ -291,6 +298,7 @@ def failures(test):
 
 def report(test):
     with PRINTING:
+        costs.add(test.title, test.used, test.took)
         print("%-7s %-56s %4d passed%s%s  %.1f s, computed %.1f s" % (
             "FAILED" if test.failed else "ok", test, test.passed,
             ", %d failed" % test.failed if test.failed else "", ", %d skipped" % test.skipped if test.skipped else "", test.took, test.used))
@@ -308,11 +316,19 @@ def report(test):
         sys.stdout.flush()
 
 
+def share(text):
+    number, count = map(int, text.split("/"))
+    if not 1 <= number <= count:
+        raise ValueError(text)
+    return number, count
+
+
 def main():
     parser = argparse.ArgumentParser(add_help=True, usage=__doc__)
     parser.add_argument("--all", action="store_true")
     parser.add_argument("--build")
-    parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS", "2")))
+    parser.add_argument("--jobs", type=int, default=int(os.environ.get("JOBS") or len(os.sched_getaffinity(0))))
+    parser.add_argument("--share", type=share, default=(1, 1))
     parser.add_argument("--suite", default="tidy,unit,world,sim,fuzz,e2e")
     parser.add_argument("--without", default="")
     parser.add_argument("--results")

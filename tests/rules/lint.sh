@@ -1,6 +1,7 @@
 #!/bin/sh
 # lint: linters over the files that were added after the released version: clang-tidy, shellcheck, pyflakes, and mypy for annotated
 # Python outside tests/. One TAP line a linter. Older files are left as they are.
+# clang-tidy skips what it has passed (remembered.py).
 set -u
 cd "$(dirname "$0")/../.." || exit 2
 number=0
@@ -20,7 +21,7 @@ added() {
         while read -r file; do [ -f "$file" ] && echo "$file"; done
 }
 
-# lint NAME PROGRAM FILES COMMAND...: runs the command on the files, which are given one a line; it prints what is wrong.
+# lint NAME PROGRAM FILES COMMAND...: runs the command, which reads the files one a line, and prints what is wrong.
 lint() {
     name=$1 program=$2 files=$3
     shift 3
@@ -31,7 +32,7 @@ lint() {
         echo "ok $number - $name # SKIP the list of checks is for version 14"
     elif [ -z "$files" ]; then
         echo "ok $number - $name: no new file"
-    elif echo "$files" | xargs -P 2 -n 4 "$@" >"$found" 2>&1; then
+    elif echo "$files" | "$@" >"$found" 2>&1; then
         echo "ok $number - $name"
     else
         echo "not ok $number - $name"
@@ -48,18 +49,20 @@ flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd expat gmime
 make -s build/generated/tests/unit/schemas_found.h build/generated/node/web/console/files.h >/dev/null
 
 # The analyzer does not know that a failed assertion of cmocka ends a test: it judges the product alone.
-# shellcheck disable=SC2016 # the inner shell expands them
-tidy='flags=$1 checks=$2; shift 2
-    clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$checks" "$@" -- \
-        -std=gnu11 -I. -Ibuild/generated $flags'
+# shellcheck disable=SC2317 # lint calls it
+tidy() {
+    # shellcheck disable=SC2086 # the flags are several words
+    /usr/bin/python3 -B tests/rules/remembered.py --includes --settings tests/rules/clang-tidy.yaml -- \
+        clang-tidy --quiet --config-file=tests/rules/clang-tidy.yaml --checks="$2" '{}' -- -std=gnu11 -I. -Ibuild/generated $1
+}
 # The analyzer gives up on a function after this many steps, so a fault that only a longer search finds stays unseen. Its own
 # default, COMITY_LINT_STEPS=225000, takes about seven times as long.
 paths="-Xclang -analyzer-config -Xclang max-nodes=${COMITY_LINT_STEPS:-10000}"
-lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" sh -c "$tidy" tidy "$flags $paths" ""
-lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" sh -c "$tidy" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*"
-lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*')" shellcheck
-lint "pyflakes" pyflakes3 "$(added '*.py')" pyflakes3
-lint "mypy" mypy "$annotated" mypy --python-executable /usr/bin/python3 --no-error-summary --cache-dir /dev/null
+lint "clang-tidy" clang-tidy "$(added '*.c' | grep -v '^tests/')" tidy "$flags $paths" ""
+lint "clang-tidy, tests" clang-tidy "$(added 'tests/*.c')" tidy "$flags -DTARGETS=X(fuzz_any)" "-clang-analyzer-*"
+lint "shellcheck" shellcheck "$(added '*.sh' '.ci/*')" xargs shellcheck
+lint "pyflakes" pyflakes3 "$(added '*.py')" xargs pyflakes3
+lint "mypy" mypy "$annotated" xargs -n 4 mypy --python-executable /usr/bin/python3 --no-error-summary --cache-dir /dev/null
 
 echo "1..$number"
 exit "$broken"
