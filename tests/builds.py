@@ -1,7 +1,7 @@
 """builds: which tests `make check` runs, and on which builds `make check-all` runs each test.
 
-`make check` runs every unit and world test, the simulator's gate and the main stories, on the plain build. `make check-all` adds
-a run of every test under the sanitizers, unless it is listed here for the plain build. A new test needs no line here.
+`make check` runs the unit and world tests, the simulator's gate and the main stories, on the plain build. `make check-all` adds the
+slow ones, and runs every test under the sanitizers unless it is listed here for the plain build. A new test needs no line here.
 """
 import zlib
 
@@ -9,8 +9,14 @@ PLAIN, SANITIZED = "build", "build-san"
 
 # The stories of `make check`: the promises of README.md and its session. They need neither root nor a foreign judge.
 MAIN_STORIES = {
-    "e2e/test_cli", "e2e/test_closed", "e2e/test_confidential", "e2e/test_delivery", "e2e/test_erasure", "e2e/test_kill",
+    "e2e/test_cli", "e2e/test_closed", "e2e/test_confidential", "e2e/test_delivery", "e2e/test_erasure",
     "e2e/test_outbox", "e2e/test_readme", "e2e/test_recall", "e2e/test_refusals", "e2e/test_taxii_clients", "e2e/test_trust",
+}
+
+# These compute for more than eight seconds each, so they wait for `make check-all`. Shorter tests have their subjects too.
+SLOW = {
+    "unit/node/store/test_erasure", "unit/node/store/test_store_faults", "world/test_clocks", "world/test_comparison",
+    "world/test_memory", "world/test_publications", "world/test_restored", "world/test_sisters",
 }
 
 ONLY_PLAIN = {
@@ -76,12 +82,12 @@ WHOLE = {
     "world/test_switch": {"COMITY_KILL_MINUTES": "10"},
 }
 
-NAMED = MAIN_STORIES | ONLY_PLAIN | BOTH | set(PLAIN_STORIES) | set(WHOLE) | set(SHARDS)
+NAMED = MAIN_STORIES | SLOW | ONLY_PLAIN | BOTH | set(PLAIN_STORIES) | set(WHOLE) | set(SHARDS)
 
 
 def quick(test):
     """Does `make check` run a test such as "unit/node/store/test_store"?"""
-    return test.startswith(("unit/", "world/")) or test == "sim/simfast" or test in MAIN_STORIES
+    return test not in SLOW and (test.startswith(("unit/", "world/")) or test == "sim/simfast" or test in MAIN_STORIES)
 
 
 def in_share(test, share):
@@ -95,7 +101,7 @@ def of(test, share=(1, 1)):
     if not in_share(test, share):
         return [(PLAIN, [])]
     runs = []
-    if quick(test) or test in ONLY_PLAIN or test in BOTH:
+    if quick(test) or test in SLOW | ONLY_PLAIN | BOTH:
         runs.append((PLAIN, []))
     elif test in PLAIN_STORIES:
         runs.append((PLAIN, ["--only"] + PLAIN_STORIES[test]))

@@ -1,5 +1,5 @@
-"""commits: programs of other commits of this repository, built from its history and kept in the cache (tools/cache.py): for tests and
-figures that need a node of another version beside the one at hand."""
+"""commits: programs of other commits of this repository, built from its history and kept in the cache (tools/cache.py): for tests
+and figures that need a node of another version beside the one at hand."""
 import fcntl
 import filecmp
 import os

@@ -21,7 +21,6 @@ from tools import cache  # noqa: E402
 INCLUDE = re.compile(rb'^\s*#\s*include\s*["<]([^">]+)[">]', re.MULTILINE)
 INCLUDE_FOLDERS = (".", "build/generated")
 PASSES_KEPT = 40000
-AT_ONCE = 4  # files for one start of the linter
 
 
 @functools.cache
@@ -66,9 +65,10 @@ def main():
         seen = with_headers(path) if options.includes else [path]
         keys[path] = cache.key(linter, path, " ".join(each + read(each)[0] for each in seen))
     new = [path for path, key in keys.items() if cache.get("passes", key) is None]
+    size = 4 if options.includes else 100  # files for one start: a linter that reads headers takes long over each
     refused = False
     with concurrent.futures.ThreadPoolExecutor(len(os.sched_getaffinity(0))) as pool:
-        for done in pool.map(functools.partial(lint, command, keys), [new[at:at + AT_ONCE] for at in range(0, len(new), AT_ONCE)]):
+        for done in pool.map(functools.partial(lint, command, keys), [new[at:at + size] for at in range(0, len(new), size)]):
             sys.stdout.buffer.write(done.stdout)
             refused = refused or done.returncode != 0
     cache.trim("passes", PASSES_KEPT)

@@ -215,13 +215,12 @@ verdict "no matter has a fixed label"
 
 # --- layout ---------------------------------------------------------------------------------------------------------------
 if clang-format --version 2>/dev/null | grep -q 'version 14\.'; then
-    # What was found in order stands in build/formatted, and is not asked about again.
-    style=$({ clang-format --version; cat .clang-format; } | sha256sum | cut -c1-16)
-    files '*.c' '*.h' | xargs -r sha256sum | sed "s/^/$style /" >"$sums"
-    [ -f build/formatted ] || known=/dev/null
-    grep -vxFf "${known:-build/formatted}" "$sums" | cut -d' ' -f4 | xargs -r clang-format --dry-run -Werror 2>&1 | grep 'error:' |
-        awk -F: '!seen[$1]++ { print $1 ":" $2 "   (make format)" }' >"$found"
-    [ -s "$found" ] || [ ! -d build ] || cp "$sums" build/formatted
+    if files '*.c' '*.h' | /usr/bin/python3 -B tests/rules/remembered.py --settings .clang-format -- \
+        clang-format --dry-run -Werror '{}' >"$sums" 2>&1; then
+        : >"$found"
+    else
+        awk -F: '/error:/ && !seen[$1]++ { print $1 ":" $2 "   (make format)" }' "$sums" | grep . >"$found" || cp "$sums" "$found"
+    fi
     verdict "layout is clang-format's"
 else
     skip "layout is clang-format's" "clang-format 14 is not installed; other versions lay code out differently"

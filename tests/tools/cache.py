@@ -1,7 +1,7 @@
 """cache: results that take long to make, kept outside the tree under a digest of all that they were made from.
 
-A clean clone therefore finds the released programs that another clone has built. The place is COMITY_CACHE, or comity/ in the user's
-cache folder. An entry that is missing, damaged or cannot be written only costs the time to make the result again.
+A clean clone therefore finds the released programs that another clone has built. The place is COMITY_CACHE, or comity/ in the
+user's cache folder. An entry that is missing, damaged or cannot be written only costs the time to make the result again.
 """
 import contextlib
 import functools
