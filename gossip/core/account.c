@@ -1,5 +1,7 @@
 #include "gossip/core/core.h"
 
+#include "crypto/units.h"
+
 /* PROTOCOL.md 9.1: tracks the disk and processor time that each agency costs this node. All decisions to accept or defer an
    agency's data because of its cost are here. */
 
@@ -41,7 +43,7 @@ bool account_takes_entries(const struct gossip *gossip, const struct peer *peer)
    fetches the entries of many days at once. The author chooses the dates, so this exemption ends for good when the total size of
    the member's entries exceeds the payload quota. */
 static bool is_history(const struct gossip *gossip, const struct member *member, const struct entry *entry) {
-    const bool old = gossip->now_ms > ALLOWANCE_DAY_MS && entry->time_ms < gossip->now_ms - ALLOWANCE_DAY_MS;
+    const bool old = gossip->now_ms > DAY_MS && entry->time_ms < gossip->now_ms - DAY_MS;
     return old && member->entry_bytes <= gossip->payload_quota_bytes;
 }
 

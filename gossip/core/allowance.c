@@ -1,11 +1,13 @@
 #include "gossip/core/allowance.h"
 
+#include "crypto/units.h"
+
 /* The total amount by which a daily allowance is refilled from time 0 until `ms`. The result may wrap around: only differences are
    used. */
 static uint64_t refilled(uint64_t per_day, uint64_t ms) {
-    const uint64_t rest_ms = ms % ALLOWANCE_DAY_MS;
-    return ms / ALLOWANCE_DAY_MS * per_day + per_day / ALLOWANCE_DAY_MS * rest_ms +
-           per_day % ALLOWANCE_DAY_MS * rest_ms / ALLOWANCE_DAY_MS;
+    const uint64_t rest_ms = ms % DAY_MS;
+    return ms / DAY_MS * per_day + per_day / DAY_MS * rest_ms +
+           per_day % DAY_MS * rest_ms / DAY_MS;
 }
 
 uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
@@ -32,5 +34,5 @@ bool allowance_strained(const struct allowance *allowance, uint64_t per_day, uin
 
 uint64_t allowance_wait_ms(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {
     if (!allowance_spent(allowance, per_day, now_ms)) return 0;
-    return 1 + (allowance_used(allowance, per_day, now_ms) - per_day + 1) * ALLOWANCE_DAY_MS / per_day;
+    return 1 + (allowance_used(allowance, per_day, now_ms) - per_day + 1) * DAY_MS / per_day;
 }

@@ -8,8 +8,6 @@
 #include <stdbool.h>
 #include <stdint.h>
 
-#define ALLOWANCE_DAY_MS (24ull * 3600 * 1000)
-
 /* The limits for each other agency, the same for all. 0: no limit. */
 struct allowance_limits {
     /* disk space for an agency's entries, payloads and objects together; beyond it, new payloads are refused */

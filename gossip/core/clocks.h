@@ -8,23 +8,24 @@
 #define GOSSIP_CLOCKS_H
 
 #include "crypto/agency.h"
+#include "crypto/units.h"
 
 #define CLOCKS_WORDS_MAX 64
 /* Partners that must report their time so that no single one can shift the median. If fewer are pinned, all must report. */
 #define CLOCKS_QUORUM 3
 /* how long a partner's reported time stays valid; it is reported again when the link is renewed, daily */
-#define CLOCKS_WORD_MS (48ull * 3600 * 1000)
+#define CLOCKS_WORD_MS (48 * HOUR_MS)
 /* Two clocks agree if they differ by at most this: the 5 minutes allowed for entries dated in the future, plus the reports'
    1-minute resolution. */
 #define CLOCKS_APART_MS (6ull * 60 * 1000)
-#define CLOCKS_ALONE_MS (24ull * 3600 * 1000) /* a clock that runs steadily this long is trusted if partners cannot confirm it */
+#define CLOCKS_ALONE_MS DAY_MS /* a clock that runs steadily this long is trusted if partners cannot confirm it */
 /* after a start or a change of the clock, how long to allow for links to open and for partners to report their time */
 #define CLOCKS_TELL_MS  (60ull * 1000)
-#define CLOCKS_RENEW_MS (720ull * 3600 * 1000) /* a node's certificate is renewed when this much of its validity is left: 30 days */
+#define CLOCKS_RENEW_MS (720 * HOUR_MS) /* a node's certificate is renewed when this much of its validity is left: 30 days */
 /* While this node's clock is not confirmed, its certificate is renewed only when this much validity is left (10 days), judged by
    the time that partners report. */
-#define CLOCKS_LATE_MS (240ull * 3600 * 1000)
-#define CLOCKS_LAW_MS  (168ull * 3600 * 1000) /* a legally required erasure waits at most this long for a confirmed clock: 7 days */
+#define CLOCKS_LATE_MS (240 * HOUR_MS)
+#define CLOCKS_LAW_MS  (168 * HOUR_MS) /* a legally required erasure waits at most this long for a confirmed clock: 7 days */
 
 /* An agency's reported time, stored as its clock minus our monotonic clock. */
 struct clocks_report {

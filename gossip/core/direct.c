@@ -1,5 +1,7 @@
 #include "gossip/core/direct.h"
 
+#include "crypto/bisect.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -49,14 +51,7 @@ bool direct_waits(const struct direct_block *block, const uint8_t node_id[static
 
 /* direct->count when it is not there. */
 static size_t block_find(const struct direct *direct, uint64_t seq) {
-    size_t low = 0, high = direct->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (direct->list[middle].seq < seq)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, direct->count, direct->list[i].seq < seq);
     return low < direct->count && direct->list[low].seq == seq ? low : direct->count;
 }
 

@@ -1,5 +1,6 @@
 #include "gossip/core/lacking.h"
 
+#include "crypto/bisect.h"
 #include "gossip/records/limits.h"
 
 #include <stdlib.h>
@@ -12,15 +13,7 @@ void lacking_free(struct lacking *lacking) {
 
 /* Index of the first lacking payload whose entry number is at least `seq`. */
 static size_t row_at(const struct lacking *lacking, uint64_t seq) {
-    size_t low = 0, high = lacking->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (lacking->rows[middle].seq < seq)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, lacking->count, lacking->rows[i].seq < seq);
 }
 
 static bool room(struct lacking *lacking) {

@@ -1,5 +1,6 @@
 #include "gossip/core/log.h"
 
+#include "crypto/bisect.h"
 #include "gossip/records/limits.h"
 
 #include <stdlib.h>
@@ -17,15 +18,7 @@ void log_free(struct log *log) {
 
 /* Index of the first row with a sequence number of at least `seq`. */
 static size_t missing_at(const struct log *log, uint64_t seq) {
-    size_t low = 0, high = log->missing_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (log->missing[middle].seq < seq)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, log->missing_count, log->missing[i].seq < seq);
 }
 
 static void missing_compact(struct log *log) {
@@ -107,14 +100,7 @@ void log_link_gone(struct log *log, uint32_t link, unsigned slot) {
 }
 
 bool log_epoch_readable(const struct log *log, uint64_t seq) {
-    size_t low = 0, high = log->epoch_count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (log->epochs[middle] < seq)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, log->epoch_count, log->epochs[i] < seq);
     return low < log->epoch_count && log->epochs[low] == seq;
 }
 

@@ -5,6 +5,7 @@
 #define GOSSIP_FEATURES_H
 
 #include "crypto/bytes.h"
+#include "crypto/units.h"
 
 #include <string.h>
 
@@ -14,7 +15,6 @@
 #define FEATURES_MARK        "comity+f"
 #define FEATURES_MARK_BYTES  8
 #define FEATURES_FIELD_BYTES 16
-#define FEATURES_MINUTE_MS   60000ull
 
 /* Feature bits; never reuse one. */
 #define FEATURE_SKIPS_UNKNOWN 1u /* unknown messages and kinds of observables are passed over and counted, not refused */
@@ -74,7 +74,7 @@
      FEATURE_TEXTS_PAYLOAD | FEATURE_PROTECTION | FEATURE_PRESERVATION | FEATURE_RECEIPT_ASK | FEATURE_0_5_0)
 
 static inline void features_write(uint8_t out[static FEATURES_FIELD_BYTES], uint32_t features, uint64_t now_ms) {
-    uint64_t minutes = now_ms / FEATURES_MINUTE_MS;
+    uint64_t minutes = now_ms / MINUTE_MS;
     memcpy(out, FEATURES_MARK, FEATURES_MARK_BYTES);
     put_be32(out + FEATURES_MARK_BYTES, minutes <= UINT32_MAX ? (uint32_t)minutes : 0);
     put_be32(out + FEATURES_MARK_BYTES + 4, features);
@@ -91,7 +91,7 @@ static inline uint32_t features_read(const uint8_t field[static FEATURES_FIELD_B
 /* The sender's time, as the middle of the reported minute; 0: not reported. */
 static inline uint64_t features_time_ms(const uint8_t field[static FEATURES_FIELD_BYTES]) {
     uint64_t minutes = features_told(field) ? get_be32(field + FEATURES_MARK_BYTES) : 0;
-    return minutes ? minutes * FEATURES_MINUTE_MS + FEATURES_MINUTE_MS / 2 : 0;
+    return minutes ? minutes * MINUTE_MS + MINUTE_MS / 2 : 0;
 }
 
 #endif

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "gossip/records/item.h"
 
+#include "crypto/units.h"
 #include "gossip/records/marks.h"
 #include "gossip/codec/pack.h"
 
@@ -14,7 +15,6 @@
 #define REFERENCE_BYTES_MIN      6           /* shorter ones are not worth a place */
 #define REFERENCE_TEXT_BYTES_MAX (16 * 1024) /* bounds the search for each value */
 #define PLACE_HEAD               0x92        /* a MessagePack array of two */
-#define DOMAIN_BYTES_MAX         253
 #define DOMAIN_LABEL_BYTES_MAX   63
 
 static const char *const kind_names[OBSERVABLE_KIND_COUNT] = {

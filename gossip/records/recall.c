@@ -1,5 +1,6 @@
 #include "gossip/records/recall.h"
 
+#include "crypto/bisect.h"
 #include "crypto/layout.h"
 
 #include <stdlib.h>
@@ -57,15 +58,7 @@ void recalled_free(struct recalled *recalled) {
 
 /* Index of the first row with at least this number. */
 static size_t row_at(const struct recalled *recalled, uint64_t block) {
-    size_t low = 0, high = recalled->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (recalled->rows[middle].block < block)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, recalled->count, recalled->rows[i].block < block);
 }
 
 bool recalled_has(const struct recalled *recalled, uint64_t block) {

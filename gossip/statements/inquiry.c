@@ -1,5 +1,6 @@
 #include "gossip/statements/inquiry.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 
 /* Numbers count from 1, and never change. */
@@ -27,10 +28,9 @@ static const char *const URGENCY_NAMES[] = {
 const char *inquiry_kind_name(uint64_t kind) { return kind <= INQUIRY_KIND_LAST ? KIND_NAMES[kind] : NULL; }
 const char *inquiry_urgency_name(uint64_t urgency) { return urgency <= INQUIRY_IMMEDIATE ? URGENCY_NAMES[urgency] : NULL; }
 
-#define MINUTE_MS 60000ull /* clients of the released version and their nodes read their clocks one after the other */
-
 uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms) {
     uint64_t given_ms = inquiry->deadline_ms - inquiry->asked_ms, means_ms = INQUIRY_SPAN_MS(inquiry->urgency);
+    /* Clients of the released version and their nodes read their clocks one after the other. */
     bool span = given_ms <= means_ms && means_ms - given_ms < MINUTE_MS;
     return span && received_ms != 0 ? received_ms + means_ms : inquiry->deadline_ms;
 }

@@ -2,6 +2,7 @@
 #ifndef GOSSIP_INQUIRY_H
 #define GOSSIP_INQUIRY_H
 
+#include "crypto/units.h"
 #include "gossip/records/entry.h"
 #include "gossip/records/item.h"
 #include "gossip/codec/schema.h"
@@ -87,11 +88,10 @@ SCHEMA_AS(inquiry_cancel, inquiry_news); /* from the asker that it wants no answ
 SCHEMA_AS(inquiry_term, inquiry_news);   /* from the agency that is asked, which leaves the state as it is */
 
 /* EU Directive 2023/977, article 5(1): 8 hours, 3 and 7 days, each from the receipt of the request. */
-#define INQUIRY_HOUR_MS 3600000ull
 #define INQUIRY_SPAN_MS(urgency)                                                                                                   \
-    ((urgency) == INQUIRY_IMMEDIATE ? 8 * INQUIRY_HOUR_MS                                                                          \
-     : (urgency) == INQUIRY_URGENT  ? 72 * INQUIRY_HOUR_MS                                                                         \
-                                    : 168 * INQUIRY_HOUR_MS)
+    ((urgency) == INQUIRY_IMMEDIATE ? 8 * HOUR_MS                                                                          \
+     : (urgency) == INQUIRY_URGENT  ? 72 * HOUR_MS                                                                         \
+                                    : 168 * HOUR_MS)
 /* Until when the request is to be answered. A deadline that is just what its urgency means runs from the receipt (0: not known yet), another one is a date. */
 uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms);
 

@@ -3,13 +3,14 @@
 #ifndef GOSSIP_INVITATION_H
 #define GOSSIP_INVITATION_H
 
+#include "crypto/units.h"
 #include "gossip/records/card.h"
 #include "gossip/codec/schema.h"
 
 #define INVITATION_SECRET_BYTES  16
 #define INVITATION_SECRET_CHARS  26
 #define INVITATION_PORT          7447 /* used if a code names no port */
-#define INVITATION_MS            (3600 * 1000ull)
+#define INVITATION_MS            HOUR_MS
 #define INVITATION_HOST_BYTES    256
 #define INVITATION_CODE_BYTES    (INVITATION_HOST_BYTES + 48)
 #define INVITATION_PROBLEM_BYTES 256

@@ -1,11 +1,10 @@
 #include "node/access/totp.h"
 
+#include "crypto/units.h"
 #include "node/base/fields.h"
 
 #include <nettle/hmac.h>
 #include <sodium.h>
-
-#define DAY_MS (24ull * 3600 * 1000)
 
 uint32_t totp_code(const uint8_t secret[static TOTP_SECRET_BYTES], uint64_t step, unsigned digits) {
     struct hmac_sha1_ctx hmac;

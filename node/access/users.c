@@ -1,5 +1,6 @@
 #include "node/access/users.h"
 
+#include "crypto/bisect.h"
 #include "node/access/rights.h"
 
 #include <inttypes.h>
@@ -88,15 +89,7 @@ void users_free(struct users *users) {
 
 /* Returns the index of the user with this name in the sorted list, or the index at which that user would be inserted. */
 static size_t place_of(const struct users *users, struct bytes name) {
-    size_t low = 0, high = users->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (bytes_compare(bytes_of_text(users->items[middle].name), name) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, users->count, bytes_compare(bytes_of_text(users->items[i].name), name) < 0);
 }
 
 struct user *users_of_name(const struct users *users, struct bytes name) {

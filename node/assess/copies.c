@@ -1,5 +1,7 @@
 #include "node/assess/copies.h"
 
+#include "crypto/bisect.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -34,14 +36,7 @@ static struct copies_report *repetition(const struct place *place, uint32_t repe
     for (const struct turn *first = place->from; first < place->to; first = first->source_end) {
         if (repeater == ANYBODY && precedes(first->report, place->report)) return place->report;
         if (first->report->source != repeater) continue;
-        const struct turn *low = first, *high = first->source_end;
-        while (low < high) {
-            const struct turn *middle = low + (high - low) / 2;
-            if (precedes(place->report, middle->report))
-                high = middle;
-            else
-                low = middle + 1;
-        }
+        const struct turn *low = first + BISECT(i, 0, (size_t)(first->source_end - first), !precedes(place->report, first[i].report));
         return low < first->source_end ? low->report : NULL;
     }
     return NULL;

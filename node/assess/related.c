@@ -6,50 +6,31 @@
 
 void related_free(struct related *related) {
     free(related->nodes);
-    free(related->table);
+    hashtable_free(&related->by_key);
     arena_free(&related->texts);
     *related = (struct related){0};
 }
 
 /* --- nodes --- */
 
-static size_t slot_of(const struct related *related, bool object, struct bytes key) {
-    uint64_t hash = object ? 0x9e3779b97f4a7c15u : 0xcbf29ce484222325u;
-    for (size_t i = 0; i < key.size; i++) hash = (hash ^ key.data[i]) * 0x100000001b3u;
-    size_t at = (size_t)(hash ^ hash >> 32) & (related->slots - 1);
-    for (uint32_t node; (node = related->table[at]) != 0; at = (at + 1) & (related->slots - 1))
-        if (related->nodes[node].object == object && bytes_equal(related->nodes[node].key, key)) break;
-    return at;
-}
-
-static bool grow(struct related *related) {
-    size_t capacity = related->capacity ? 2 * related->capacity : 256;
-    struct related_node *nodes = realloc(related->nodes, capacity * sizeof *nodes);
-    uint32_t *table = calloc(2 * capacity, sizeof *table);
-    if (nodes != NULL) related->nodes = nodes;
-    if (nodes == NULL || table == NULL) {
-        free(table);
-        related->failed = true;
-        return false;
-    }
-    free(related->table);
-    related->table = table;
-    related->slots = 2 * capacity;
-    related->capacity = capacity;
-    if (related->count == 0) related->nodes[related->count++] = (struct related_node){0};
-    for (uint32_t i = 1; i < related->count; i++) table[slot_of(related, nodes[i].object, nodes[i].key)] = i;
-    return true;
-}
-
 uint32_t related_node(struct related *related, bool object, struct bytes key, struct bytes label) {
-    if (related->count == related->capacity && !grow(related)) return 0;
-    size_t slot = slot_of(related, object, key);
-    if (related->table[slot] != 0) return related->table[slot];
-    uint32_t node = (uint32_t)related->count++;
+    const uint64_t hash = hashtable_hash(key);
+    size_t node;
+    for (const void *at = NULL; hashtable_index_next(&related->by_key, hash, &at, &node);)
+        if (related->nodes[node].object == object && bytes_equal(related->nodes[node].key, key)) return (uint32_t)node;
+    node = related->count > 0 ? related->count : 1; /* 0 means none */
+    struct related_node *nodes = array_room(related->nodes, node, &related->capacity, sizeof *nodes);
+    if (nodes) related->nodes = nodes;
+    if (!nodes || !hashtable_index_add(&related->by_key, hash, node)) {
+        related->failed = true;
+        return 0;
+    }
+    if (node == 1) nodes[0] = (struct related_node){0};
+    related->count = node + 1;
     related->nodes[node] = (struct related_node){
         .object = object, .key = arena_copy(&related->texts, key), .label = arena_copy(&related->texts, label)};
     if (related->nodes[node].key.size != key.size || related->nodes[node].label.size != label.size) related->failed = true;
-    return related->table[slot] = node;
+    return (uint32_t)node;
 }
 
 /* --- the search --- */

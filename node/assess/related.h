@@ -4,6 +4,7 @@
 #ifndef NODE_RELATED_H
 #define NODE_RELATED_H
 
+#include "node/base/hashtable.h"
 #include "node/formats/text/arena.h"
 
 /* results with a lower strength of relation are shown only on request: see the measurement in tests/bench/README.md */
@@ -39,8 +40,7 @@ struct related_node {
 struct related {
     struct related_node *nodes;
     size_t count, capacity;
-    uint32_t *table; /* hash table that finds a node of the graph of related values and objects by its lookup key */
-    size_t slots;
+    struct hashtable by_key; /* an index of `nodes` */
     struct arena texts;
     bool failed; /* memory ran out */
 };

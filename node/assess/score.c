@@ -1,10 +1,11 @@
 #include "node/assess/score.h"
 
+#include "crypto/units.h"
+#include "node/base/hashtable.h"
+
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define DAY_MS 86400000.0
 
 const struct policy_score score_defaults = {
     .half_life_days =
@@ -41,8 +42,8 @@ const char *score_count_name(enum score_count counts) {
 }
 
 void score_agencies_add(struct score_agencies *agencies, struct bytes name) {
-    uint64_t hash = 0xcbf29ce484222325u;
-    for (size_t i = 0; i < name.size; i++) hash = (hash ^ name.data[i]) * 0x100000001b3u;
+    uint64_t hash = FNV_START;
+    hash = fnv_add(hash, name);
     for (size_t i = 0; i < agencies->count; i++)
         if (agencies->hashes[i] == hash) return;
     if (agencies->count < SCORE_AGENCIES_MAX) agencies->hashes[agencies->count++] = hash;

@@ -1,25 +1,24 @@
 #include "node/base/endpoint_text.h"
 
 #include "crypto/agency.h"
+#include "crypto/units.h"
 #include "node/base/endpoint.h"
 
 #include <arpa/inet.h>
 #include <string.h>
 
-#define SCHEME          "tcp://"
-#define NAME_BYTES_MAX  253
-#define LABEL_BYTES_MAX 63
+#define SCHEME "tcp://"
 
 static bool is_alphanumeric(char c) { return (c >= '0' && c <= '9') || (c >= 'a' && c <= 'z') || (c >= 'A' && c <= 'Z'); }
 
 static bool name_valid(const char *name) {
     size_t label = 0, size = strlen(name);
-    if (size == 0 || size > NAME_BYTES_MAX || name[0] == '-') return false;
+    if (size == 0 || size > DOMAIN_BYTES_MAX || name[0] == '-') return false;
     for (size_t i = 0; i < size; i++) {
         if (name[i] == '.') {
             if (label == 0) return false;
             label = 0;
-        } else if (!(is_alphanumeric(name[i]) || name[i] == '-' || name[i] == '_') || ++label > LABEL_BYTES_MAX) {
+        } else if (!(is_alphanumeric(name[i]) || name[i] == '-' || name[i] == '_') || ++label > DOMAIN_LABEL_BYTES_MAX) {
             return false;
         }
     }

@@ -1,8 +1,9 @@
 #include "node/base/moment.h"
 
+#include "crypto/units.h"
+
 #include <string.h>
 
-#define DAY_SECONDS 86400
 #define LAST_MS     253402300799999u /* 9999-12-31T23:59:59.999Z */
 
 /* Two digits; 100 when they are none, which no part of a timestamp may be. */

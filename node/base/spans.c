@@ -1,5 +1,6 @@
 #include "node/base/spans.h"
 
+#include "crypto/bisect.h"
 #include "crypto/bytes.h"
 
 #include <stdlib.h>
@@ -12,15 +13,7 @@ void spans_free(struct spans *spans) {
 
 /* Returns the index of the first span (range of numbers) that ends at or after `number`. */
 static size_t place(const struct spans *spans, uint64_t number) {
-    size_t low = 0, high = spans->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (spans->list[middle].until < number)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, spans->count, spans->list[i].until < number);
 }
 
 bool spans_has(const struct spans *spans, uint64_t number) {

@@ -8,6 +8,7 @@
 #ifndef NODE_PROTOCOL_H
 #define NODE_PROTOCOL_H
 
+#include "crypto/units.h"
 #include "node/control/frame.h"
 
 #define CONTROL_SOCKET_NAME "control.sock"
@@ -34,7 +35,7 @@
 #define CONTROL_KEPT_BYTES_MAX (1024 * 1024)          /* size limit of one stored TAXII status document */
 #define CONTROL_KEPT_ALL_MAX   (256ull * 1024 * 1024) /* size limit of all stored TAXII status documents together */
 /* lifetime of a TAXII status document: over 24 hours, so that a daily client still finds it */
-#define CONTROL_KEPT_MS (25ull * 3600 * 1000)
+#define CONTROL_KEPT_MS (25 * HOUR_MS)
 
 /* the most bytes of objects in the reply to one ASK_PAGE, however many objects the request asks for */
 #define CONTROL_PAGE_BYTES_MAX (16 * 1024 * 1024)

@@ -2,14 +2,13 @@
    answers, get NXDOMAIN. */
 #include "node/export/export.h"
 
+#include "crypto/units.h"
 #include "node/base/fields.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define NAME_BYTES_MAX 253
 
 struct names {
     struct bytes *list; /* views of the rows */
@@ -81,7 +80,7 @@ static void rpz_row(struct export *work, const struct export_row *row) {
         rpz_ipv4(out, name.data);
     } else if (row->value.kind == OBSERVABLE_IPV6) {
         rpz_ipv6(out, name.data);
-    } else if (2 + name.size + 1 + strlen(export_options_of(work)->zone) > NAME_BYTES_MAX) {
+    } else if (2 + name.size + 1 + strlen(export_options_of(work)->zone) > DOMAIN_BYTES_MAX) {
         export_leave_out(work, EXPORT_NAME, row->id); /* no room for the zone's own name behind it */
     } else {
         struct zone *zone = export_state(work, sizeof *zone);

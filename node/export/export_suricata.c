@@ -1,5 +1,6 @@
 /* Suricata: rules, one for each value, and datasets for many values (suricata.yaml, "datasets"; Suricata 6 and 7). */
 #include "crypto/hash.h"
+#include "node/base/hashtable.h"
 #include "node/export/export.h"
 #include "node/export/export_url.h"
 #include "node/export/export_value.h"
@@ -16,43 +17,23 @@
 #define SID_SPAN    0x7fff0000u
 #define CONTENT_MAX 200 /* octets of one content match */
 
-struct sids {
-    uint32_t *table; /* open addressing; 0 is free */
-    size_t capacity;
-};
-
-static bool sid_taken(struct sids *sids, uint32_t sid) {
-    size_t at = sid & (sids->capacity - 1);
-    while (sids->table[at]) {
-        if (sids->table[at] == sid) return true;
-        at = (at + 1) & (sids->capacity - 1);
-    }
-    sids->table[at] = sid;
-    return false;
-}
-
-/* Room for two rules of each value, at most half full. */
-static bool sids_ready(struct sids *sids, size_t values) {
-    if (sids->table) return true;
-    for (sids->capacity = 1024; sids->capacity < 4 * values; sids->capacity *= 2) continue;
-    sids->table = calloc(sids->capacity, sizeof *sids->table);
-    return sids->table != NULL;
-}
+/* Room for two rules of each value. */
+static bool sids_ready(struct hashtable *sids, size_t values) { return hashtable_reserve(sids, sizeof(uint64_t), 2 * values + 2); }
 
 /* `kind` tells apart the rules of one value. */
-static uint32_t sid_of(struct sids *sids, const struct export_row *row, enum observable_kind kind) {
+static uint32_t sid_of(struct hashtable *sids, const struct export_row *row, enum observable_kind kind) {
     uint8_t hash[HASH_BYTES], head[1 + PAIRED_REST_BYTES_MAX] = {(uint8_t)kind};
     if (row->pair.size > 0) memcpy(head + 1, row->pair.data, row->pair.size);
     hash_of(hash, "comity-sid", bytes_of(head, 1 + row->pair.size), row->value.value);
     uint32_t offset = get_be32(hash) % SID_SPAN;
-    while (sid_taken(sids, SID_FIRST + offset)) offset = (offset + 1) % SID_SPAN;
+    while (hashtable_note(sids, SID_FIRST + offset) == ERR_EXISTS) offset = (offset + 1) % SID_SPAN;
     return SID_FIRST + offset;
 }
 
 /* --- rules --- */
 
 struct state {
-    struct sids sids;
+    struct hashtable sids;
 };
 
 /* Inside content:"..." these stand as hexadecimal (Suricata's rule format, "content"). */
@@ -95,7 +76,7 @@ static void rule_message(struct buf *out, const struct export_row *row, const ch
     buf_put_text(out, "\";");
 }
 
-static void domain_rules(struct buf *out, const struct export_row *row, struct sids *sids) {
+static void domain_rules(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     /* The name itself and all below it: dotprefix puts a dot in front of what is compared. */
     static const struct {
         const char *protocol, *buffer, *what;
@@ -155,7 +136,7 @@ static void host_match(struct buf *out, const struct export_url *url) {
 
 /* A path stands for all that is asked for by it: with a query, and below it. The root alone, and a query, stand for themselves.
    http.uri has its escapes undone; where that depends on how Suricata is set up, the request is compared as it was sent. */
-static enum export_reason url_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
+static enum export_reason url_rule(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     struct export_url url;
     enum export_reason reason = export_url_read(&url, row->value.value);
     if (reason == EXPORT_FITS && url.host_size > CONTENT_MAX) reason = EXPORT_NAME;
@@ -179,7 +160,7 @@ static bool fingerprint_taken(enum tlsprint print, enum observable_kind kind) {
 
 /* A rule switches the computing of JA3 and JA4 on, unless suricata.yaml says no. A client may be on either side of the network's
    edge. */
-static void fingerprint_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
+static void fingerprint_rule(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     static const struct {
         const char *what, *buffer;
     } rules[TLSPRINT_COUNT] = {[TLSPRINT_JA3] = {"the JA3 of a TLS client", "ja3.hash"},
@@ -200,7 +181,7 @@ static void fingerprint_rule(struct buf *out, const struct export_row *row, stru
 }
 
 /* An address with its port: traffic to it, or from it. */
-static void port_rule(struct buf *out, const struct export_row *row, struct sids *sids) {
+static void port_rule(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     const bool from = paired_form_of(row->pair) == PAIRED_FROM_PORT;
     buf_put_text(out, from ? "alert ip " : "alert ip $HOME_NET any -> ");
     observable_text(out, row->value);
@@ -220,7 +201,7 @@ static void name_match(struct buf *out, struct bytes name, bool http, unsigned p
 }
 
 /* Exactly this name, asked for at its port or its address. A DNS question shows neither. */
-static void server_rules(struct buf *out, const struct export_row *row, struct sids *sids) {
+static void server_rules(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     const bool port = paired_form_of(row->pair) == PAIRED_NAME_PORT;
     for (int http = 0; http < 2; http++) {
         buf_put_format(out, "alert %s $HOME_NET any -> ", http ? "http" : "tls");
@@ -263,7 +244,7 @@ static void rules_head(struct export *work) { buf_put_text(export_out(work), "# 
 
 static void rules_release(void *memory) {
     struct state *state = memory;
-    free(state->sids.table);
+    hashtable_free(&state->sids);
 }
 
 const struct export_format export_suricata = {
@@ -303,7 +284,7 @@ static const struct dataset datasets[] = {
 struct dataset_state {
     enum observable_kind open;
     bool made[OBSERVABLE_KIND_COUNT];
-    struct sids sids;
+    struct hashtable sids;
     struct buf rules; /* one for each fingerprint: they are few, and a sensor that has no JA4 must load the datasets all the same */
 };
 
@@ -352,7 +333,7 @@ static void dataset_tail(struct export *work) {
 
 static void dataset_release(void *memory) {
     struct dataset_state *state = memory;
-    free(state->sids.table);
+    hashtable_free(&state->sids);
     buf_free(&state->rules);
 }
 

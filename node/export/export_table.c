@@ -1,11 +1,12 @@
 #include "node/export/export_table.h"
 
+#include "crypto/bisect.h"
+
 #include <assert.h>
 #include <sodium.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define PLACES_FIRST 1024
 #define ORDER_FIRST  1024
 #define AUTHORS_MAX  65535
 #define RECORD_BYTES 7 /* in front of a value: how far behind the beginning of its block it stands (4), kinds (1), size (2) */
@@ -93,20 +94,23 @@ static void tombstones_free(struct export_table *table) {
     table->tombstone_count = 0;
 }
 
+struct placed {
+    uint64_t hash;
+    struct export_held *held;
+};
+
 void export_table_clear(struct export_table *table) {
-    for (size_t i = 0; i < table->place_count; i++) {
-        held_free(table->places[i]);
-        table->places[i] = NULL;
-    }
+    for (struct placed *place = NULL; (place = hashtable_each(&table->places, place));) held_free(place->held);
+    hashtable_clear(&table->places);
     tombstones_free(table);
-    table->objects = table->count = table->sorted = table->timed = table->conditioned = 0;
+    table->count = table->sorted = table->timed = table->conditioned = 0;
     memset(table->labels, 0, sizeof table->labels);
     table->changed = true;
 }
 
 void export_table_free(struct export_table *table) {
     export_table_clear(table);
-    free(table->places);
+    hashtable_free(&table->places);
     free(table->order);
     free(table->gone);
     for (size_t i = 0; i < table->author_count; i++) free((void *)(uintptr_t)table->authors[i].data);
@@ -142,78 +146,38 @@ static enum err author_of(struct export_table *table, struct bytes name, size_t 
 
 /* --- places of objects --- */
 
-static size_t place_first(const struct export_table *table, size_t author, struct bytes id) {
+static uint64_t place_hash(const struct export_table *table, size_t author, struct bytes id) {
     uint8_t text[2 + UINT8_MAX], hash[crypto_shorthash_BYTES];
     assert(crypto_shorthash_KEYBYTES == EXPORT_TABLE_KEY_BYTES && id.size <= UINT8_MAX);
     put_be16(text, (uint16_t)author);
     memcpy(text + 2, id.data, id.size);
     crypto_shorthash(hash, text, 2 + id.size, table->key);
-    return (size_t)get_be64(hash) & (table->place_count - 1);
+    return get_be64(hash);
 }
 
-/* Where it stands, or the free place where it would; there is one. */
-static size_t place_of(const struct export_table *table, size_t author, struct bytes id) {
-    size_t at = place_first(table, author, id);
-    while (table->places[at] && !(table->places[at]->author == author && bytes_equal(id_of(table->places[at]), id)))
-        at = (at + 1) & (table->place_count - 1);
-    return at;
-}
-
-static size_t place_vacant(const struct export_table *table, size_t author, struct bytes id) {
-    size_t at = place_first(table, author, id);
-    while (table->places[at]) at = (at + 1) & (table->place_count - 1);
-    return at;
-}
-
-static struct export_held *held_find(const struct export_table *table, struct bytes author, struct bytes id, size_t *at) {
+static struct placed *place_find(const struct export_table *table, struct bytes author, struct bytes id) {
     size_t number;
-    if (table->objects == 0 || id.size == 0 || id.size > UINT8_MAX || !author_find(table, author, &number)) return NULL;
-    *at = place_of(table, number, id);
-    return table->places[*at];
-}
-
-/* Room for one more, at most three quarters full. */
-static enum err places_ready(struct export_table *table) {
-    struct export_held **before = table->places;
-    size_t count = table->place_count;
-    if (4 * (table->objects + 1) <= 3 * count) return OK;
-    size_t wanted = count ? 2 * count : PLACES_FIRST;
-    struct export_held **grown = calloc(wanted, sizeof *grown);
-    if (!grown) return ERR_MEMORY;
-    table->places = grown;
-    table->place_count = wanted;
-    for (size_t i = 0; i < count; i++)
-        if (before[i]) table->places[place_vacant(table, before[i]->author, id_of(before[i]))] = before[i];
-    free(before);
-    return OK;
-}
-
-/* The place becomes free; those behind it that had to pass it by move up. */
-static void place_free(struct export_table *table, size_t at) {
-    size_t mask = table->place_count - 1;
-    table->places[at] = NULL;
-    table->objects--;
-    for (size_t next = (at + 1) & mask; table->places[next]; next = (next + 1) & mask) {
-        struct export_held *held = table->places[next];
-        table->places[next] = NULL;
-        table->places[place_vacant(table, held->author, id_of(held))] = held;
-    }
+    if (table->places.count == 0 || id.size == 0 || id.size > UINT8_MAX || !author_find(table, author, &number)) return NULL;
+    const uint64_t hash = place_hash(table, number, id);
+    for (struct placed *place = NULL; (place = hashtable_next(&table->places, hash, place));)
+        if (place->held->author == number && bytes_equal(id_of(place->held), id)) return place;
+    return NULL;
 }
 
 /* --- coming and going --- */
 
 /* The removed object's values stay in the sort order until the order is next updated. */
-static enum err held_take(struct export_table *table, size_t at) {
+static enum err held_take(struct export_table *table, struct placed *place) {
     struct export_held **grown = array_room(table->gone, table->tombstone_count, &table->tombstone_capacity, sizeof *grown);
     if (!grown) return ERR_MEMORY;
     table->gone = grown;
-    table->conditioned -= table->places[at]->condition_bytes > 0;
-    if (timed(table->places[at]))
+    table->conditioned -= place->held->condition_bytes > 0;
+    if (timed(place->held))
         table->timed--;
     else
-        table->labels[tlp_of(table->places[at])][pap_of(table->places[at])]--;
-    table->gone[table->tombstone_count++] = table->places[at];
-    place_free(table, at);
+        table->labels[tlp_of(place->held)][pap_of(place->held)]--;
+    table->gone[table->tombstone_count++] = place->held;
+    hashtable_remove(&table->places, place);
     table->changed = true;
     return OK;
 }
@@ -282,12 +246,13 @@ static const uint8_t *record_next(const uint8_t *record) { return record + RECOR
 
 enum err export_table_put(struct export_table *table, const struct answer *answer, bool apart) {
     const struct item *item = &answer->item;
-    size_t at, author;
+    size_t author;
     enum err err = item->id.size == 0 || item->id.size > UINT8_MAX ? ERR_RANGE : OK;
-    if (err == OK && !apart && held_find(table, answer->author, item->id, &at)) err = held_take(table, at);
+    struct placed *place = err == OK && !apart ? place_find(table, answer->author, item->id) : NULL;
+    if (place) err = held_take(table, place);
     if (err != OK || !export_object_fits(table->options, answer)) return err;
     err = author_of(table, answer->author, &author);
-    if (err == OK) err = places_ready(table);
+    if (err == OK && !hashtable_reserve(&table->places, sizeof *place, table->places.count + 1)) err = ERR_MEMORY;
     struct buf conditions = {0};
     if (export_conditions_told(table->options->format)) export_conditions_line(&conditions, item->marks);
     if (err == OK) err = conditions.size <= UINT16_MAX ? buf_result(&conditions) : ERR_RANGE;
@@ -295,8 +260,8 @@ enum err export_table_put(struct export_table *table, const struct answer *answe
     buf_free(&conditions);
     if (!held) return err;
     table->conditioned += held->condition_bytes > 0;
-    table->places[place_vacant(table, author, item->id)] = held;
-    table->objects++;
+    place = hashtable_add(&table->places, sizeof *place, place_hash(table, author, item->id));
+    place->held = held;
     if (timed(held))
         table->timed++;
     else
@@ -309,14 +274,13 @@ enum err export_table_put(struct export_table *table, const struct answer *answe
 }
 
 enum err export_table_take(struct export_table *table, struct bytes author, struct bytes id) {
-    size_t at;
-    return held_find(table, author, id, &at) ? held_take(table, at) : OK;
+    struct placed *place = place_find(table, author, id);
+    return place ? held_take(table, place) : OK;
 }
 
 uint64_t export_table_cursor(const struct export_table *table, struct bytes author, struct bytes id) {
-    size_t at;
-    const struct export_held *held = held_find(table, author, id, &at);
-    return held ? held->cursor : 0;
+    const struct placed *place = place_find(table, author, id);
+    return place ? place->held->cursor : 0;
 }
 
 /* --- the order --- */
@@ -344,15 +308,7 @@ static int place_compare(const void *a, const void *b) {
 
 /* How many of the first `count` stand before it. */
 static size_t order_before(const struct export_table *table, size_t count, const uint8_t *record) {
-    size_t from = 0, to = count;
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        if (record_compare(table->order[middle], record) < 0)
-            from = middle + 1;
-        else
-            to = middle;
-    }
-    return from;
+    return BISECT(i, 0, count, record_compare(table->order[i], record) < 0);
 }
 
 /* Inserts each new value among the sorted ones, the last one first. Each existing entry moves once, by the number of values still
@@ -459,6 +415,13 @@ static bool row_next(void *context, struct export_row *row) {
     return false;
 }
 
+static const struct export_held *held_in(const struct export_table *table, size_t slot) {
+    const struct placed *place = hashtable_at(&table->places, slot);
+    const struct placed *ahead = slot + AHEAD < table->places.capacity ? hashtable_at(&table->places, slot + AHEAD) : NULL;
+    if (ahead) __builtin_prefetch(ahead->held);
+    return place ? place->held : NULL;
+}
+
 /* The strictest of what is written. */
 static struct markrefs_label label_of(const struct export_table *table, uint64_t now_ms) {
     struct markrefs_label label = {TLP_NONE, PAP_NONE};
@@ -469,9 +432,8 @@ static struct markrefs_label label_of(const struct export_table *table, uint64_t
             label.tlp = (enum tlp)tlp;
             if (pap > label.pap) label.pap = (enum pap)pap;
         }
-    for (size_t i = 0; (set_back || table->timed > 0) && i < table->place_count; i++) {
-        const struct export_held *held = table->places[i];
-        if (i + AHEAD < table->place_count) __builtin_prefetch(table->places[i + AHEAD]);
+    for (size_t i = 0; (set_back || table->timed > 0) && i < table->places.capacity; i++) {
+        const struct export_held *held = held_in(table, i);
         if (!held || !in_force(held, now_ms)) continue;
         label.tlp = tlp_stricter(label.tlp, tlp_of(held));
         if (pap_of(held) > label.pap) label.pap = pap_of(held);
@@ -480,9 +442,8 @@ static struct markrefs_label label_of(const struct export_table *table, uint64_t
 }
 
 static void conditions_gather(const struct export_table *table, uint64_t now_ms, struct export_conditions *out) {
-    for (size_t i = 0; table->conditioned > 0 && i < table->place_count; i++) {
-        const struct export_held *held = table->places[i];
-        if (i + AHEAD < table->place_count) __builtin_prefetch(table->places[i + AHEAD]);
+    for (size_t i = 0; table->conditioned > 0 && i < table->places.capacity; i++) {
+        const struct export_held *held = held_in(table, i);
         if (held && in_force(held, now_ms)) export_conditions_add(out, conditions_of(held));
     }
 }

@@ -13,6 +13,7 @@
 #ifndef NODE_EXPORT_TABLE_H
 #define NODE_EXPORT_TABLE_H
 
+#include "node/base/hashtable.h"
 #include "node/export/export.h"
 
 #define EXPORT_TABLE_KEY_BYTES 16
@@ -23,8 +24,7 @@ struct export_held;
 struct export_table {
     const struct export_options *options; /* borrowed: format and kinds_wanted */
     uint8_t key[EXPORT_TABLE_KEY_BYTES];  /* of the places of objects: random, so that no author can have them collide */
-    struct export_held **places;          /* objects by author and id: open addressing; null is free */
-    size_t place_count, objects;          /* of places: a power of two, or 0 */
+    struct hashtable places;              /* objects by author and id */
     const uint8_t **order; /* values, each by its record in its object's block; the first `sorted` ones stand in order */
     size_t count, sorted, capacity;
     struct export_held **gone; /* taken out, and still in `order` */

@@ -1,14 +1,12 @@
 #include "node/export/export_value.h"
 
+#include "crypto/units.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/valueset.h"
 #include "node/neverblock/suffixes.h"
 
 #include <ctype.h>
 #include <string.h>
-
-#define NAME_BYTES_MAX  253
-#define LABEL_BYTES_MAX 63
 
 /* --- addresses --- */
 
@@ -70,16 +68,16 @@ static bool name_character(uint8_t byte) {
 }
 
 static enum export_reason domain_judge(struct bytes name) {
-    char text[NAME_BYTES_MAX + 1];
+    char text[DOMAIN_BYTES_MAX + 1];
     size_t label = 0;
-    if (name.size == 0 || name.size > NAME_BYTES_MAX) return EXPORT_NAME;
+    if (name.size == 0 || name.size > DOMAIN_BYTES_MAX) return EXPORT_NAME;
     for (size_t i = 0; i < name.size; i++) {
         if (name.data[i] == '.' && label == 0) return EXPORT_NAME;
         if (name.data[i] == '.') {
             label = 0;
             continue;
         }
-        if (!name_character(name.data[i]) || ++label > LABEL_BYTES_MAX) return EXPORT_NAME;
+        if (!name_character(name.data[i]) || ++label > DOMAIN_LABEL_BYTES_MAX) return EXPORT_NAME;
     }
     if (label == 0) return EXPORT_NAME;
     /* No top-level domain begins so. In a response policy zone, ours or one made from a list, such a name is a trigger:

@@ -12,39 +12,25 @@ struct misp_events *misp_events_of(struct export *work) {
     return state && state->reader ? state : NULL;
 }
 
-static uint64_t hash_of_key(struct bytes key) { /* FNV-1a: the table holds at most what the node holds */
-    uint64_t hash = 0xcbf29ce484222325u;
-    for (size_t i = 0; i < key.size; i++) hash = (hash ^ key.data[i]) * 0x100000001b3u;
-    return hash ^ hash >> 32;
-}
-
-static bool table_grow(struct misp_events *state) {
-    size_t size = state->table_size ? 2 * state->table_size : 256;
-    uint32_t *table = calloc(size, sizeof *table);
-    if (!table) return false;
-    for (size_t i = 0; i < state->count; i++) {
-        size_t at = hash_of_key(state->events[i].key) & (size - 1);
-        while (table[at]) at = (at + 1) & (size - 1);
-        table[at] = (uint32_t)i + 1;
-    }
-    free(state->table);
-    state->table = table, state->table_size = size;
-    return true;
+static struct misp_made *event_of(const struct misp_events *state, struct bytes key) {
+    const uint64_t hash = hashtable_hash(key);
+    size_t i;
+    for (const void *at = NULL; hashtable_index_next(&state->by_key, hash, &at, &i);)
+        if (bytes_equal(state->events[i].key, key)) return &state->events[i];
+    return NULL;
 }
 
 /* The event of this key, or a new, empty one. Null without memory. */
 static struct misp_made *event_find(struct export *work, struct misp_events *state, struct bytes key) {
-    if (2 * (state->count + 1) > state->table_size && !table_grow(state)) return NULL;
-    size_t at = hash_of_key(key) & (state->table_size - 1);
-    for (; state->table[at]; at = (at + 1) & (state->table_size - 1))
-        if (bytes_equal(state->events[state->table[at] - 1].key, key)) return &state->events[state->table[at] - 1];
+    struct misp_made *event = event_of(state, key);
+    if (event) return event;
     struct misp_made *grown = array_room(state->events, state->count, &state->room, sizeof *grown);
     if (!grown) return NULL;
     state->events = grown;
-    struct misp_made *event = &state->events[state->count];
+    event = &state->events[state->count];
     *event = (struct misp_made){.key = export_keep(work, key)};
-    if (event->key.size != key.size) return NULL;
-    state->table[at] = (uint32_t)++state->count;
+    if (event->key.size != key.size || !hashtable_index_add(&state->by_key, hashtable_hash(key), state->count)) return NULL;
+    state->count++;
     return event;
 }
 
@@ -57,12 +43,8 @@ static void key_put(struct buf *key, struct bytes author, const struct bytes *ev
 
 struct misp_made *misp_made_find(const struct misp_events *state, struct bytes author, struct bytes uuid, enum tlp tlp) {
     struct buf key = {0};
-    struct misp_made *found = NULL;
     key_put(&key, author, uuid.size > 0 ? &uuid : NULL, tlp);
-    if (state->table_size == 0 || key.failed) return buf_free(&key), NULL;
-    size_t at = hash_of_key(bytes_of_buf(&key)) & (state->table_size - 1);
-    for (; state->table[at] && !found; at = (at + 1) & (state->table_size - 1))
-        if (bytes_equal(state->events[state->table[at] - 1].key, bytes_of_buf(&key))) found = &state->events[state->table[at] - 1];
+    struct misp_made *found = key.failed ? NULL : event_of(state, bytes_of_buf(&key));
     buf_free(&key);
     return found;
 }
@@ -117,6 +99,6 @@ void misp_events_release(void *memory) {
         free(state->events[i].parts);
     }
     free(state->events);
-    free(state->table);
+    hashtable_free(&state->by_key);
     misp_back_free(state->reader);
 }

@@ -3,6 +3,7 @@
 #ifndef NODE_MISP_EVENTS_H
 #define NODE_MISP_EVENTS_H
 
+#include "node/base/hashtable.h"
 #include "node/export/export.h"
 #include "node/formats/misp/misp_back.h"
 #include "node/formats/misp/misp_uuid.h"
@@ -35,8 +36,7 @@ struct misp_made {
 struct misp_events {
     struct misp_made *events;
     size_t count, room;
-    uint32_t *table; /* open addressing, by key; 0: free, else index + 1 */
-    size_t table_size;
+    struct hashtable by_key; /* an index of `events` */
     struct misp_back_reader *reader;
 };
 

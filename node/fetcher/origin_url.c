@@ -1,13 +1,12 @@
 #include "node/fetcher/origin_url.h"
 
+#include "crypto/units.h"
 #include "node/base/fields.h"
 
 #include <ctype.h>
 #include <stdio.h>
 #include <string.h>
 #include <strings.h>
-
-#define HOST_BYTES_MAX 253
 
 static size_t host_size(const char *host) {
     if (*host != '[') return strspn(host, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.");
@@ -32,7 +31,7 @@ const char *origin_url_read(struct origin_url *out, const char *url) {
     out->path_at = host_at + strcspn(url + host_at, "/?");
     out->query_at = strcspn(url, "?");
     if (memchr(url, '@', out->path_at)) return "it names a user: put user and password into a file, and give --credentials";
-    if (host_end == host_at || host_end - host_at > HOST_BYTES_MAX || (host_end < out->path_at && url[host_end] != ':'))
+    if (host_end == host_at || host_end - host_at > DOMAIN_BYTES_MAX || (host_end < out->path_at && url[host_end] != ':'))
         return "its host is not valid";
     if (host_end < out->path_at &&
         (!fields_number(&port, bytes_of(url + host_end + 1, out->path_at - host_end - 1), 65535) || port == 0))

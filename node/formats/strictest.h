@@ -5,15 +5,13 @@
 #define NODE_STRICTEST_H
 
 #include "gossip/records/item.h"
+#include "node/base/hashtable.h"
 
-#define STRICTEST_MAX (4u * 1024 * 1024) /* the most ids and values that are recorded; they take 64 MB */
+#define STRICTEST_MAX (4u * 1024 * 1024) /* the most ids and values that are recorded; they take 72 MB */
 #define STRICTEST_KEY 16
 
 struct strictest {
-    /* hash table with open addressing; each slot has the hash of an id or value, with its strictest TLP label in the lowest 3 bits;
-       0: a free slot */
-    uint64_t *slots;
-    size_t count, capacity;
+    struct hashtable labels;    /* the strictest one for the hash of each id or value */
     uint8_t key[STRICTEST_KEY]; /* random key of the hash, so that nobody can provoke collisions */
 };
 

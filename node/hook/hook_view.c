@@ -2,6 +2,7 @@
    went, beside the old one, which is replaced only when the content is another; then the operator's reload is called. */
 #include "node/hook/hook_rows.h"
 
+#include "crypto/bisect.h"
 #include "node/base/clock.h"
 #include "node/base/outfile.h"
 #include "node/export/misp_feed.h"
@@ -50,15 +51,7 @@ struct view {
 
 /* The number of files whose name sorts before this one. */
 static size_t written_place(const struct view *view, const char *name) {
-    size_t low = 0, high = view->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (strcmp(view->files[middle].name, name) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, view->count, strcmp(view->files[i].name, name) < 0);
 }
 
 static struct written *written_find(struct view *view, const char *name) {

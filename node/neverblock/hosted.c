@@ -1,10 +1,10 @@
 #include "node/neverblock/hosted.h"
 
-#define NAME_BYTES_MAX 253
+#include "crypto/units.h"
 
 bool hosted(const psl_ctx_t *suffixes, struct bytes name) {
-    char text[NAME_BYTES_MAX + 1];
-    if (!suffixes || name.size > NAME_BYTES_MAX || name.size == 0) return false;
+    char text[DOMAIN_BYTES_MAX + 1];
+    if (!suffixes || name.size > DOMAIN_BYTES_MAX || name.size == 0) return false;
     memcpy(text, name.data, name.size);
     text[name.size] = 0;
     for (const char *dot = strchr(text, '.'); dot; dot = strchr(dot + 1, '.'))

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/neverblock/lists.h"
 
+#include "node/base/hashtable.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/valueset.h"
 #include "node/base/moment.h"
@@ -30,8 +31,8 @@ struct place {
 
 struct table {
     struct place *places;
-    uint32_t *slots; /* open addressing: 0 is free, else 1 + the index in places */
-    size_t count, slot_count;
+    size_t count;
+    struct hashtable index;             /* of `places` */
     uint64_t endings[ENDING_BITS / 64]; /* one bit for each two-byte ending among the values: rejects most names quickly */
 };
 
@@ -54,39 +55,22 @@ struct lists {
     uint8_t grams[GRAM_SLOTS / 8]; /* bit filter: the leading bytes with which a substring entry may begin */
 };
 
-static uint64_t hash(unsigned kind, struct bytes value) {
-    uint64_t hash = UINT64_C(0xcbf29ce484222325) ^ kind;
-    for (size_t i = 0; i < value.size; i++) hash = (hash ^ value.data[i]) * UINT64_C(0x100000001b3);
-    return hash ^ hash >> 32;
-}
-
 static struct bytes place_value(const struct lists *lists, const struct place *place) {
     return bytes_of(lists->copy.data + place->at, place->size);
 }
 
-/* The slot that holds the value, or the free one where it belongs. */
-static size_t table_slot(const struct lists *lists, const struct table *table, unsigned kind, struct bytes value) {
-    size_t slot = hash(kind, value) & (table->slot_count - 1);
-    for (; table->slots[slot] != 0; slot = (slot + 1) & (table->slot_count - 1)) {
-        const struct place *place = &table->places[table->slots[slot] - 1];
-        if (place->kind == kind && bytes_equal(place_value(lists, place), value)) break;
-    }
-    return slot;
-}
-
 static const struct place *table_find(const struct lists *lists, const struct table *table, unsigned kind, struct bytes value) {
     if (table->count == 0) return NULL;
-    uint32_t found = table->slots[table_slot(lists, table, kind, value)];
-    return found ? &table->places[found - 1] : NULL;
+    const uint64_t hash = hashtable_hash(value);
+    size_t i;
+    for (const void *at = NULL; hashtable_index_next(&table->index, hash, &at, &i);)
+        if (table->places[i].kind == kind && bytes_equal(place_value(lists, &table->places[i]), value)) return &table->places[i];
+    return NULL;
 }
 
 /* Allocates a table for `count` values. */
 static bool table_make(struct table *table, size_t count) {
-    if (count == 0) return true;
-    for (table->slot_count = 16; table->slot_count < 2 * count; table->slot_count *= 2) continue;
-    table->places = calloc(count, sizeof *table->places);
-    table->slots = calloc(table->slot_count, sizeof *table->slots);
-    return table->places && table->slots;
+    return count == 0 || (table->places = calloc(count, sizeof *table->places)) != NULL;
 }
 
 static unsigned ending(struct bytes value) {
@@ -95,18 +79,19 @@ static unsigned ending(struct bytes value) {
 }
 
 /* If several lists have a value, the first one is reported. */
-static void table_add(const struct lists *lists, struct table *table, const struct place *place) {
-    size_t slot = table_slot(lists, table, place->kind, place_value(lists, place));
-    unsigned bit = ending(place_value(lists, place));
-    if (table->slots[slot] != 0) return;
+static bool table_add(const struct lists *lists, struct table *table, const struct place *place) {
+    const struct bytes value = place_value(lists, place);
+    const unsigned bit = ending(value);
+    if (table_find(lists, table, place->kind, value)) return true;
+    if (!hashtable_index_add(&table->index, hashtable_hash(value), table->count)) return false;
     table->endings[bit / 64] |= UINT64_C(1) << bit % 64;
     table->places[table->count++] = *place;
-    table->slots[slot] = (uint32_t)table->count;
+    return true;
 }
 
 static void table_free(struct table *table) {
     free(table->places);
-    free(table->slots);
+    hashtable_free(&table->index);
 }
 
 /* A site's name with and without "www." is the same site. */
@@ -296,12 +281,13 @@ static uint64_t wide_hash(const struct lists *lists) {
     uint64_t sum = 0;
     for (size_t i = 0; lists && i < lists->trees.count; i++)
         if (lists->about[lists->trees.places[i].list].refuses)
-            sum += hash(OBSERVABLE_DOMAIN, place_value(lists, &lists->trees.places[i]));
+            sum += fnv_add(FNV_START ^ OBSERVABLE_DOMAIN, place_value(lists, &lists->trees.places[i]));
     for (size_t i = 0; lists && i < lists->regex_count; i++)
-        if (lists->about[lists->regexes[i].list].refuses) sum += hash(OBSERVABLE_TEXT, place_value(lists, &lists->regexes[i]));
+        if (lists->about[lists->regexes[i].list].refuses)
+            sum += fnv_add(FNV_START ^ OBSERVABLE_TEXT, place_value(lists, &lists->regexes[i]));
     for (size_t i = 0; lists && i < lists->stopped_ranges.count; i++) {
         const struct range *row = &lists->stopped_ranges.rows[i];
-        if (row->bits < RANGES_ADDRESS_BITS) sum += hash(row->bits, bytes_of(row->address, sizeof row->address));
+        if (row->bits < RANGES_ADDRESS_BITS) sum += fnv_add(FNV_START ^ row->bits, bytes_of(row->address, sizeof row->address));
     }
     return sum;
 }
@@ -489,8 +475,8 @@ static bool entry_add(struct lists *lists, const struct entry *entry, void *cont
     (void)context;
     switch (entry->match) {
     case LISTS_REGEX: return regex_add(lists, entry);
-    case LISTS_ANYWAY: table_add(lists, &lists->anyway, &place); return true;
-    case LISTS_SUFFIX: table_add(lists, &lists->suffixes, &place); return true;
+    case LISTS_ANYWAY: return table_add(lists, &lists->anyway, &place);
+    case LISTS_SUFFIX: return table_add(lists, &lists->suffixes, &place);
     case LISTS_PART: part_add(lists, entry); return true;
     default: break;
     }
@@ -499,14 +485,12 @@ static bool entry_add(struct lists *lists, const struct entry *entry, void *cont
         if (own) range_add(&lists->own_ranges, entry);
         return true;
     }
-    if (entry->match == LISTS_BELOW) table_add(lists, &lists->below, &place);
-    if (entry->match == LISTS_TREE) table_add(lists, &lists->trees, &place);
+    if (entry->match == LISTS_BELOW && !table_add(lists, &lists->below, &place)) return false;
+    if (entry->match == LISTS_TREE && !table_add(lists, &lists->trees, &place)) return false;
     struct bytes site = name_site(entry->value.value);
     place.at += (uint32_t)(entry->value.value.size - site.size);
     place.size = (uint8_t)site.size;
-    table_add(lists, refuses ? &lists->stopped : &lists->flagged, &place);
-    if (own) table_add(lists, &lists->own, &place);
-    return true;
+    return table_add(lists, refuses ? &lists->stopped : &lists->flagged, &place) && (!own || table_add(lists, &lists->own, &place));
 }
 
 static bool room_make(struct lists *lists, const struct counts *counts, size_t list_count) {
@@ -544,7 +528,8 @@ static bool parents_make(struct lists *lists) {
         snprintf(lists->parents_names[i], LISTS_NAME_BYTES_MAX + 1, PARENTS_OF "%.*s",
                  (int)(LISTS_NAME_BYTES_MAX - strlen(PARENTS_OF)), lists->about[i].name);
     for (size_t i = 0; count > 0 && i < lists->stopped.count; i++)
-        for (struct place place = lists->stopped.places[i]; place_up(lists, &place);) table_add(lists, &lists->parents, &place);
+        for (struct place place = lists->stopped.places[i]; place_up(lists, &place);)
+            if (!table_add(lists, &lists->parents, &place)) return false;
     return true;
 }
 

@@ -4,10 +4,11 @@
 #ifndef NODE_NEVERBLOCK_PARTNERS_H
 #define NODE_NEVERBLOCK_PARTNERS_H
 
+#include "crypto/units.h"
 #include "node/neverblock/lists.h"
 
 #define PARTNERS_MAX         512
-#define PARTNERS_KEPT_MS     (7ull * 24 * 3600 * 1000)
+#define PARTNERS_KEPT_MS     (7 * DAY_MS)
 #define PARTNERS_VALUE_BYTES 253
 #define PARTNERS_LIST        "linked-partners"
 

@@ -1,5 +1,7 @@
 #include "node/neverblock/ranges.h"
 
+#include "crypto/bisect.h"
+
 #include <stdlib.h>
 
 #define NONE UINT32_MAX
@@ -69,14 +71,7 @@ void ranges_finish(struct ranges *ranges) {
 /* Returns a stored network that overlaps `asked`, or null. Networks are nested or disjoint, so only these can overlap: the last
    network that sorts before `asked`, the networks containing that one, and the next network in order. */
 const struct range *ranges_find(const struct ranges *ranges, const struct range *asked) {
-    size_t low = 0, high = ranges->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (range_compare(&ranges->rows[middle], asked) <= 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, ranges->count, range_compare(&ranges->rows[i], asked) <= 0);
     for (uint32_t at = low > 0 ? (uint32_t)low - 1 : NONE; at != NONE; at = ranges->rows[at].parent)
         if (range_holds(&ranges->rows[at], asked)) return &ranges->rows[at];
     return low < ranges->count && range_holds(asked, &ranges->rows[low]) ? &ranges->rows[low] : NULL;

@@ -1,11 +1,11 @@
 #include "node/sink/replica.h"
 
+#include "crypto/units.h"
 #include "node/base/log.h"
 
 #include <stdio.h>
 
 #define BATCH_BYTES (4 * 1024 * 1024)
-#define DAY_MS      (24 * 3600 * 1000ull)
 /* Elastic's rules read the indicators of the last 30 days. Documents are renewed on different days, from the 7th to the 14th. */
 #define RENEW_DAYS 7
 #define STALE_DAYS 30

@@ -1,12 +1,11 @@
 #include "node/sink/sink_settings.h"
 
+#include "crypto/units.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <arpa/inet.h>
 #include <stdio.h>
 
-#define SECOND_MS 1000ull
-#define HOUR_MS   (3600 * SECOND_MS)
 #define LOWER     "abcdefghijklmnopqrstuvwxyz0123456789_-"
 #define UPPER     "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 

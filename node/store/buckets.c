@@ -1,6 +1,7 @@
 #include "node/store/buckets.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "node/store/keys.h"
 
 #include <sodium.h>
@@ -8,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DAY_MS     (24ULL * 3600 * 1000)
 #define BUCKET_MS  (30 * DAY_MS)
 #define AHEAD_MS   (3660 * DAY_MS)
 #define NAME_BYTES 32

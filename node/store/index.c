@@ -1,5 +1,6 @@
 #include "node/store/index.h"
 
+#include "crypto/bisect.h"
 #include "node/store/index_file.h"
 #include "node/formats/stix/particular_terms.h"
 
@@ -226,17 +227,7 @@ static enum err find_in_files(struct index *index, uint64_t hash, uint64_t *curs
 }
 
 static bool stands_in(const uint64_t *sorted, size_t count, uint64_t cursor) {
-    size_t low = 0;
-    while (count > 0) {
-        size_t half = count / 2;
-        if (sorted[low + half] < cursor) {
-            low += half + 1;
-            count -= half + 1;
-        } else {
-            count = half;
-        }
-    }
-    return sorted[low] == cursor;
+    return sorted[BISECT(i, 0, count, sorted[i] < cursor)] == cursor;
 }
 
 enum err index_find(struct index *index, uint64_t hash, uint64_t *cursors, size_t max, size_t *count) {

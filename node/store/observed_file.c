@@ -1,5 +1,6 @@
 #include "node/store/observed_file.h"
 
+#include "crypto/bisect.h"
 #include "node/base/outfile.h"
 
 #include <endian.h>
@@ -244,15 +245,7 @@ uint64_t observed_file_bytes(const struct observed_file *file) { return file->by
 /* Returns the number of the file's last block that begins before this fingerprint; 0 if none does. */
 static uint64_t block_before(const struct observed_file *file, uint64_t fingerprint) {
     uint32_t upper = (uint32_t)(fingerprint >> 32);
-    uint64_t low = 0, high = file->blocks;
-    while (high - low > 1) {
-        uint64_t middle = low + (high - low) / 2;
-        if (file->places[middle].first < upper)
-            low = middle;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 1, file->blocks, file->places[i].first < upper) - 1;
 }
 
 /* the most blocks of the file that one lookup reads; only a lookup of a large IP network reaches this limit */

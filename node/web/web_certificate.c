@@ -2,6 +2,7 @@
 #include "node/web/web_certificate.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 
 #include <arpa/inet.h>
 #include <gnutls/crypto.h>
@@ -12,7 +13,6 @@
 #include <string.h>
 #include <strings.h>
 
-#define DAY_SECONDS       (24 * 3600ull)
 #define AUTHORITY_SECONDS (3650 * DAY_SECONDS)
 /* lifetime of the server's certificate; Apple's programs accept at most 825 days, counting the first and the last */
 #define SERVER_SECONDS (824 * DAY_SECONDS)

@@ -1,5 +1,6 @@
 #include "node/web/web_crowdsec.h"
 
+#include "crypto/units.h"
 #include "node/base/clock.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/json/document_map.h"
@@ -15,7 +16,6 @@
 
 #define BASE            "/v1/decisions"
 #define METRICS         "/v1/usage-metrics"
-#define HOUR_MS         3600000
 #define TERM_HOURS      4
 #define SETTLED_MS      120000 /* the longest that a bouncer may take to apply an answer */
 #define BOUNCERS_MAX    64

@@ -40,7 +40,7 @@ MUTANTS = [
     ("passed-over", "payloads that a clock ahead passed over are not looked for again", "Converge CatchUp OneHonestPath",
      [("        gossip->peers.list[i]->log.rescan = true;\n        sync_active(gossip, i);\n    }\n    return clocks;", "    }\n    return clocks;")]),
     ("certificate-too-new", "a certificate that has not begun takes the place of one that holds", "Converge OneHonestPath QuotaFair",
-     [("agency_node_valid(peer->node, now_ms)", "now_ms + PREKEY_DAY_MS > peer->node->not_before_ms && now_ms < peer->node->not_after_ms")]),
+     [("agency_node_valid(peer->node, now_ms)", "now_ms + DAY_MS > peer->node->not_before_ms && now_ms < peer->node->not_after_ms")]),
     ("claim-before-sync", "an entry is claimed before it is on the disk", "AckAfterSync",
      [("    log->head = batch.last.seq;\n    memcpy(log->head_id, batch.last.id, HASH_BYTES);",
        "    log->head = log->durable = batch.last.seq;\n    memcpy(log->durable_id, batch.last.id, HASH_BYTES);\n"

@@ -1,6 +1,7 @@
 #include "tests/sim/identity.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 
 #include <assert.h>
 #include <sodium.h>
@@ -53,7 +54,7 @@ static void node_add(struct identity *identity, const struct agency_node *node, 
 }
 
 void identity_make(struct identity *out, uint64_t seed, uint32_t number, uint64_t now_ms, bool hidden) {
-    struct agency_node node = {.not_before_ms = now_ms - PREKEY_DAY_MS, .not_after_ms = now_ms + 89 * PREKEY_DAY_MS};
+    struct agency_node node = {.not_before_ms = now_ms - DAY_MS, .not_after_ms = now_ms + 89 * DAY_MS};
     uint8_t body[PREKEY_BODY_BYTES];
     *out = (struct identity){0};
     seed_of(out->root_seed, seed, number, "sim-root");
@@ -83,13 +84,13 @@ void identity_free(struct identity *identity) {
 
 void identity_renew(struct identity *identity, uint64_t now_ms) {
     struct agency_node node = *agency_node_find(&identity->agency, identity->node_id);
-    node.not_before_ms = now_ms - PREKEY_DAY_MS;
-    node.not_after_ms = now_ms + 89 * PREKEY_DAY_MS;
+    node.not_before_ms = now_ms - DAY_MS;
+    node.not_after_ms = now_ms + 89 * DAY_MS;
     node_add(identity, &node, now_ms);
 }
 
 void identity_node_add(struct identity *identity, uint32_t number, uint64_t now_ms) {
-    struct agency_node node = {.not_before_ms = now_ms - PREKEY_DAY_MS, .not_after_ms = now_ms + 89 * PREKEY_DAY_MS};
+    struct agency_node node = {.not_before_ms = now_ms - DAY_MS, .not_after_ms = now_ms + 89 * DAY_MS};
     uint8_t seed[32];
     seed_of(seed, 0, number, "sim-more");
     sign_public_of_seed(node.sign_public, seed);

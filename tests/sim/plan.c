@@ -1,5 +1,6 @@
 #include "tests/sim/plan.h"
 
+#include "crypto/units.h"
 #include "tests/sim/hostile.h"
 #include "tests/sim/item.h"
 
@@ -105,7 +106,7 @@ void plan_end(struct plan *plan) {
     for (size_t i = 0; i < world->count; i++) {
         struct world_node *node = &world->nodes[i];
         node->down_until_ms = 0;
-        node->skew_ms %= (int64_t)PREKEY_DAY_MS;
+        node->skew_ms %= (int64_t)DAY_MS;
         node->crash_in = node->memory_in = node->fail_in = node->crash_at_start = 0;
         if (!node->hostile) node->line_bytes_per_s = 0;
         if (node->disk.lying || node->rotted) world_crash(world, i);

@@ -1,5 +1,6 @@
 #include "tests/sim/plan.h"
 
+#include "crypto/units.h"
 #include "tests/sim/confide.h"
 #include "tests/sim/item.h"
 
@@ -22,7 +23,7 @@ static void publish(struct world *world, const struct operation *operation) {
     readers[world->count] = 0;
     /* Some objects end within the run, others in some days; some of either before their block does. */
     if ((operation->by >> 50) % 4 == 0) {
-        world->life_ms = operation->by >> 52 & 1 ? 10000 + operation->by % 60000 : (1 + operation->by % 80) * PREKEY_DAY_MS;
+        world->life_ms = operation->by >> 52 & 1 ? 10000 + operation->by % 60000 : (1 + operation->by % 80) * DAY_MS;
         world->life_apart = operation->by >> 53 & 1;
     }
     switch (operation->kind) {
@@ -195,9 +196,9 @@ static bool trust(struct world *world, const struct operation *operation) {
 static bool jump(struct world *world, const struct operation *operation) {
     static const int days[] = {1, 30, 60, 400, -1, -30, -100, -400};
     size_t wrong = 0;
-    for (size_t i = 0; i < world->count; i++) wrong += llabs(world->nodes[i].skew_ms) >= (int64_t)PREKEY_DAY_MS;
+    for (size_t i = 0; i < world->count; i++) wrong += llabs(world->nodes[i].skew_ms) >= (int64_t)DAY_MS;
     if (wrong >= (world->count >= 8 ? 2 : 1)) return false;
-    world->nodes[operation->a].skew_ms = days[operation->by % 8] * (int64_t)PREKEY_DAY_MS;
+    world->nodes[operation->a].skew_ms = days[operation->by % 8] * (int64_t)DAY_MS;
     world_hit(world, clock_jumped);
     return true;
 }

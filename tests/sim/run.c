@@ -1,5 +1,6 @@
 #include "tests/sim/run.h"
 
+#include "crypto/units.h"
 #include "gossip/core/core.h"
 #include "tests/sim/confide.h"
 #include "tests/sim/hostile.h"
@@ -8,7 +9,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MINUTE_MS           60000ull
 #define HEAL_MS             (3 * MINUTE_MS) /* for all to come together again */
 #define LANE_MS             10000           /* for a revocation to be everywhere */
 #define IDLE_MS             (2 * MINUTE_MS)

@@ -1,6 +1,7 @@
 #include "tests/sim/scale_world.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -325,7 +326,7 @@ static struct store_record *write_entry(struct scale_world *world, uint32_t auth
         hash_of(block.seal.payload_hash, "comity-payload", bytes_of_buf(&payload), bytes_of(NULL, 0));
         block.seal.payload_bytes = (uint32_t)size;
         block.seal.plain_class = 12;
-        block.expires_ms = draft.time_ms + 75 * PREKEY_DAY_MS;
+        block.expires_ms = draft.time_ms + 75 * DAY_MS;
         block_body_write(body, &block);
         draft.body = bytes_of(body, sizeof body);
     }

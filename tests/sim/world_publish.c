@@ -1,6 +1,7 @@
 #include "tests/sim/world.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 
 #include <assert.h>
 #include <stdlib.h>
@@ -89,7 +90,7 @@ static enum err seal(struct world *world, size_t node, struct author_epoch *epoc
                      size_t bytes, uint64_t now_ms) {
     body->epoch_seq = epoch->seq;
     body->index = author_block_index(epoch, now_ms);
-    body->expires_ms = world_date_ms(world, node) + 75 * PREKEY_DAY_MS;
+    body->expires_ms = world_date_ms(world, node) + 75 * DAY_MS;
     if (world->life_ms && !world->life_apart) body->expires_ms = WORLD_EPOCH_MS + world->now_ms + world->life_ms;
     if (world->plain_payloads) return seal_plain(world, body, payload, bytes), OK;
     struct block *block = block_new(world->codec);

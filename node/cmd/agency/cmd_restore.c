@@ -1,6 +1,7 @@
 /* comity restore: a node from a backup: the store and all settings, under a new key and with a new log, so that the old log is never
    continued from a place where others know more of it. */
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
@@ -219,7 +220,7 @@ static void age_tell(const struct invocation *invocation, const struct keyfile *
                  "warning: this backup is about %llu days old, and partners can give back only the last %llu. Of the time "
                  "before those, you lose your publications and your recalls of a lost or revoked node's objects, unless another "
                  "of your nodes has them. Repeat those recalls before you share or publish anything",
-                 (unsigned long long)((now_ms - newest_ms) / PREKEY_DAY_MS), PUBLISHER_EXPIRE_MS / PREKEY_DAY_MS);
+                 (unsigned long long)((now_ms - newest_ms) / DAY_MS), PUBLISHER_EXPIRE_MS / DAY_MS);
 }
 
 static enum outcome run(const struct invocation *invocation) {

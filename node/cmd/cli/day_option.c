@@ -1,8 +1,7 @@
 #include "node/cmd/cli/day_option.h"
 
+#include "crypto/units.h"
 #include "node/formats/text/date.h"
-
-#define DAY_MS (24ull * 3600 * 1000)
 
 enum outcome day_option(const struct invocation *invocation, const char *text, uint32_t *day) {
     uint64_t ms;

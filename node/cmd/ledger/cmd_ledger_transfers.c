@@ -1,5 +1,6 @@
 /* comity ledger transfers: the agency's transfers of personal data by partner, month and legal basis, from the ledgers of all its
    nodes. */
+#include "crypto/bisect.h"
 #include "node/base/moment.h"
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/print.h"
@@ -42,14 +43,7 @@ static int total_compare(const struct total *one, const struct total *other) {
 }
 
 static void total_add(struct report *report, const struct total *one) {
-    size_t at = 0;
-    for (size_t end = report->count; at < end;) {
-        const size_t middle = at + (end - at) / 2;
-        if (total_compare(&report->totals[middle], one) < 0)
-            at = middle + 1;
-        else
-            end = middle;
-    }
+    const size_t at = BISECT(i, 0, report->count, total_compare(&report->totals[i], one) < 0);
     if (at < report->count && total_compare(&report->totals[at], one) == 0) {
         report->totals[at].objects += one->objects;
         report->totals[at].transfers++;

@@ -247,7 +247,7 @@ static enum outcome hand_in(struct matching *matching, bool now) {
     enum outcome outcome = OUTCOME_SUCCESS;
     bool fresh = false;
     if (matching->remembers) outcome = match_remember_hand(&matching->remember, now, &fresh);
-    for (size_t i = 0; i < matching->logs.count && matching->remembers && matching->remember.count == 0; i++) {
+    for (size_t i = 0; i < matching->logs.count && matching->remembers && matching->remember.counts.count == 0; i++) {
         struct match_log *log = matching->logs.list[i];
         if (outcome == OUTCOME_SUCCESS) outcome = match_place_keep(&log->place, &matching->remember, &log->input);
     }

@@ -19,7 +19,6 @@
 #include <string.h>
 
 #define AUTHORS_SHOWN 3
-#define PLACES        (2 * MATCH_ANSWERS_MAX)
 
 /* --- all values --- */
 
@@ -75,7 +74,7 @@ enum outcome match_held_open(struct match_held *held, const struct invocation *i
     randombytes_buf(&seed, sizeof seed);
     *held = (struct match_held){.all = command_has(invocation, "all")};
     enum outcome outcome = client_open(&held->client, invocation);
-    held->answers = calloc(PLACES, sizeof *held->answers);
+    held->answers = calloc(MATCH_ANSWERS_MAX + 1, sizeof *held->answers);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (!held->answers || !valueset_init(&held->set, seed))
         return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
@@ -83,13 +82,14 @@ enum outcome match_held_open(struct match_held *held, const struct invocation *i
 }
 
 static void answers_forget(struct match_held *held) {
-    for (size_t i = 0; i < PLACES && held->answer_count > 0; i++) {
+    for (size_t i = 0; i < held->answer_count; i++) {
         free(held->answers[i].value);
         buf_free(&held->answers[i].text);
         buf_free(&held->answers[i].particular);
         held->answers[i] = (struct match_answer){0};
     }
     held->answer_count = 0;
+    hashtable_free(&held->by_key);
 }
 
 void match_held_free(struct match_held *held) {
@@ -197,12 +197,11 @@ static size_t key_of(uint8_t key[static 1 + ITEM_VALUE_BYTES_MAX], struct observ
 
 /* Returns the value's slot in the hash table of cached answers, or the free slot where it belongs. */
 static struct match_answer *answer_at(struct match_held *held, const uint8_t *key, size_t size) {
-    uint64_t hash = valueset_begin(&held->set);
-    for (size_t i = 0; i < size; i++) hash = valueset_byte(hash, key[i]);
-    for (size_t at = valueset_end(hash, 0) % PLACES;; at = (at + 1) % PLACES) {
-        struct match_answer *answer = &held->answers[at];
-        if (!answer->value || (answer->size == size && memcmp(answer->value, key, size) == 0)) return answer;
-    }
+    const uint64_t hash = hashtable_hash(bytes_of(key, size));
+    size_t i;
+    for (const void *at = NULL; hashtable_index_next(&held->by_key, hash, &at, &i);)
+        if (held->answers[i].size == size && memcmp(held->answers[i].value, key, size) == 0) return &held->answers[i];
+    return &held->answers[held->answer_count];
 }
 
 static enum outcome answer_read_next(struct match_held *held, struct match_answer *answer) {
@@ -247,7 +246,7 @@ enum outcome match_held_ask(struct match_held *held, struct observable value) {
         answer = answer_at(held, key, size);
     }
     assert(size > 0); /* a cache key is never empty: it begins with a byte for the value's kind */
-    answer->value = malloc(size);
+    if (hashtable_index_add(&held->by_key, hashtable_hash(bytes_of(key, size)), held->answer_count)) answer->value = malloc(size);
     if (!answer->value) return command_fail(held->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     memcpy(answer->value, key, size);
     answer->size = size;

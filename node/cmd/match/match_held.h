@@ -3,6 +3,7 @@
 #ifndef NODE_MATCH_HELD_H
 #define NODE_MATCH_HELD_H
 
+#include "node/base/hashtable.h"
 #include "node/cmd/cli/client.h"
 #include "node/control/answer.h"
 #include "node/formats/values/valueset.h"
@@ -16,7 +17,7 @@ struct match_held {
     bool all; /* also match values whose verdict is "context only" or "harmless" */
     uint64_t after;
     struct match_answer {
-        uint8_t *value; /* the cache key: the value's kind, then its bytes; null: the slot is free */
+        uint8_t *value; /* the cache key: the value's kind, then its bytes; null: not in use */
         size_t size;
         struct buf text; /* what to print about the value's objects; empty: none of them may be shown */
         struct value_verdict verdict;
@@ -27,6 +28,7 @@ struct match_held {
         bool incomplete; /* the node could not read all objects of the value, so the verdict is unknown */
     } * answers;
     size_t answer_count;
+    struct hashtable by_key; /* an index of `answers` */
     struct match_answer *asked[MATCH_ASKED_MAX];
     size_t asked_count;
 };

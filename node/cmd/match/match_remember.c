@@ -1,5 +1,6 @@
 #include "node/cmd/match/match_remember.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
 #include "node/cmd/match/match_logs.h"
@@ -9,9 +10,8 @@
 #include <poll.h>
 #include <stdlib.h>
 
-#define PLACES     (1u << 21) /* slots of the hash table of fingerprints (25 MB); at most half are used */
+#define KEPT_MAX   (1u << 20) /* fingerprints (25 MB) */
 #define PART_COUNT (128u * 1024)
-#define DAY_MS     (24ull * 3600 * 1000)
 #define BUSY_MS    200
 #define BUSY_MAX   150 /* the most retries while the node is busy */
 
@@ -32,16 +32,12 @@ enum outcome match_remember_open(struct match_remember *remember, const struct i
     *remember = (struct match_remember){.wanted_day = day, .due_ms = clock_monotonic_ms() + MATCH_REMEMBER_MS};
     enum outcome outcome = client_open(&remember->client, invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    remember->places = calloc(PLACES, sizeof *remember->places);
-    remember->counts = calloc(PLACES, sizeof *remember->counts);
-    if (!remember->places || !remember->counts) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     return key_ask(remember);
 }
 
 void match_remember_close(struct match_remember *remember) {
     client_close(&remember->client);
-    free(remember->places);
-    free(remember->counts);
+    hashtable_free(&remember->counts);
     memset(remember->key, 0, sizeof remember->key);
 }
 
@@ -52,13 +48,20 @@ static int compare(const void *a, const void *b) {
     return x < y ? -1 : x > y;
 }
 
-/* Moves the fingerprints to the front of the hash table `places` and sorts them. Each gets a code for how often it was seen in its
-   last byte. */
-static void sort(struct match_remember *remember) {
+struct __attribute__((packed)) counted {
+    uint64_t fingerprint;
+    uint32_t count;
+};
+
+/* Returns the fingerprints, sorted; null without memory. Each gets a code for how often it was seen in its last byte. */
+static uint64_t *sorted_make(const struct hashtable *counts) {
+    uint64_t *sorted = malloc(counts->count * sizeof *sorted);
     size_t count = 0;
-    for (size_t i = 0; i < PLACES; i++)
-        if (remember->places[i]) remember->places[count++] = remember->places[i] | observed_often(remember->counts[i]);
-    qsort(remember->places, count, sizeof *remember->places, compare);
+    if (!sorted) return NULL;
+    for (const struct counted *row = NULL; (row = hashtable_each(counts, row));)
+        sorted[count++] = row->fingerprint | observed_often(row->count);
+    qsort(sorted, count, sizeof *sorted, compare);
+    return sorted;
 }
 
 static enum outcome part_hand(struct match_remember *remember, const uint64_t *entries, size_t count) {
@@ -84,17 +87,17 @@ enum outcome match_remember_hand(struct match_remember *remember, bool now, bool
     bool over = remember->wanted_day == 0 && today() != remember->day;
     *fresh = false;
     if (!now && !over && clock_monotonic_ms() < remember->due_ms) return OUTCOME_SUCCESS;
-    if (remember->count > 0) {
-        sort(remember);
-        for (size_t at = 0; at < remember->count && outcome == OUTCOME_SUCCESS; at += PART_COUNT) {
-            const size_t count = remember->count - at < PART_COUNT ? remember->count - at : PART_COUNT;
+    if (remember->counts.count > 0) {
+        uint64_t *sorted = sorted_make(&remember->counts);
+        if (!sorted) return command_fail(remember->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        for (size_t at = 0; at < remember->counts.count && outcome == OUTCOME_SUCCESS; at += PART_COUNT) {
+            const size_t count = remember->counts.count - at < PART_COUNT ? remember->counts.count - at : PART_COUNT;
             do {
-                outcome = part_hand(remember, remember->places + at, count);
+                outcome = part_hand(remember, sorted + at, count);
             } while (match_logs_await(remember->logs, &remember->client, outcome));
         }
-        memset(remember->places, 0, PLACES * sizeof *remember->places);
-        memset(remember->counts, 0, PLACES * sizeof *remember->counts);
-        remember->count = 0;
+        free(sorted);
+        hashtable_clear(&remember->counts);
     }
     remember->due_ms = clock_monotonic_ms() + MATCH_REMEMBER_MS;
     if (outcome != OUTCOME_SUCCESS || !over) return outcome;
@@ -111,13 +114,10 @@ enum outcome match_remember_add(struct match_remember *remember, struct bytes fi
         memcpy(&fingerprint, fingerprints.data + i, sizeof fingerprint);
         /* skip the fingerprint 0 (that of the address 0.0.0.0), because 0 marks a free slot in the hash table */
         if (fingerprint == 0) continue;
-        /* multiplicative hash: keep the top 21 bits, because the table has 2^21 slots */
-        size_t at = (fingerprint * 0x9e3779b97f4a7c15ull) >> 43;
-        while (remember->places[at] && remember->places[at] != fingerprint) at = (at + 1) % PLACES;
-        remember->count += !remember->places[at];
-        remember->places[at] = fingerprint;
-        if (remember->counts[at] < UINT32_MAX) remember->counts[at]++;
-        if (remember->count < PLACES / 2) continue;
+        struct counted *row = hashtable_put(&remember->counts, sizeof *row, fingerprint);
+        if (!row) return command_fail(remember->client.invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        if (row->count < UINT32_MAX) row->count++;
+        if (remember->counts.count < KEPT_MAX) continue;
         /* set if the daily key for hashing values has changed; ignored here, because a change of day is handled between two chunks
            of a log */
         bool fresh;

@@ -3,6 +3,7 @@
 #ifndef NODE_MATCH_REMEMBER_H
 #define NODE_MATCH_REMEMBER_H
 
+#include "node/base/hashtable.h"
 #include "node/cmd/cli/client.h"
 #include "node/formats/values/fingerprint.h"
 
@@ -20,10 +21,8 @@ struct match_remember {
        use. */
     uint32_t wanted_day, day;
     uint8_t key[FINGERPRINT_KEY_BYTES];
-    uint64_t *places; /* hash table of fingerprints; 0 marks a free slot */
-    uint32_t *counts;
-    size_t count;
-    uint64_t due_ms; /* when the fingerprints have to be sent to the node (monotonic clock) */
+    struct hashtable counts; /* of each fingerprint */
+    uint64_t due_ms;         /* when the fingerprints have to be sent to the node (monotonic clock) */
 };
 
 /* Prepares to record the values seen in logs: fetches from the node the key with which that day's values are hashed, and prints any

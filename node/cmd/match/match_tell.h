@@ -3,6 +3,7 @@
 #ifndef NODE_MATCH_TELL_H
 #define NODE_MATCH_TELL_H
 
+#include "node/base/hashtable.h"
 #include "node/cmd/cli/client.h"
 #include "gossip/records/item.h"
 
@@ -12,13 +13,7 @@
 #define MATCH_TELL_MAX 4096
 
 struct match_tell {
-    struct match_told {
-        struct observable value; /* the value that was seen; this struct owns its bytes */
-        uint64_t lines;
-        /* this value's count of log lines was already sent to the node, so it is not sent again when a failed report is repeated */
-        bool handed;
-    } * values; /* a hash table with 2 * MATCH_TELL_MAX slots */
-    size_t count;
+    struct hashtable values;
     uint64_t due_ms; /* when the counted sightings have to be sent to the node (monotonic clock) */
 };
 

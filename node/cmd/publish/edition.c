@@ -1,6 +1,7 @@
 #include "node/cmd/publish/edition.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/text/when.h"
@@ -17,7 +18,7 @@
 #include <string.h>
 #include <unistd.h>
 
-#define VALID_FOR_MS_MAX (3650ull * 24 * 3600 * 1000)
+#define VALID_FOR_MS_MAX (3650 * DAY_MS)
 
 /* --- options --- */
 

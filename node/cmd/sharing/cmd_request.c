@@ -1,4 +1,5 @@
 /* comity request: requests for information between agencies: send, list, take, answer, refuse. */
+#include "crypto/units.h"
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
@@ -185,7 +186,7 @@ static enum outcome refuse_run(const struct invocation *invocation) {
     return tell(invocation, INQUIRY_REFUSED);
 }
 
-#define EXTENSION_MS_MAX (366ull * 24 * INQUIRY_HOUR_MS)
+#define EXTENSION_MS_MAX (366ull * 24 * HOUR_MS)
 
 static enum outcome extend_run(const struct invocation *invocation) {
     const char *by = command_value(invocation, "by");

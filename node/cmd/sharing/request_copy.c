@@ -1,5 +1,6 @@
 #include "node/cmd/sharing/request_copy.h"
 
+#include "crypto/units.h"
 #include "gossip/statements/inquiry.h"
 #include "node/base/clock.h"
 #include "node/cmd/publish/cmd_publish.h"
@@ -9,7 +10,7 @@
 #include "node/formats/stix/request_object.h"
 
 /* the published copy of a request for information is kept this long after the request's deadline */
-#define KEPT_MORE_MS (30ull * 24 * INQUIRY_HOUR_MS)
+#define KEPT_MORE_MS (30ull * 24 * HOUR_MS)
 
 static void object_write(const struct invocation *invocation, struct buf *out, const char *uuid, uint64_t now_ms) {
     static const char *const options[][2] = {

@@ -1,5 +1,6 @@
 #include "node/engine/admin/conversion.h"
 
+#include "crypto/units.h"
 #include "node/access/token_file.h"
 #include "node/base/moment.h"
 #include "node/engine/policy/plain_pages.h"
@@ -9,7 +10,7 @@
 
 #include <inttypes.h>
 
-#define TOLD_MS            (30 * 24 * 3600 * 1000ull)
+#define TOLD_MS            (30 * DAY_MS)
 #define FORMAT_PLAIN_PAGES 2 /* the last one whose releases sent no definitions */
 
 enum { FROM, AT_MS, SETTLED, NUMBERS };

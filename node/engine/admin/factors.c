@@ -1,5 +1,6 @@
 #include "node/engine/admin/factors.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/access/access_files.h"
 #include "node/engine/ledger/ledger.h"
@@ -11,7 +12,7 @@
 #include <sodium.h>
 
 /* A secret can arrive from a sibling node before the user's line that names it, so an unused one is kept for this long. */
-#define UNUSED_MS (24ull * 3600 * 1000)
+#define UNUSED_MS DAY_MS
 
 SCHEMA(totp_guard, UINT(step), UINT(wrong), UINT(wrong_ms));
 SCHEMA(factor, IS(1), FIXED(secret), FIXED(passphrase), RECORD(guard, totp_guard));

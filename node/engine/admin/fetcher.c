@@ -1,6 +1,7 @@
 #include "node/engine/admin/fetcher.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -9,8 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define MINUTE_MS      UINT64_C(60000)
-#define DAY_MS         (1440 * MINUTE_MS)
 #define LOOK_MS        MINUTE_MS /* the wall clock may be set meanwhile */
 #define PUBLISHING_MS  (60 * MINUTE_MS)
 #define PAUSE_FIRST_MS (5 * MINUTE_MS)

@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/control/requests_ledger.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/admin/second_person.h"
@@ -18,7 +19,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WAITING_MS (WAITING_ACT_DAYS * 24ull * 3600 * 1000)
+#define WAITING_MS (WAITING_ACT_DAYS * DAY_MS)
 #define ID_PREFIX  "signature-act-"
 
 SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UINT(type), BIN(body));

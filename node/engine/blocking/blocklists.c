@@ -1,5 +1,6 @@
 #include "node/engine/blocking/blocklists.h"
 
+#include "crypto/units.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
@@ -27,7 +28,7 @@
    index look-up for most indicators */
 #define LONG_CURSORS     20000
 #define DOUBTS_BYTES_MIN (64 * 1024)
-#define UNUSED_MS        (48ull * 3600 * 1000) /* a blocklist that nobody has requested for this long is freed */
+#define UNUSED_MS        (48 * HOUR_MS) /* a blocklist that nobody has requested for this long is freed */
 #define TURNS_MAX        5
 #define FACTS_SHIFT      16
 #define HAND_OVER_MS     1500 /* then no further list is begun: a stopping engine has PROC_STOP_MS */

@@ -8,30 +8,9 @@
 #define CURSOR_MASK ((1ull << 56) - 1)
 
 void blockset_free(struct blockset *set) {
-    free(set->slots);
+    hashtable_free(&set->values);
     free(set->changes);
     *set = (struct blockset){0};
-}
-
-/* Returns the hash table's slot that holds this key, or else the free slot into which the key would go. */
-static struct blockset_value *slot_of(const struct blockset *set, uint64_t key) {
-    size_t at = key & (set->capacity - 1);
-    while (set->slots[at].key != 0 && set->slots[at].key != key) at = (at + 1) & (set->capacity - 1);
-    return &set->slots[at];
-}
-
-static bool room(struct blockset *set) {
-    if (4 * set->count < 3 * set->capacity) return true;
-    struct blockset_value *old = set->slots;
-    const size_t old_capacity = set->capacity, capacity = old_capacity ? 2 * old_capacity : 64;
-    struct blockset_value *slots = calloc(capacity, sizeof *slots);
-    if (!slots) return false;
-    set->slots = slots;
-    set->capacity = capacity;
-    for (size_t i = 0; i < old_capacity; i++)
-        if (old[i].key != 0) *slot_of(set, old[i].key) = old[i];
-    free(old);
-    return true;
 }
 
 /* Appends an addition or removal of a value to the set's history of changes. If memory runs out, the whole history is dropped, and
@@ -52,59 +31,55 @@ static void change_note(struct blockset *set, struct blockset_value change) {
 }
 
 bool blockset_put(struct blockset *set, uint64_t key, enum observable_kind kind, uint64_t cursor) {
-    if (!room(set)) return false;
-    struct blockset_value *slot = slot_of(set, key);
-    const bool added = slot->key == 0;
+    const size_t before = set->values.count;
+    struct blockset_value *slot = hashtable_put(&set->values, sizeof *slot, key);
+    if (!slot) return false;
     *slot = (struct blockset_value){key, cursor & CURSOR_MASK, kind & 15u, set->mark};
-    if (!added) return true;
-    set->count++;
+    if (set->values.count == before) return true;
     set->sums[kind] += key;
     change_note(set, *slot);
     return true;
 }
 
-const struct blockset_value *blockset_find(const struct blockset *set, uint64_t key) {
-    const struct blockset_value *slot = set->capacity > 0 ? slot_of(set, key) : NULL;
-    return slot && slot->key != 0 ? slot : NULL;
-}
+const struct blockset_value *blockset_find(const struct blockset *set, uint64_t key) { return hashtable_find(&set->values, key); }
 
 void blockset_remove(struct blockset *set, uint64_t key) {
-    if (!blockset_find(set, key)) return;
-    const size_t mask = set->capacity - 1;
-    size_t hole = (size_t)(slot_of(set, key) - set->slots);
-    set->count--;
-    set->sums[set->slots[hole].kind] -= key;
-    change_note(set, (struct blockset_value){.key = key, .kind = set->slots[hole].kind});
-    /* Deletion with linear probing: move the following entries back into the hole, unless that would put an entry before the slot
-       that its key hashes to. */
-    for (size_t at = (hole + 1) & mask; set->slots[at].key != 0; at = (at + 1) & mask) {
-        if (((at - set->slots[at].key) & mask) < ((at - hole) & mask)) continue;
-        set->slots[hole] = set->slots[at];
-        hole = at;
-    }
-    set->slots[hole] = (struct blockset_value){0};
+    struct blockset_value *value = hashtable_find(&set->values, key);
+    if (!value) return;
+    set->sums[value->kind] -= key;
+    change_note(set, (struct blockset_value){.key = key, .kind = value->kind});
+    hashtable_remove(&set->values, value);
 }
 
 void blockset_doubt(struct blockset *set) { set->mark = !set->mark; }
 
 void blockset_sweep(struct blockset *set) {
-    for (size_t at = 0; at < set->capacity; at++)
-        while (set->slots[at].key != 0 && set->slots[at].mark != set->mark) blockset_remove(set, set->slots[at].key);
+    for (size_t at = 0; at < set->values.capacity; at++)
+        for (const struct blockset_value *value; (value = hashtable_at(&set->values, at)) && value->mark != set->mark;)
+            blockset_remove(set, value->key);
 }
 
 void blockset_hand_over(const struct blockset *set, struct handover *handover) {
-    struct blockset kept = {.count = set->count, .capacity = set->capacity, .recording = true, .mark = set->mark};
+    struct blockset kept = {.values.count = set->values.count, .recording = true, .mark = set->mark};
     memcpy(kept.sums, set->sums, sizeof kept.sums);
+    kept.values.capacity = set->values.capacity;
     handover_put(handover, &kept, sizeof kept);
-    handover_put(handover, set->slots, set->capacity * sizeof *set->slots);
+    handover_put(handover, set->values.slots, set->values.capacity * sizeof(struct blockset_value));
 }
 
 bool blockset_take_over(struct blockset *set, struct handover *handover) {
     struct blockset kept;
+    struct hashtable values = {0};
     if (!handover_get(handover, &kept, sizeof kept)) return false;
-    kept.slots = handover_get_array(handover, kept.capacity, sizeof *kept.slots);
-    if (kept.slots) *set = kept;
-    return kept.slots != NULL;
+    if (!hashtable_reserve(&values, sizeof(struct blockset_value), kept.values.capacity / 4 * 3) ||
+        (values.slots && !handover_get(handover, values.slots, values.capacity * values.row_bytes))) {
+        hashtable_free(&values);
+        return false;
+    }
+    values.count = kept.values.count;
+    *set = kept;
+    set->values = values;
+    return true;
 }
 
 /* --- positions --- */

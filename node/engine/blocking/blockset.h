@@ -6,12 +6,13 @@
 #define NODE_BLOCKSET_H
 
 #include "gossip/records/item.h"
+#include "node/base/hashtable.h"
 
 /* most additions and removals in a set's history of changes; at this limit the older half is dropped */
 #define BLOCKSET_CHANGES_MAX (512 * 1024)
 
 struct blockset_value {
-    uint64_t key; /* keyed hash of the value to block; 0: this slot of the hash table is free */
+    uint64_t key; /* keyed hash of the value to block; not 0 */
     /* store position of an indicator that contains the value; in the history of changes, 0 means that the value was removed from
        the set */
     uint64_t cursor : 56;
@@ -20,8 +21,7 @@ struct blockset_value {
 
 /* A set of hashed values to block, with its history of changes. Zero-initialise; release with blockset_free. */
 struct blockset {
-    struct blockset_value *slots; /* the set's values, in a hash table with open addressing */
-    size_t count, capacity;
+    struct hashtable values; /* of struct blockset_value */
     /* for each kind of observable, the sum of the hashes of the set's values; the checksum by which a consumer states which values
        it holds (its position) is computed from these sums */
     uint64_t sums[OBSERVABLE_KIND_COUNT];

@@ -6,39 +6,18 @@
 #include <stdlib.h>
 #include <string.h>
 
+struct cancel_slot {
+    uint64_t key;
+    uint64_t serial; /* of the asker for which `found` is the answer */
+    uint32_t first, found;
+};
+
 static bool is_address(struct observable value) { return value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6; }
 
 static uint64_t chain_key(const struct engine *engine, struct observable value, const uint8_t *author, enum verdict_reason kind) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     /* All spellings of a value share a chain. */
-    const uint64_t key =
-        claim_key(engine, search_key_of(value, room)) ^ (store_id_mark(engine->store, bytes_of(author, AGENCY_ID_BYTES)) + kind);
-    return key != 0 ? key : 1;
-}
-
-/* The key's slot, or the free one that it would take. */
-static struct cancel_slot *slot_of(const struct cancels *all, uint64_t key) {
-    size_t at = key & (all->slot_room - 1);
-    while (all->slots[at].key != 0 && all->slots[at].key != key) at = (at + 1) & (all->slot_room - 1);
-    return &all->slots[at];
-}
-
-static struct cancel_slot *slot_make(struct cancels *all, uint64_t key) {
-    if (2 * all->slot_count >= all->slot_room) {
-        struct cancel_slot *old = all->slots;
-        const size_t old_room = all->slot_room, room = old_room ? 2 * old_room : 64;
-        struct cancel_slot *slots = calloc(room, sizeof *slots);
-        if (!slots) return NULL;
-        all->slots = slots;
-        all->slot_room = room;
-        for (size_t i = 0; i < old_room; i++)
-            if (old[i].key != 0) *slot_of(all, old[i].key) = old[i];
-        free(old);
-    }
-    struct cancel_slot *slot = slot_of(all, key);
-    all->slot_count += slot->key == 0;
-    slot->key = key;
-    return slot;
+    return claim_key(engine, search_key_of(value, room)) ^ (store_id_mark(engine->store, bytes_of(author, AGENCY_ID_BYTES)) + kind);
 }
 
 /* Puts the last indicator of the list at the head of the key's chain. */
@@ -46,7 +25,7 @@ static bool link_add(struct cancels *all, uint64_t key) {
     struct cancel_link *links = array_room(all->links, all->link_count, &all->link_room, sizeof *links);
     if (!links) return false;
     all->links = links;
-    struct cancel_slot *slot = all->link_count < UINT32_MAX ? slot_make(all, key) : NULL;
+    struct cancel_slot *slot = all->link_count < UINT32_MAX ? hashtable_put(&all->slots, sizeof *slot, key) : NULL;
     if (!slot) return false;
     const uint64_t modified_ms = all->list[all->count - 1].modified_ms;
     const uint64_t before_ms = slot->first ? links[slot->first - 1].latest_ms : 0;
@@ -94,8 +73,8 @@ static bool cancel_stands(struct cancel *cancel, const struct cancel_question *q
 }
 
 static const struct cancel *chain_newest(struct cancels *all, uint64_t key, const struct cancel_question *question) {
-    struct cancel_slot *slot = slot_of(all, key);
-    if (slot->key == 0) return NULL;
+    struct cancel_slot *slot = hashtable_find(&all->slots, key);
+    if (!slot) return NULL;
     if (slot->serial != question->serial) {
         uint64_t found_ms = 0;
         slot->serial = question->serial;
@@ -134,12 +113,12 @@ const struct cancel *cancels_newest(struct cancels *all, const struct engine *en
 
 uint64_t *cancels_note(struct cancels *all, const struct engine *engine, struct observable value, bool make) {
     const uint64_t key = claim_key(engine, value);
-    struct cancel_slot *slot = make ? slot_make(all, key) : all->slots ? slot_of(all, key) : NULL;
-    return slot && slot->key != 0 ? &slot->serial : NULL;
+    struct cancel_slot *slot = make ? hashtable_put(&all->slots, sizeof *slot, key) : hashtable_find(&all->slots, key);
+    return slot ? &slot->serial : NULL;
 }
 
 void cancels_free(struct cancels *all) {
     free(all->list);
     free(all->links);
-    free(all->slots);
+    hashtable_free(&all->slots);
 }

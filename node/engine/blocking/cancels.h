@@ -4,6 +4,7 @@
 #ifndef NODE_CANCELS_H
 #define NODE_CANCELS_H
 
+#include "node/base/hashtable.h"
 #include "node/engine/blocking/claims.h"
 
 /* One indicator. */
@@ -25,13 +26,8 @@ struct cancels {
         uint64_t latest_ms; /* the greatest modified_ms from here to the chain's end */
     } * links;
     size_t link_count, link_room;
-    struct cancel_slot {
-        uint64_t key;    /* 0: free */
-        uint64_t serial; /* of the asker for which `found` is the answer */
-        uint32_t first, found;
-    } * slots; /* open addressing */
-    size_t slot_count, slot_room;
-    bool prefixes[2][129]; /* the prefix lengths of the IPv4 and IPv6 values in the table */
+    struct hashtable slots; /* of struct cancel_slot, one for each chain */
+    bool prefixes[2][129];  /* the prefix lengths of the IPv4 and IPv6 values in the table */
 };
 
 /* Adds the values that the indicator may cancel. Returns it, valid until the next call; null: it cancels none. */

@@ -1,5 +1,6 @@
 #include "node/engine/blocking/neverblock.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/pack.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
@@ -16,7 +17,7 @@
 #define EVERY_MS 1000
 /* interval at which the never-block list of partners' hosts, with the time when each was last linked, is saved to the store even if
    no host has changed */
-#define KEEP_MS      (24ull * 3600 * 1000)
+#define KEEP_MS      DAY_MS
 #define WHY_MAX      16
 #define LOOK_UPS_MAX 256 /* most index lookups spent on checking whether a change of the never-block lists affects a stored value */
 

@@ -1,5 +1,6 @@
 #include "node/engine/blocking/quarantine.h"
 
+#include "crypto/units.h"
 #include "gossip/statements/share.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/neverblock.h"
@@ -14,7 +15,7 @@
 #define EVERY_MS     5000 /* interval between writes of the agencies' daily volumes to disk */
 #define TURN_VOLUMES 64   /* most agencies whose daily volumes are written in one round of the loop */
 
-static uint32_t day_of(uint64_t ms) { return (uint32_t)(ms / VOLUME_DAY_MS); }
+static uint32_t day_of(uint64_t ms) { return (uint32_t)(ms / DAY_MS); }
 
 /* --- sources --- */
 

@@ -1,4 +1,5 @@
 /* Carries out a person's decision on a quarantine entry, such as releasing or refusing its objects. */
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ledger/ledger.h"
@@ -65,7 +66,7 @@ enum err quarantine_decide(struct engine *engine, const struct client *client, u
     *out = *entry;
     tell(engine, batch, client, entry);
     if (jump && !holds(state)) {
-        volume_release(&source->volume, (uint32_t)(entry->decided_ms / VOLUME_DAY_MS));
+        volume_release(&source->volume, (uint32_t)(entry->decided_ms / DAY_MS));
         quarantine_volume_put(batch, source);
     }
     /* A decision closes this quarantine entry, which holds objects that fewer agencies report than min_sources requires. So restart

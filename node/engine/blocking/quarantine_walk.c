@@ -4,6 +4,7 @@
    - after the lists' flagged values have changed, the stored objects that must now wait.
    A walk that a restart interrupted begins again. Volumes then count some objects twice, which makes the limits a little more
    lenient. */
+#include "crypto/units.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
@@ -58,7 +59,7 @@ static void item_count(struct engine *engine, const struct page_head *head, uint
         walk->volumes && !statement_is(item->type) ? quarantine_source(engine, head->agency_id) : NULL;
     if (!source) return;
     uint64_t day_ms = item->modified_ms > 0 && item->modified_ms < head->arrived_ms ? item->modified_ms : head->arrived_ms;
-    volume_past(&source->volume, (uint32_t)(day_ms / VOLUME_DAY_MS), (uint32_t)item->observable_count);
+    volume_past(&source->volume, (uint32_t)(day_ms / DAY_MS), (uint32_t)item->observable_count);
     source->counted = true;
 }
 

@@ -1,9 +1,8 @@
 #include "node/engine/blocking/stale.h"
 
+#include "crypto/units.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/runtime/runtime.h"
-
-#define DAY_MS UINT64_C(86400000)
 
 /* The fewest days after which some kind of value goes stale; 0: none does. */
 static unsigned days_least(const struct engine *engine) {

@@ -18,7 +18,6 @@
 
 #include "crypto/bytes.h"
 
-#define VOLUME_DAY_MS     (24ull * 3600 * 1000)
 #define VOLUME_DAYS       365 /* number of days for which an agency's daily counts of published values are kept */
 #define VOLUME_DAYS_KNOWN 3
 /* days of contact after which all of an agency's earlier publications are assumed to have arrived */

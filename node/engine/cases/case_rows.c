@@ -1,5 +1,7 @@
 #include "node/engine/cases/case_rows.h"
 
+#include "crypto/bisect.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/recall/recalls.h"
@@ -14,7 +16,7 @@
 #include <sys/param.h>
 
 /* A row that is dated further ahead is refused: with the highest time, no later change could replace it. */
-#define AHEAD_MS   (366ull * 24 * 3600 * 1000)
+#define AHEAD_MS   (366 * DAY_MS)
 #define ALL_CASES  0 /* the hash under which the index lists every case */
 #define KIND_ABOUT 0 /* a pseudo-kind under which the index lists the rows that belong to the record with a given key */
 
@@ -38,15 +40,7 @@ static uint64_t place_hash(const struct engine *engine, const uint8_t *case_id, 
 
 /* The index of the first entry whose number is at least `number`. */
 static size_t index_from(const struct case_rows *rows, uint64_t number) {
-    size_t low = 0, high = rows->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (rows->entries[middle].number < number)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, rows->count, rows->entries[i].number < number);
 }
 
 static struct case_entry *entry_at(const struct case_rows *rows, uint64_t number) {

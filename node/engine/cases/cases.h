@@ -3,6 +3,7 @@
 #ifndef NODE_CASES_H
 #define NODE_CASES_H
 
+#include "crypto/units.h"
 #include "gossip/records/item.h"
 #include "gossip/records/marks.h"
 #include "node/control/requests_cases.h"
@@ -35,7 +36,7 @@ struct case_expiry {
 };
 MODULE_STATE(case_expiry);
 void cases_expire(struct engine *engine);
-#define CASE_WARNING_MS (30ull * 24 * 3600 * 1000)
+#define CASE_WARNING_MS (30 * DAY_MS)
 /* A case is an open matter for this long before it is erased. The erasure does not wait for anybody. */
 void cases_expiry_matters(struct engine *engine, const struct matter_visitor *visitor);
 

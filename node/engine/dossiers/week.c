@@ -1,5 +1,6 @@
 /* "week": the figures of the console's page The week. One pass decides which figures an object or a sighting counts for, and either
    sums them or lists one, so a figure and its list cannot differ. */
+#include "crypto/units.h"
 #include "node/control/requests_dossiers.h"
 #include "node/engine/dossiers/reading.h"
 #include "node/engine/ingest/concerns.h"
@@ -20,7 +21,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WEEK_MS    (7ull * 24 * 3600 * 1000)
 #define LOOKED_MAX 2048 /* items or sightings in one step; other requests run between the steps */
 #define LISTED_MAX 200
 #define NAME_BYTES 128

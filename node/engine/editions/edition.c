@@ -201,18 +201,18 @@ static enum err end_answer(struct engine *engine, struct client *client) {
     const struct edition *edition = edition_of(client);
     const struct list_row *known = list_row_find(engine, edition->list);
     struct buf body = {0};
-    if (known && !edition->lint && (known->fault[0] || known->count != edition->seen.count)) {
+    if (known && !edition->lint && (known->fault[0] || known->count != edition->seen.marks.count)) {
         struct list_row row = *known;
-        row.count = edition->seen.count;
+        row.count = edition->seen.marks.count;
         row.fault[0] = 0;
         list_row_put(engine, row);
     }
-    if (known && !edition->lint && edition->gone.count > 0) {
+    if (known && !edition->lint && edition->gone.marks.count > 0) {
         char about[LIST_NAME_BYTES_MAX + 48];
-        snprintf(about, sizeof about, "%zu left the list %s", edition->gone.count, known->name);
+        snprintf(about, sizeof about, "%zu left the list %s", edition->gone.marks.count, known->name);
         ledger_act(engine, NULL, client, "edition", about);
     }
-    document_map(&body, KEY("ended", (uint64_t)edition->gone.count), KEY("objects", (uint64_t)edition->seen.count),
+    document_map(&body, KEY("ended", (uint64_t)edition->gone.marks.count), KEY("objects", (uint64_t)edition->seen.marks.count),
                  KEY("shared", edition->shared));
     edition_left(engine, client);
     return server_document(client, client->tag, &body);
@@ -285,8 +285,8 @@ enum err edition_end_ask(struct engine *engine, struct client *client, const str
     if (!list_set(edition->list) || !publishing_of(client)->publication.open)
         return server_refuse(client, ERR_CLOSED, "the edition was broken off, and nothing has left the list: publish it again");
     if (edition->failed) return ERR_MEMORY;
-    if (is_short(fault, &edition->asked, edition->seen.count, last_count(engine, edition->list)) ||
-        is_broken(fault, &edition->asked, edition->seen.count, edition->refused))
+    if (is_short(fault, &edition->asked, edition->seen.marks.count, last_count(engine, edition->list)) ||
+        is_broken(fault, &edition->asked, edition->seen.marks.count, edition->refused))
         return edition_refuse(engine, client, fault, "Nothing has left the list");
     engine_settle(engine);
     edition->at_ms = engine_wall_ms(engine) + 1;

@@ -2,6 +2,7 @@
    a partner's request to preserve data. */
 #include "node/engine/evidence/evidence.h"
 
+#include "crypto/units.h"
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/policy/groups.h"
@@ -136,7 +137,7 @@ enum err standing_ask_preserve(struct engine *engine, struct client *client, con
     if (asked.what.size == 0) asked = (struct ask_standing_hold){HOLD_SUBJECT, row.inquiry.about_text, asked.order};
     const struct standing_hold hold = {.request = bytes_of(row.inquiry.id, INQUIRY_ID_BYTES), .objects = row.inquiry.attached};
     uint64_t period_ms = ask->period_ms ? ask->period_ms : row.inquiry.period_ms;
-    if (period_ms == 0) period_ms = policy_preservation_of(&engine->policy)->period_days * 24 * INQUIRY_HOUR_MS;
+    if (period_ms == 0) period_ms = policy_preservation_of(&engine->policy)->period_days * 24 * HOUR_MS;
     if (err == OK) err = standing_set(engine, client, &asked, hold, id);
     buf_free(&encoded);
     if (err != OK) return err;

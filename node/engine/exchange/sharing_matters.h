@@ -2,10 +2,11 @@
 #ifndef NODE_SHARING_MATTERS_H
 #define NODE_SHARING_MATTERS_H
 
+#include "crypto/units.h"
 #include "node/control/matter.h"
 #include "node/engine/runtime/module.h"
 
-#define AGREEMENT_ENDS_MS (30ull * 24 * 3600 * 1000) /* an agreement becomes a matter this long before it ends */
+#define AGREEMENT_ENDS_MS (30 * DAY_MS) /* an agreement becomes a matter this long before it ends */
 
 struct engine;
 struct item;

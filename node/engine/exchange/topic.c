@@ -1,5 +1,6 @@
 #include "node/engine/exchange/topic.h"
 
+#include "node/base/hashtable.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/request_answers.h"
@@ -34,11 +35,7 @@ static struct bytes key_of(const void *row, const struct topic_key *key) {
 }
 
 /* FNV-1a hash. It need not resist collisions: an agency that makes keys collide slows down only lookups of its own rows. */
-uint64_t topic_mark(struct bytes key) {
-    uint64_t mark = 14695981039346656037u;
-    for (size_t i = 0; i < key.size; i++) mark = (mark ^ key.data[i]) * 1099511628211u;
-    return mark;
-}
+uint64_t topic_mark(struct bytes key) { return fnv_add(FNV_START, key); }
 
 enum err topic_load(struct engine *engine) {
     enum err err = OK;

@@ -5,6 +5,7 @@
 #ifndef NODE_TOPIC_H
 #define NODE_TOPIC_H
 
+#include "crypto/units.h"
 #include "gossip/codec/schema.h"
 #include "node/control/secrecy.h"
 #include "node/engine/ownlog/statement.h"
@@ -13,7 +14,7 @@
 #include <stddef.h>
 
 /* a request to another agency expires this long after its deadline: nobody waits for its answer any more */
-#define TOPIC_EXPIRED_MS (30ull * 24 * 3600 * 1000)
+#define TOPIC_EXPIRED_MS (30 * DAY_MS)
 
 struct client;
 struct ledger_basis;

@@ -1,5 +1,6 @@
 #include "node/engine/hits/answerer.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/access/access_files.h"
 #include "node/engine/hits/hit_link.h"
@@ -44,7 +45,7 @@ void answerer_look(struct engine *engine) {
     if (answerer->stored && memcmp(&now, &answerer->seen, sizeof now) == 0) return;
     const bool first_ever = !answerer->stored && node == own->nodes && now.generation == 0 && !engine->replaying;
     if (memcmp(now.node_id, engine->node_id, NODE_ID_BYTES) == 0 && !first_ever)
-        now.spent_day = engine_wall_ms(engine) / HIT_DAY_MS;
+        now.spent_day = engine_wall_ms(engine) / DAY_MS;
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
     if (batch && answerer_seen_write(&value, &now) == OK) {
@@ -68,7 +69,7 @@ bool answerer_is_here(const struct engine *engine) {
 }
 
 bool answerer_took_over_today(const struct engine *engine) {
-    return answerer_of(engine)->seen.spent_day >= engine_wall_ms(engine) / HIT_DAY_MS;
+    return answerer_of(engine)->seen.spent_day >= engine_wall_ms(engine) / DAY_MS;
 }
 
 void answerer_take(struct engine *engine) {

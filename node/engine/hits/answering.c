@@ -1,6 +1,7 @@
 #include "node/engine/hits/answering.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/hit_lists.h"
@@ -35,7 +36,7 @@ static struct asker *asker_find(const struct answering *answering, const uint8_t
 /* Returns the agency's counters of today. A clock that is set back does not begin a new day. Null without memory. */
 static struct asker *asker_of(struct engine *engine, const uint8_t *agency_id) {
     struct answering *answering = answering_of(engine);
-    const uint64_t day = engine_wall_ms(engine) / HIT_DAY_MS;
+    const uint64_t day = engine_wall_ms(engine) / DAY_MS;
     struct asker *asker = asker_find(answering, agency_id);
     if (!asker) {
         struct asker *grown = array_room(answering->askers, answering->asker_count, &answering->asker_capacity, sizeof *grown);
@@ -53,7 +54,7 @@ static struct asker *asker_of(struct engine *engine, const uint8_t *agency_id) {
 uint32_t answering_left(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], enum comparison_kind kind) {
     const struct asker *asker = asker_find(answering_of(engine), agency_id);
     const uint32_t budget = hit_budget(engine, agency_id, kind);
-    const uint32_t spent = asker && asker->spent.day >= engine_wall_ms(engine) / HIT_DAY_MS ? asker->spent.points[kind] : 0;
+    const uint32_t spent = asker && asker->spent.day >= engine_wall_ms(engine) / DAY_MS ? asker->spent.points[kind] : 0;
     return answerer_took_over_today(engine) || spent > budget ? 0 : budget - spent;
 }
 

@@ -1,6 +1,7 @@
 #include "node/engine/hits/asking.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "crypto/verify.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/hits/filters.h"
@@ -206,7 +207,7 @@ static void budget_note(struct engine *engine, const uint8_t *agency_id, enum co
         asking->budgets = grown;
         told = &grown[asking->budget_count++];
     }
-    *told = (struct budget_told){{0}, kind, answer->budget, answer->budget_left, engine_wall_ms(engine) / HIT_DAY_MS};
+    *told = (struct budget_told){{0}, kind, answer->budget, answer->budget_left, engine_wall_ms(engine) / DAY_MS};
     memcpy(told->agency_id, agency_id, AGENCY_ID_BYTES);
 }
 

@@ -1,5 +1,6 @@
 #include "node/engine/hits/deconflict.h"
 
+#include "crypto/units.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/asking.h"
 #include "node/engine/hits/listings.h"
@@ -9,16 +10,15 @@
 #include <sys/param.h>
 
 #define PAIR_BYTES       (CASE_ID_BYTES + AGENCY_ID_BYTES)
-#define HOUR_MS          (HIT_DAY_MS / 24)
 #define LOOK_MS          (HOUR_MS / 6)
 #define SILENT_PAUSE_MS  HOUR_MS
-#define REFUSED_PAUSE_MS HIT_DAY_MS
+#define REFUSED_PAUSE_MS DAY_MS
 /* how many of one partner's notices to ask again are acted on at once in a day; further ones wait for the next day */
 #define NEWS_A_DAY   8
 #define TURN_RECORDS 64 /* most own records that are read in one round of the loop */
 #define FIRST_POINTS 16 /* in a question to a partner whose budget is not known yet */
 
-static uint64_t tomorrow_ms(const struct engine *engine) { return (engine_wall_ms(engine) / HIT_DAY_MS + 1) * HIT_DAY_MS; }
+static uint64_t tomorrow_ms(const struct engine *engine) { return (engine_wall_ms(engine) / DAY_MS + 1) * DAY_MS; }
 
 static int pair_compare(const void *one, const void *other) { return memcmp(one, other, PAIR_BYTES); }
 
@@ -69,7 +69,7 @@ static void pairs_renew(struct engine *engine, struct deconflict *state) {
 static uint64_t pause_end_ms(enum hit_outcome outcome, uint64_t asked_ms) {
     switch ((unsigned)outcome) {
     case HIT_ANSWERED: return 0;
-    case HIT_BUDGET_SPENT: return (asked_ms / HIT_DAY_MS + 1) * HIT_DAY_MS;
+    case HIT_BUDGET_SPENT: return (asked_ms / DAY_MS + 1) * DAY_MS;
     case HIT_NOT_ALLOWED:
     case HIT_NO_LIST:
     case HIT_OTHER_KEYS: return asked_ms + REFUSED_PAUSE_MS;
@@ -109,8 +109,8 @@ void deconflict_news(struct engine *engine, struct store_batch *batch, const str
     if (!hit_from_partner(engine, seen) || !hit_news_read(&news, seen->item->text)) return;
     struct partner_pace *pace = pace_of(state, seen->agency_id);
     if (!pace) return;
-    if (pace->news_day != now_ms / HIT_DAY_MS) pace->news_count = 0;
-    pace->news_day = now_ms / HIT_DAY_MS;
+    if (pace->news_day != now_ms / DAY_MS) pace->news_count = 0;
+    pace->news_day = now_ms / DAY_MS;
     const uint64_t from_ms = ++pace->news_count <= NEWS_A_DAY ? now_ms : tomorrow_ms(engine);
     for (size_t kind = 1; kind < COMPARISON_KIND_COUNT; kind++) {
         if (news.grown >> kind & 1) pace->grown_ms[kind] = from_ms;
@@ -138,7 +138,7 @@ static bool under_way(const struct engine *engine, const uint8_t *agency_id, enu
 static size_t points_allowed(const struct engine *engine, const uint8_t *agency_id, enum comparison_kind kind, bool repeats) {
     const struct budget_told *told = asking_budget(engine, agency_id, kind);
     if (!told || told->budget == 0) return FIRST_POINTS;
-    const uint32_t left = told->day == engine_wall_ms(engine) / HIT_DAY_MS ? told->left : told->budget;
+    const uint32_t left = told->day == engine_wall_ms(engine) / DAY_MS ? told->left : told->budget;
     const uint32_t kept = told->budget / (repeats ? 2 : 4);
     return left <= kept ? 0 : MAX(MIN(left - kept, HIT_POINTS_MAX) / HIT_POINTS_STEP, 1) * HIT_POINTS_STEP;
 }
@@ -151,7 +151,7 @@ static size_t pass_due(struct engine *engine, struct case_passes *pair, enum com
     struct pass *pass = &pair->passes[kind];
     if (!pace || now_ms < pace->paused_ms[kind] || under_way(engine, pair->agency_id, kind)) return 0;
     const bool grown = pace->grown_ms[kind] > pass->began_ms && pace->grown_ms[kind] <= now_ms;
-    if (pass->ended && pass->began_ms != 0 && (grown || now_ms >= pass->began_ms + HIT_WEEK_MS))
+    if (pass->ended && pass->began_ms != 0 && (grown || now_ms >= pass->began_ms + WEEK_MS))
         *pass = (struct pass){.repeats = true};
     return points_allowed(engine, pair->agency_id, kind, pass->repeats && !pass->ended);
 }

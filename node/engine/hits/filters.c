@@ -1,5 +1,6 @@
 #include "node/engine/hits/filters.h"
 
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdlib.h>
@@ -112,7 +113,7 @@ void filters_work(struct engine *engine) {
     struct filters *filters = filters_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     for (size_t i = filters->count; i-- > 0;)
-        if (now_ms - filters->copies[i].used_ms > HIT_WEEK_MS) copy_drop(filters, &filters->copies[i]);
+        if (now_ms - filters->copies[i].used_ms > WEEK_MS) copy_drop(filters, &filters->copies[i]);
 }
 
 void filters_free(struct engine *engine) {

@@ -1,5 +1,6 @@
 #include "node/engine/hits/finds.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/reply.h"
 
@@ -80,15 +81,7 @@ bool finds_at(struct engine *engine, size_t index, struct find *out) {
 /* --- results --- */
 
 static size_t pair_first(const struct finds *finds, const struct find_place *pair) {
-    size_t low = 0, high = finds->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (memcmp(&finds->places[middle], pair, PAIR_BYTES) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, finds->count, memcmp(&finds->places[i], pair, PAIR_BYTES) < 0);
 }
 
 /* Compares the partner's earlier hits with its new result. Sets *news to the points whose hits are not on record with that

@@ -1,5 +1,6 @@
 #include "node/engine/hits/hit_link.h"
 
+#include "crypto/units.h"
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/agreements.h"
@@ -90,7 +91,7 @@ enum err hit_send(struct engine *engine, struct store_batch *batch, const struct
                                   .tlp = TLP_AMBER_STRICT,
                                   .carriage = CARRIAGE_DIRECT,
                                   .valid_until_ms =
-                                      engine_wall_ms(engine) + (schema == hit_news_schema() ? HIT_WEEK_MS : HIT_PATIENCE_MS),
+                                      engine_wall_ms(engine) + (schema == hit_news_schema() ? WEEK_MS : HIT_PATIENCE_MS),
                                   .over_link = true,
                                   .only_link = true,
                                   .needs = strength_needed(engine, to->agency_id)};

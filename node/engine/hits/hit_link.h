@@ -6,8 +6,6 @@
 #include "node/engine/hits/hit_notes.h"
 #include "node/engine/ownlog/statement.h"
 
-#define HIT_DAY_MS  (24ull * 3600 * 1000)
-#define HIT_WEEK_MS (7 * HIT_DAY_MS)
 /* How long an asker waits for an answer and its filter. A message that could not be sent within this time is dropped, unless it
    is news. */
 #define HIT_PATIENCE_MS 60000

@@ -1,5 +1,6 @@
 #include "node/engine/hits/hit_lists.h"
 
+#include "crypto/units.h"
 #include "node/base/ids.h"
 #include "crypto/secret.h"
 #include "node/engine/hits/answerer.h"
@@ -55,7 +56,7 @@ static void list_free(struct hit_lists *lists, struct hit_list *list) {
 static void list_renew(struct engine *engine, struct hit_lists *lists, struct hit_list *list) {
     uint8_t seed[VOPRF_SEED_BYTES];
     list_empty(lists, list);
-    list->week = engine_wall_ms(engine) / HIT_WEEK_MS;
+    list->week = engine_wall_ms(engine) / WEEK_MS;
     list->stale = false;
     for (size_t number = 1; number < COMPARISON_KIND_COUNT; number++) {
         const uint8_t kind = (uint8_t)number;
@@ -248,7 +249,7 @@ static void build_turn(struct engine *engine, struct hit_lists *lists) {
 void hit_lists_work(struct engine *engine) {
     struct hit_lists *lists = hit_lists_of(engine);
     const struct listings *listings = listings_of(engine);
-    const uint64_t week = engine_wall_ms(engine) / HIT_WEEK_MS;
+    const uint64_t week = engine_wall_ms(engine) / WEEK_MS;
     if (lists->serial != listings->serial || lists->answering != answerer_is_here(engine)) {
         lists->answering = answerer_is_here(engine);
         members_assign(engine, lists);

@@ -1,5 +1,6 @@
 #include "node/engine/hits/listings.h"
 
+#include "crypto/units.h"
 #include "node/control/matter.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/nations.h"
@@ -7,8 +8,6 @@
 #include "node/formats/stix/roles.h"
 
 #include <stdlib.h>
-
-#define HOUR_MS 3600000
 
 static int case_compare(const void *case_id, const void *listed) { return memcmp(case_id, listed, CASE_ID_BYTES); }
 

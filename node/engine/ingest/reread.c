@@ -1,5 +1,6 @@
 /* Reads stored blocks again once the secret of their epoch has come late (restoring/late_epochs.h). */
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "gossip/core/author.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/ingest/reader.h"
@@ -73,7 +74,7 @@ static enum err given_take(struct engine *engine, const struct given *given) {
     if (err != OK) return err == ERR_NOT_FOUND || err == ERR_BUSY ? ERR_NOT_FOUND : OK;
     err = store_entry(engine->store, node_id, rereading.epoch, &bytes, &verified);
     if (err == OK) err = entry_parse(&entry, bytes_of_buf(&bytes));
-    if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + PREKEY_DAY_MS / 12;
+    if (err == OK) rereading.until_ms = entry.time_ms + AUTHOR_EPOCH_MS + DAY_MS / 12;
     buf_free(&bytes);
     rereading.next = late_epochs_of(engine)->next > 0 ? late_epochs_of(engine)->next : rereading.epoch + 1;
     if (err == OK) err = store_entries(engine->store, node_id, rereading.next, block_again, &rereading);

@@ -1,3 +1,5 @@
+#include "crypto/units.h"
+#include "node/base/hashtable.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/ingest/concerns.h"
 
@@ -10,18 +12,21 @@
 
 #include <stdlib.h>
 
-#define HOUR_MS    3600000u
 #define TURN_ITEMS 4096
 /* most authors with counters of their own: enough for all agencies that can be pinned, and some that were pinned earlier */
 #define AUTHORS_MAX 1100
 #define GROUPS_MAX  1024
 #define TYPES_MAX   (255 - TALLY_KIND_TYPES)
 #define OTHERS      UINT16_MAX
-#define ROWS_FIRST  1024
+
+struct row {
+    uint64_t key;
+    struct tally tally;
+};
 
 struct tallies {
-    struct tally *rows; /* the counters of arrived objects, in a hash table with linear probing */
-    uint32_t capacity, used, hour;
+    struct hashtable rows;
+    uint32_t hour;
     struct follow counted;
     uint64_t first; /* the objects before this cursor were too old to be counted */
     uint64_t facts; /* the engine's facts_changes under which the objects with marks were counted */
@@ -93,64 +98,39 @@ const char *tallies_kind(const struct engine *engine, uint8_t kind) {
 
 /* --- the table --- */
 
-static bool same(const struct tally *a, const struct tally *b) {
-    return a->hour == b->hour && a->author == b->author && a->group == b->group && a->kind == b->kind && a->tlp == b->tlp &&
-           a->withheld == b->withheld;
+/* All but the count. The hours of the rows differ by far less than the 2^20 that fit. */
+static uint64_t key_of(const struct tally *tally) {
+    return (uint64_t)tally->hour << 44 | (uint64_t)tally->author << 28 | (uint64_t)tally->group << 12 | (uint64_t)tally->kind << 4 |
+           (uint64_t)tally->tlp << 1 | tally->withheld;
 }
 
-static uint32_t place_of(const struct tallies *tallies, const struct tally *key) {
-    uint64_t word = (uint64_t)key->hour << 32 | (uint64_t)key->author << 16 | (uint64_t)key->kind << 8 | (uint64_t)key->tlp << 1 |
-                    key->withheld;
-    word = (word ^ (uint64_t)key->group << 20) * 0x9e3779b97f4a7c15u;
-    uint32_t at = (uint32_t)(word >> 32) & (tallies->capacity - 1);
-    while (tallies->rows[at].hour != 0 && !same(&tallies->rows[at], key)) at = (at + 1) & (tallies->capacity - 1);
-    return at;
+static bool counts(const struct tallies *tallies, const struct row *row) {
+    return row->tally.count > 0 && row->tally.hour + TALLIES_HOURS > tallies->hour;
 }
 
-/* Rebuilds the hash table of counters with room for more rows, and drops the counters of hours that are too old. */
-static bool table_again(struct tallies *tallies) {
-    struct tally *before = tallies->rows;
-    uint32_t count = tallies->capacity, live = 0;
-    for (uint32_t i = 0; i < count; i++) live += before[i].count > 0 && before[i].hour + TALLIES_HOURS > tallies->hour;
-    uint32_t capacity = ROWS_FIRST;
-    while (capacity < 3 * live) capacity *= 2;
-    struct tally *rows = calloc(capacity, sizeof *rows);
-    if (!rows) return false;
-    tallies->rows = rows;
-    tallies->capacity = capacity;
-    tallies->used = live;
-    for (uint32_t i = 0; i < count; i++)
-        if (before[i].count > 0 && before[i].hour + TALLIES_HOURS > tallies->hour) rows[place_of(tallies, &before[i])] = before[i];
-    free(before);
-    return true;
+static void old_rows_drop(struct tallies *tallies) {
+    for (size_t at = 0; at < tallies->rows.capacity; at++)
+        for (struct row *row; (row = hashtable_at(&tallies->rows, at)) && !counts(tallies, row);)
+            hashtable_remove(&tallies->rows, row);
 }
 
 static void row_add(struct tallies *tallies, const struct tally *tally) {
-    struct tally key = *tally;
-    if (tallies->used >= TALLIES_ROWS_MAX) key.author = OTHERS;
-    uint32_t at = place_of(tallies, &key);
-    if (tallies->rows[at].hour == 0) {
-        if (4 * (tallies->used + 1) > 3 * tallies->capacity) {
-            if (!table_again(tallies)) return; /* out of memory: the items are not counted */
-            at = place_of(tallies, &key);
-        }
-        tallies->rows[at] = key;
-        tallies->rows[at].count = 0;
-        tallies->used++;
-    }
-    tallies->rows[at].count += tally->count;
+    struct tally sum = *tally;
+    if (tallies->rows.count >= TALLIES_ROWS_MAX) sum.author = OTHERS;
+    struct row *row = hashtable_put(&tallies->rows, sizeof *row, key_of(&sum));
+    if (!row) return; /* out of memory: the items are not counted */
+    sum.count += row->tally.count;
+    row->tally = sum;
 }
 
-/* Subtracts a withdrawn item from its counter. Tries up to four counters, because the item may have been counted with the opposite
-   `withheld` flag (if the policy has changed) or under "other authors" (if the table was full). */
 static void row_take(struct tallies *tallies, const struct tally *tally) {
     for (int i = 0; i < 4; i++) {
         struct tally key = *tally;
         key.withheld ^= i & 1;
         if (i & 2) key.author = OTHERS;
-        struct tally *row = &tallies->rows[place_of(tallies, &key)];
-        if (row->hour == 0 || row->count == 0) continue;
-        row->count--;
+        struct row *row = hashtable_find(&tallies->rows, key_of(&key));
+        if (!row || row->tally.count == 0) continue;
+        row->tally.count--;
         return;
     }
 }
@@ -204,8 +184,7 @@ void tallies_withdrawn(struct engine *engine, struct store_batch *batch, const s
 
 static void count_anew(struct engine *engine, struct tallies *tallies) {
     const uint64_t now_ms = engine_wall_ms(engine), period_ms = TALLIES_HOURS * (uint64_t)HOUR_MS;
-    memset(tallies->rows, 0, tallies->capacity * sizeof *tallies->rows);
-    tallies->used = 0;
+    hashtable_clear(&tallies->rows);
     buf_clear(&tallies->marks);
     concerns_free(&tallies->concerns);
     tallies->concerns.stamp = neverblock_of(engine)->stamp;
@@ -218,12 +197,7 @@ static void count_anew(struct engine *engine, struct tallies *tallies) {
 bool tallies_begin(struct engine *engine) {
     if (tallies_of(engine)) return true;
     struct tallies *tallies = calloc(1, sizeof *tallies);
-    if (tallies) tallies->rows = calloc(ROWS_FIRST, sizeof *tallies->rows);
-    if (!tallies || !tallies->rows) {
-        free(tallies);
-        return false;
-    }
-    tallies->capacity = ROWS_FIRST;
+    if (!tallies) return false;
     tallies->hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
     count_anew(engine, tallies);
     tallies_set(engine, tallies);
@@ -239,7 +213,7 @@ void tallies_free(struct engine *engine) {
     if (!tallies_of(engine)) return;
     buf_free(&tallies_of(engine)->marks);
     concerns_free(&tallies_of(engine)->concerns);
-    free(tallies_of(engine)->rows);
+    hashtable_free(&tallies_of(engine)->rows);
     free(tallies_of(engine));
     tallies_set(engine, NULL);
 }
@@ -258,7 +232,7 @@ void tallies_work(struct engine *engine) {
     uint32_t hour = (uint32_t)(engine_wall_ms(engine) / HOUR_MS);
     if (hour != tallies->hour) {
         tallies->hour = hour;
-        if (!table_again(tallies)) engine_notice(engine, "out of memory for the console's counts");
+        old_rows_drop(tallies);
     }
     if (follow_mended(engine, &tallies->counted) || tallies->concerns.stamp != neverblock_of(engine)->stamp ||
         (tallies->marks.size > 0 && tallies->facts != engine->facts_changes))
@@ -281,6 +255,6 @@ const struct concerns *tallies_concerns(const struct engine *engine) { return &t
 void tallies_each(struct engine *engine, tally_visit *visit, void *context) {
     const struct tallies *tallies = tallies_of(engine);
     (void)store_read_note(engine->store, tallies->counted.err);
-    for (uint32_t i = 0; i < tallies->capacity; i++)
-        if (tallies->rows[i].count > 0 && tallies->rows[i].hour + TALLIES_HOURS > tallies->hour) visit(context, &tallies->rows[i]);
+    for (const struct row *row = NULL; (row = hashtable_each(&tallies->rows, row));)
+        if (counts(tallies, row)) visit(context, &row->tally);
 }

@@ -34,7 +34,7 @@ bool tallies_busy(const struct engine *engine);
 #define TALLY_KIND_TYPES 64
 
 struct tally {
-    uint32_t hour;   /* hour of arrival, counted from 1970; 0: the row is free */
+    uint32_t hour;   /* hour of arrival, counted from 1970 */
     uint16_t author; /* index of the author; tallies_author gives its agency id */
     uint16_t group;  /* 1 + index of the objects' group, resolved by tallies_secrecy; 0: no group */
     uint8_t kind, tlp;

@@ -1,4 +1,5 @@
 /* The summary of new objects, from the tallies: sums over the objects that the client may read. */
+#include "crypto/units.h"
 #include "node/control/bodies.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/policy/accounts.h"
@@ -11,7 +12,6 @@
 
 #include <stdlib.h>
 
-#define HOUR_MS   3600000u
 #define BARS      48 /* number of bars in the chart of new objects, for the current period and the previous one together */
 #define LINES_MAX 1024
 #define SHOWN_MAX 200

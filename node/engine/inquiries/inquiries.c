@@ -1,5 +1,6 @@
 #include "node/engine/inquiries/inquiry_row.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -21,7 +22,6 @@
 /* Requests for information, sent and received, and their progress. The asked node acknowledges a request automatically; people do
    everything else. A request carries marks as an object does, and the policy checks it. */
 
-#define DAY_MS                  (24 * INQUIRY_HOUR_MS)
 #define ROW_FIELDS_BEFORE_MARKS 8
 
 SCHEMA_SHORT(inquiry_row, ROW_FIELDS_BEFORE_MARKS, NULL, BOOL(head.of_us), FIXED(head.other),

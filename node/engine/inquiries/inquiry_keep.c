@@ -1,5 +1,6 @@
 #include "node/engine/inquiries/inquiry_row.h"
 
+#include "crypto/units.h"
 #include "gossip/records/features.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ownlog/announced.h"
@@ -8,7 +9,7 @@
 
 #include <sys/param.h>
 
-#define STEP_MS INQUIRY_HOUR_MS /* how exactly a limit of the policy is found, and the least that is worth a new issue */
+#define STEP_MS HOUR_MS /* how exactly a limit of the policy is found, and the least that is worth a new issue */
 
 uint64_t inquiry_retention_ms(struct bytes encoded) {
     struct marks marks;

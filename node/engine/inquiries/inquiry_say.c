@@ -1,5 +1,6 @@
 #include "gossip/records/features.h"
 
+#include "crypto/units.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_show.h"
 #include "node/engine/ownlog/announced.h"
@@ -126,11 +127,11 @@ static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
     const bool production = inquiry->kind == INQUIRY_KIND_PRODUCTION && inquiry->urgency == INQUIRY_NORMAL;
     if (inquiry->deadline_ms == 0)
         inquiry->deadline_ms =
-            inquiry->asked_ms + (production ? periods->production_days * 24 * INQUIRY_HOUR_MS : INQUIRY_SPAN_MS(inquiry->urgency));
+            inquiry->asked_ms + (production ? periods->production_days * 24 * HOUR_MS : INQUIRY_SPAN_MS(inquiry->urgency));
     if (inquiry->kind != INQUIRY_KIND_PRESERVATION)
         inquiry->period_ms = 0;
     else if (inquiry->period_ms == 0)
-        inquiry->period_ms = periods->period_days * 24 * INQUIRY_HOUR_MS;
+        inquiry->period_ms = periods->period_days * 24 * HOUR_MS;
 }
 
 enum err inquiry_send(struct engine *engine, struct client *client, const struct frame *frame) {

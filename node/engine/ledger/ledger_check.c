@@ -1,5 +1,6 @@
 #include "node/engine/ledger/ledger_check.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/ledger/ledger_details.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
@@ -100,14 +101,7 @@ void ledger_check_witness(struct ledger_check *check, uint64_t seq, const uint8_
 /* --- rows --- */
 
 static struct ledger_block *block_find(struct ledger_check *check, uint64_t seq) {
-    size_t low = 0, high = check->block_count;
-    while (low < high) {
-        size_t middle = (low + high) / 2;
-        if (check->blocks[middle].seq < seq)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, check->block_count, check->blocks[i].seq < seq);
     return low < check->block_count && check->blocks[low].seq == seq ? &check->blocks[low] : NULL;
 }
 

@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ledger/ledger.h"
@@ -5,7 +6,7 @@
 
 /* the shortest interval between two signed checkpoints of the ledger that are sent to partners (node/engine/ownlog/witness.c) */
 
-#define EVERY_MS 3600000ull
+#define EVERY_MS HOUR_MS
 
 void ledger_witness_load(struct engine *engine) {
     struct ledger *ledger = ledger_of(engine);

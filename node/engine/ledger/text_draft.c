@@ -1,17 +1,17 @@
 #include "node/engine/ledger/text_draft.h"
 
-#include "node/base/huge_pages.h"
+#include "node/base/hashtable.h"
 
 #include <stdlib.h>
 #include <xxhash.h>
 
 #define PIECE_SLOTS 8192
 #define WAITING_MAX 32
-#define SLOTS_MIN   (256 * 1024)
+#define SEEDS_MIN   (192 * 1024)
 
 struct seed {
     uint64_t hash;
-    uint64_t slices; /* 0: the slot is free */
+    uint64_t slices;
 };
 
 struct key {
@@ -25,8 +25,7 @@ struct text_draft {
     unsigned slice;
     size_t slice_first_key;
     uint64_t unkeyed;
-    struct seed *seeds; /* a hash table, at most three quarters full */
-    size_t seed_count, slot_count;
+    struct hashtable seeds;
     struct key *keys;
     size_t key_count, key_capacity;
     uint64_t seed_hash; /* of the seed whose keys are being made */
@@ -44,18 +43,16 @@ struct text_draft *text_draft_new(struct store *store) {
     struct text_draft *draft = calloc(1, sizeof *draft);
     if (!draft) return NULL;
     draft->store = store;
-    draft->slot_count = SLOTS_MIN;
-    draft->seeds = huge_pages_new(SLOTS_MIN * sizeof *draft->seeds);
     for (size_t at = 0; at < sizeof draft->secret; at += 8)
         put_be64(draft->secret + at, store_id_mark(store, bytes_of((const uint8_t[]){0xfe, (uint8_t)at}, 2)));
-    if (draft->seeds) return draft;
+    if (hashtable_reserve(&draft->seeds, sizeof(struct seed), SEEDS_MIN)) return draft;
     free(draft);
     return NULL;
 }
 
 void text_draft_free(struct text_draft *draft) {
     if (!draft) return;
-    huge_pages_free(draft->seeds, draft->slot_count * sizeof *draft->seeds);
+    hashtable_free(&draft->seeds);
     free(draft->keys);
     buf_free(&draft->waiting_text);
     free(draft);
@@ -75,27 +72,6 @@ bool text_draft_repeats(struct text_draft *draft, struct bytes piece, bool recor
 
 /* --- seeds --- */
 
-/* The slot of this seed, or the free one into which it would go. */
-static struct seed *slot_of(const struct text_draft *draft, uint64_t hash) {
-    size_t at = hash & (draft->slot_count - 1);
-    while (draft->seeds[at].slices != 0 && draft->seeds[at].hash != hash) at = (at + 1) & (draft->slot_count - 1);
-    return &draft->seeds[at];
-}
-
-static bool room_for_seed(struct text_draft *draft) {
-    struct seed *old = draft->seeds;
-    const size_t old_count = draft->slot_count;
-    if (4 * draft->seed_count < 3 * old_count) return true;
-    struct seed *seeds = huge_pages_new(2 * old_count * sizeof *seeds);
-    if (!seeds) return false;
-    draft->seeds = seeds;
-    draft->slot_count = 2 * old_count;
-    for (size_t i = 0; i < old_count; i++)
-        if (old[i].slices != 0) *slot_of(draft, old[i].hash) = old[i];
-    huge_pages_free(old, old_count * sizeof *old);
-    return true;
-}
-
 static void key_add(void *context, struct bytes key) {
     struct text_draft *draft = context;
     const bool fits =
@@ -111,21 +87,20 @@ static void key_add(void *context, struct bytes key) {
 
 static void seed_add(struct text_draft *draft, uint64_t hash, struct bytes seed) {
     const uint64_t bit = 1ull << draft->slice;
-    struct seed *known = slot_of(draft, hash);
-    if (known->slices != 0) {
+    struct seed *known = hashtable_find(&draft->seeds, hash);
+    if (known) {
         known->slices |= bit;
         return;
     }
     const size_t keys_before = draft->key_count;
     draft->seed_hash = hash;
-    if (!(draft->unkeyed & bit) && !room_for_seed(draft)) draft->unkeyed |= bit;
     if (!(draft->unkeyed & bit)) text_keys_expand(seed, key_add, draft);
-    if (draft->unkeyed & bit) {
-        draft->key_count = keys_before; /* a later slice must not find the seed with half of its keys */
+    if (!(draft->unkeyed & bit) && (known = hashtable_add(&draft->seeds, sizeof *known, hash))) {
+        known->slices = bit;
         return;
     }
-    *slot_of(draft, hash) = (struct seed){hash, bit};
-    draft->seed_count++;
+    draft->unkeyed |= bit;
+    draft->key_count = keys_before; /* a later slice must not find the seed with half of its keys */
 }
 
 static void waiting_add(struct text_draft *draft) {
@@ -139,7 +114,7 @@ static void waiting_add(struct text_draft *draft) {
 void text_draft_seed(void *context, struct bytes seed) {
     struct text_draft *draft = context;
     const uint64_t hash = hash_of_text(draft, seed);
-    __builtin_prefetch(&draft->seeds[hash & (draft->slot_count - 1)], 1);
+    hashtable_prefetch(&draft->seeds, hash);
     buf_put(&draft->waiting_text, seed);
     draft->waiting[draft->waiting_count].hash = hash;
     draft->waiting[draft->waiting_count].end = draft->waiting_text.size;
@@ -157,6 +132,8 @@ uint64_t text_draft_unkeyed(const struct text_draft *draft) { return draft->unke
 
 void text_draft_shelve(struct text_draft *draft, struct buf shelves[static TEXT_INDEX_SHELVES]) {
     waiting_add(draft);
-    for (size_t i = 0; i < draft->key_count; i++)
-        text_index_rows_put(shelves, draft->keys[i].hash, slot_of(draft, draft->keys[i].seed_hash)->slices);
+    for (size_t i = 0; i < draft->key_count; i++) {
+        const struct seed *seed = hashtable_find(&draft->seeds, draft->keys[i].seed_hash);
+        text_index_rows_put(shelves, draft->keys[i].hash, seed->slices);
+    }
 }

@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/base/moment.h"
 #include "node/engine/policy/policy_file.h"
@@ -103,7 +104,7 @@ static struct matter request_matter(struct engine *engine, const struct inquiry_
 
 /* While data are preserved: the asker is reminded of the end, and the other side of a wish for more time. */
 static void preserved_tell(struct engine *engine, const struct matter_visitor *visitor, const struct inquiry_row *row) {
-    const uint64_t due_ms = inquiry_row_due_ms(row), day_ms = 24 * INQUIRY_HOUR_MS;
+    const uint64_t due_ms = inquiry_row_due_ms(row), day_ms = 24 * HOUR_MS;
     const char *other = engine_agency_name(engine, row->head.other);
     char id[2 * INQUIRY_ID_BYTES + 1], day[MOMENT_TEXT_BYTES];
     struct matter matter = request_matter(engine, row, "period", id);
@@ -114,7 +115,7 @@ static void preserved_tell(struct engine *engine, const struct matter_visitor *v
         matter_command(&matter, "comity request extend %s --by %llud --reason 'as requested'", id,
                        (unsigned long long)MIN((row->wished_ms - due_ms + day_ms - 1) / day_ms, 366));
     } else {
-        if (due_ms > visitor->now_ms + policy_preservation_of(&engine->policy)->reminder_days * 24 * INQUIRY_HOUR_MS) return;
+        if (due_ms > visitor->now_ms + policy_preservation_of(&engine->policy)->reminder_days * 24 * HOUR_MS) return;
         if (inquiry_production_follows(engine, row->inquiry.id, false)) return;
         matter_cause(&matter, "request.preserve.ends",
                      "%s preserves data only until %.10s: ask for them (--kind production --follows), ask for more time (`comity "

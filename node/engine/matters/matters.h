@@ -4,11 +4,12 @@
 #ifndef NODE_MATTERS_H
 #define NODE_MATTERS_H
 
+#include "crypto/units.h"
 #include "node/engine/matters/acknowledgements.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"
 
-#define MATTERS_DUE_MS   (24ull * 3600 * 1000) /* a matter is shown as "due" from this long before its deadline */
+#define MATTERS_DUE_MS   DAY_MS /* a matter is shown as "due" from this long before its deadline */
 #define MATTERS_ROWS_MAX 500                   /* most matters in one answer */
 
 struct client;

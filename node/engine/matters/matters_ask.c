@@ -1,4 +1,5 @@
 /* FRAME_ASK_MATTER: lists the open matters in parts, shows one matter, or acknowledges a matter. */
+#include "crypto/units.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/matters/matters.h"
 #include "node/access/access_files.h"
@@ -18,8 +19,8 @@
 
 /* An acknowledgement is kept for at least this long after it was given, even if its matter has closed, because the matter may come
    back. */
-#define FORGET_MS       (30ull * 24 * 3600 * 1000)
-#define FORGET_EVERY_MS (6ull * 3600 * 1000)
+#define FORGET_MS       (30 * DAY_MS)
+#define FORGET_EVERY_MS (6 * HOUR_MS)
 
 /* Puts the description of the matter's object into its text, if the client may see that object. */
 static void text_read(struct engine *engine, const struct client *client, struct matter *matter) {

@@ -1,5 +1,6 @@
 #include "node/engine/memory/memory.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
@@ -8,9 +9,8 @@
 #include <string.h>
 
 #define FRESH_BYTES_MAX (1u << 20) /* of one round; the siblings fetch the rest, without hints */
-#define SWEEP_MS        (3600 * 1000ull)
+#define SWEEP_MS        HOUR_MS
 #define SWEEP_FACTS     2048 /* in one round */
-#define DAY_MS          (24 * SWEEP_MS)
 
 SCHEMA_SHORT(memory_fact, 3, NULL, UINT(kind), BIN(key, 0, MEMORY_KEY_BYTES_MAX), BIN(value, 0, MEMORY_VALUE_BYTES_MAX),
              UINT(until_ms), BIN(hint, 0, MEMORY_HINT_BYTES_MAX));

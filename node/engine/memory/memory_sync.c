@@ -1,5 +1,6 @@
 #include "node/engine/memory/memory_sync.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/ownlog/announced.h"
@@ -23,7 +24,6 @@
 #define REACH_MS     15000   /* after its start, a restored node waits this long for a link to a sibling */
 #define SILENT_MS    300000  /* and this long for a linked one that sends nothing, for lack of a required key for instance */
 #define BEHIND_MS    3600000 /* a difference that lasts this long is an open matter */
-#define DAY_MS       (24 * 3600 * 1000ull)
 
 SCHEMA(memory_news, IS(1), BOOL(asks), UINT(mark), UINT(sum), UINT(heard), BIN(facts, 0, MEMORY_PART_BYTES));
 SCHEMA(memory_fetch, IS(1), UINT(number), BIN(from, 1, MEMORY_PLACE_BYTES_MAX), BIN(shelves, SUMS_BYTES, SUMS_BYTES),

@@ -1,5 +1,6 @@
 #include "node/engine/memory/sent.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/slots.h"
@@ -13,7 +14,7 @@
 
 #define ROW_BYTES       (NODE_ID_BYTES + AGENCY_ID_BYTES) /* of a reader in an audience */
 #define PART_BYTES      (32ul * ROW_BYTES)
-#define HEIR_SETTLED_MS (24ull * 3600 * 1000) /* by then an heir has got what it was sent */
+#define HEIR_SETTLED_MS DAY_MS /* by then an heir has got what it was sent */
 #define EPOCH_KEY       (NODE_ID_BYTES + 8)
 
 struct sent_epoch {

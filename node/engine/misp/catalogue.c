@@ -1,5 +1,7 @@
 #include "node/engine/misp/catalogue.h"
 
+#include "crypto/bisect.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
@@ -12,7 +14,7 @@
 
 #define KEY_BYTES   (STORE_META_KEY_BYTES_MAX + 1)
 #define EXPORTS_MAX 16 /* the most MISP catalogues kept for export commands; a further one replaces the least recently used */
-#define SWEEP_MS    (CATALOGUE_DAY_S * 1000)
+#define SWEEP_MS    (DAY_SECONDS * 1000)
 
 SCHEMA(misp_row, FIXED(uuid), FIXED_OR_EMPTY(object), UINT(cursor), UINT(first), UINT(report), UINT(changed_s), UINT(bytes),
        UINT(index, 0, ITEM_OBSERVABLES_MAX - 1), UINT(tlp, 0, TLP_RED), UINT(labels_before), BITS(to_ids, stale));
@@ -55,15 +57,7 @@ uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogu
 
 /* Binary search: returns the index at which this UUID is, or belongs, among the MISP catalogue's events sorted by UUID. */
 static size_t uuid_place(const struct misp_catalogue *catalogue, const uint8_t *uuid) {
-    size_t low = 0, high = catalogue->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (memcmp(catalogue->by_uuid[middle]->uuid, uuid, UUID_BYTES) < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, catalogue->count, memcmp(catalogue->by_uuid[i]->uuid, uuid, UUID_BYTES) < 0);
 }
 
 const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue) {
@@ -88,15 +82,7 @@ struct misp_head *catalogue_event(const struct misp_catalogue *catalogue, const 
 }
 
 size_t catalogue_after(const struct misp_catalogue *catalogue, uint64_t number) {
-    size_t low = 0, high = catalogue->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (catalogue->heads[middle]->number <= number)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, catalogue->count, catalogue->heads[i]->number <= number);
 }
 
 /* Appends a copy of the event to the catalogue's arrays `heads` and `by_uuid`, and returns the copy; null: out of memory. */
@@ -142,7 +128,7 @@ void catalogue_event_changed(struct misp_catalogue *catalogue, struct misp_head 
 static void head_close(struct misp_head *event) {
     if (event->rows) {
         free(event->rows->list);
-        free(event->rows->table);
+        hashtable_free(&event->rows->by_name);
     }
     free(event->rows);
     buf_free(&event->facts);
@@ -187,43 +173,30 @@ struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *c
     return event->rows;
 }
 
-/* Returns the hash table's slot for the MISP attribute with the same UUIDs as `like`, or the free slot where that attribute
-   belongs. The hash is keyed, because partners choose the UUIDs and could otherwise force collisions. */
-static uint32_t *slot_of(const struct engine *engine, const struct misp_rows *rows, const struct misp_row *like) {
-    const size_t mask = rows->table_size - 1, name_bytes = offsetof(struct misp_row, cursor);
-    size_t at = store_id_mark(engine->store, bytes_of(like, name_bytes)) & mask;
-    while (rows->table[at] && memcmp(&rows->list[rows->table[at] - 1], like, name_bytes) != 0) at = (at + 1) & mask;
-    return &rows->table[at];
-}
-
-/* Makes room for one more attribute in the hash table that finds a MISP event's attribute rows by UUID. */
-static bool table_ready(const struct engine *engine, struct misp_rows *rows) {
-    size_t size = 16;
-    if (rows->table_size > 2 * rows->count) return true;
-    while (size <= 4 * rows->count) size *= 2;
-    free(rows->table);
-    rows->table = calloc(size, sizeof *rows->table);
-    rows->table_size = rows->table ? size : 0;
-    for (size_t i = 0; rows->table && i < rows->count; i++) *slot_of(engine, rows, &rows->list[i]) = (uint32_t)i + 1;
-    return rows->table != NULL;
-}
+static struct bytes name_of_row(const struct misp_row *row) { return bytes_of(row, offsetof(struct misp_row, cursor)); }
 
 struct misp_row *catalogue_row(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
                                const struct misp_row *like) {
     struct misp_rows *rows = catalogue_rows(engine, catalogue, event);
-    if (!rows || !table_ready(engine, rows)) return failed(catalogue, ERR_MEMORY);
-    const uint32_t found = *slot_of(engine, rows, like);
-    return found ? &rows->list[found - 1] : NULL;
+    if (!rows) return failed(catalogue, ERR_MEMORY);
+    for (size_t i = rows->by_name.count; i < rows->count; i++)
+        if (!hashtable_index_add(&rows->by_name, hashtable_hash(name_of_row(&rows->list[i])), i))
+            return failed(catalogue, ERR_MEMORY);
+    const uint64_t hash = hashtable_hash(name_of_row(like));
+    struct misp_row *last = NULL;
+    size_t i;
+    for (const void *at = NULL; hashtable_index_next(&rows->by_name, hash, &at, &i);)
+        if (bytes_equal(name_of_row(&rows->list[i]), name_of_row(like)) && (!last || last < &rows->list[i])) last = &rows->list[i];
+    return last;
 }
 
 struct misp_row *catalogue_row_add(struct engine *engine, struct misp_catalogue *catalogue, struct misp_head *event,
                                    const struct misp_row *row) {
     struct misp_rows *rows = catalogue_rows(engine, catalogue, event);
-    if (!rows || !table_ready(engine, rows)) return failed(catalogue, ERR_MEMORY);
+    if (!rows) return failed(catalogue, ERR_MEMORY);
     struct misp_row *grown = array_room(rows->list, rows->count, &rows->room, sizeof *grown);
     if (!grown) return failed(catalogue, ERR_MEMORY);
     rows->list = grown;
-    *slot_of(engine, rows, row) = (uint32_t)rows->count + 1;
     rows->list[rows->count] = *row;
     catalogue->rows_open++;
     return &rows->list[rows->count++];
@@ -239,7 +212,7 @@ static void range_add(struct misp_head *event, uint64_t cursor) {
 /* Returns when a deleted attribute's row may be dropped from the feed. The time is rounded up to midnight, so that files are
    rewritten for such rows only once a day. */
 static uint64_t prune_time(const struct misp_row *row) {
-    return (row->changed_s + CATALOGUE_DELETED_S) / CATALOGUE_DAY_S * CATALOGUE_DAY_S + CATALOGUE_DAY_S;
+    return (row->changed_s + CATALOGUE_DELETED_S) / DAY_SECONDS * DAY_SECONDS + DAY_SECONDS;
 }
 
 static void sums_add(struct misp_head *event, const struct misp_row *row, uint64_t prune_s) {
@@ -271,7 +244,7 @@ static bool rows_sum(const struct engine *engine, const struct misp_catalogue *c
         const bool over = row->deleted && prune_time(row) <= now, shown = row->changed_s <= catalogue->shown_s;
         pruned |= over && shown;
         if ((over && shown) || (row->deleted && row->fresh)) continue;
-        sums_add(event, row, over ? now + CATALOGUE_DAY_S : prune_time(row));
+        sums_add(event, row, over ? now + DAY_SECONDS : prune_time(row));
         out->failed |= misp_row_write(out, row) != OK;
     }
     const enum tlp least = event->labels ? (enum tlp)__builtin_ctz(event->labels) : event->tlp;

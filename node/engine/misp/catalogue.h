@@ -13,14 +13,15 @@
 #ifndef NODE_MISP_CATALOGUE_H
 #define NODE_MISP_CATALOGUE_H
 
+#include "crypto/units.h"
+#include "node/base/hashtable.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/state.h"
 
-#define CATALOGUE_DAY_S 86400ull
 /* a deleted attribute stays in the feed, marked as deleted, this long, and in any case until a reader has fetched the feed since
    the deletion */
-#define CATALOGUE_DELETED_S (30 * CATALOGUE_DAY_S)
-#define CATALOGUE_IDLE_S    (90 * CATALOGUE_DAY_S)
+#define CATALOGUE_DELETED_S (30 * DAY_SECONDS)
+#define CATALOGUE_IDLE_S    (90 * DAY_SECONDS)
 
 /* The rights and filters of one reader of the MISP feed: which objects it may see, and which it asks for. */
 struct misp_view {
@@ -73,8 +74,7 @@ enum misp_event_kind {
 struct misp_rows {
     struct misp_row *list;
     size_t count, room;
-    uint32_t *table; /* hash table of the rows by UUID, with open addressing; a slot is 0 if free, else the row's index + 1 */
-    size_t table_size;
+    struct hashtable by_name; /* an index of the first rows of `list`; the others are entered when one is sought */
 };
 
 /* The catalogue's record of one MISP event, apart from the rows of its attributes. */

@@ -1,5 +1,7 @@
 #include "node/engine/misp/catch_up.h"
 
+#include "crypto/bisect.h"
+#include "crypto/units.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
@@ -23,7 +25,7 @@
 #define CLOCK_BACK_S 10
 #define WORK_MS      60000 /* interval at which the background job updates the MISP catalogues */
 /* the background job does not update a MISP catalogue that no reader has asked for in this time */
-#define WORK_IDLE_S (2 * CATALOGUE_DAY_S)
+#define WORK_IDLE_S (2 * DAY_SECONDS)
 
 #define UNTIMED_S (1ull << 40) /* as compared_s: no object has depended on the time in a way that due_s does not cover */
 
@@ -78,15 +80,7 @@ static int cursor_order(const void *one, const void *other) {
 
 /* Returns how many cursors in the sorted array turn->touched are lower than `cursor`. */
 static size_t touched_below(const struct turn *turn, uint64_t cursor) {
-    size_t low = 0, high = turn->touched_count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (turn->touched[middle] < cursor)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, turn->touched_count, turn->touched[i] < cursor);
 }
 
 /* For each stored object that may have changed (turn->touched), notes its cursor in every MISP event that may contain the object.
@@ -257,7 +251,7 @@ static bool tombstones_missed(const struct engine *engine, const struct misp_cat
 static bool all_due(struct engine *engine, const struct misp_catalogue *catalogue) {
     const struct misp_catalogue_state *state = &catalogue->state;
     return state->terms != terms_of(engine, &catalogue->view) || tombstones_missed(engine, state) ||
-           state->compared_s + CATALOGUE_DAY_S <= now_s(engine);
+           state->compared_s + DAY_SECONDS <= now_s(engine);
 }
 
 static void all_begin(struct turn *turn) {
@@ -323,7 +317,7 @@ enum err catch_up(struct engine *engine, struct misp_catalogue *catalogue, uint6
     if (neverblock_of(engine)->anew || overrules_of(engine)->fence) return OK;
     *state = CATCH_UP_CURRENT;
     if (is_current(engine, catalogue, until))
-        return catalogue->state.used_s + CATALOGUE_DAY_S < catalogue->used_s ? catalogue_save(engine, catalogue) : OK;
+        return catalogue->state.used_s + DAY_SECONDS < catalogue->used_s ? catalogue_save(engine, catalogue) : OK;
     *state = CATCH_UP_WAIT;
     if (ahead_s > AHEAD_S && ahead_s <= CLOCK_BACK_S) return OK;
     *state = CATCH_UP_MORE;

@@ -1,5 +1,6 @@
 #include "node/engine/misp/search_match.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
@@ -106,14 +107,7 @@ void search_end(struct search *search) {
 
 /* Does any object that contains one of the query's values have a cursor from `low` to `high`, inclusive? */
 static bool holder_between(const struct search *search, uint64_t low, uint64_t high) {
-    size_t from = 0, to = search->cursor_count;
-    while (from < to) {
-        const size_t middle = from + (to - from) / 2;
-        if (search->cursors[middle] < low)
-            from = middle + 1;
-        else
-            to = middle;
-    }
+    const size_t from = BISECT(i, 0, search->cursor_count, search->cursors[i] < low);
     return from < search->cursor_count && search->cursors[from] <= high;
 }
 

@@ -1,5 +1,6 @@
 #include "node/engine/nodes/erasures.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/nodes/subject_look.h"
@@ -21,7 +22,7 @@
 #define WAIT_MS  100   /* interval between checks that the erasure is on disk */
 #define AGAIN_MS 60000 /* retry delay if some data about the value could not be removed */
 /* longest time for which an erasure waits for data that a peer has announced but not yet delivered */
-#define BEHIND_MS (24ull * 3600000)
+#define BEHIND_MS DAY_MS
 
 SCHEMA_WITH(erasure, 8, NULL, IS(1), FIXED(id), FIXED(node_id), UINT(since_ms), STR(by, 0, PRINCIPAL_TEXT_BYTES),
             STR(value, 0, ITEM_VALUE_BYTES_MAX), STR(reason, 0, ITEM_VALUE_BYTES_MAX),
@@ -80,7 +81,7 @@ static enum err row_add(struct engine *engine, struct store_batch *batch, struct
     const struct records_cause cause = {engine->agency_id, NULL, NULL};
     struct erasure held;
     for (size_t i = erasures->records.count; i-- > 0;)
-        if (erasure_read(&held, records_at(&erasures->records, i)) && held.since_ms + ERASURE_LASTS_MS < erasure->since_ms)
+        if (erasure_read(&held, records_at(&erasures->records, i)) && held.since_ms + ABSENCE_MS_MAX < erasure->since_ms)
             records_drop(&erasures->records, batch, i);
     if (row_find(erasures, erasure->id, &held) != SIZE_MAX) return OK; /* this erasure request has arrived before */
     return records_keep(&erasures->records, batch, SIZE_MAX, erasure_schema(), erasure, &cause);

@@ -8,9 +8,6 @@
 
 struct matter_visitor;
 
-/* how long an erasure waits for other nodes; a node that was offline for longer must be set up again */
-#define ERASURE_LASTS_MS (75ull * 24 * 3600 * 1000)
-
 /* A pending erasure: one that this node has to carry out or, if `value` is empty, one that it waits for other nodes to finish. */
 struct erasure {
     uint8_t id[QUESTION_ID_BYTES], node_id[NODE_ID_BYTES]; /* id of the erasure request, and of the node that sent it */

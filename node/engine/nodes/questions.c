@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/control/requests_guards.h"
 #include "node/control/requests_ledger.h"
 #include "node/engine/nodes/questions.h"
@@ -152,7 +153,7 @@ void node_question_take(struct engine *engine, struct store_batch *batch, const 
     hex_encode(hex, bytes_of(seen->node_id, 4));
     (void)snprintf(by, sizeof by, "%s %.*s", hex, (int)question.by.size, (const char *)question.by.data);
     question.by = bytes_of_text(by);
-    struct erasure erasure = {.since_ms = seen->item->valid_until_ms - ERASURE_LASTS_MS,
+    struct erasure erasure = {.since_ms = seen->item->valid_until_ms - ABSENCE_MS_MAX,
                               .by = question.by,
                               .value = question.value,
                               .reason = question.reason};
@@ -208,7 +209,7 @@ enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, c
     memcpy(answer.id, id, sizeof answer.id);
     answer.text = bytes_of(text.data, over ? text.size : 0);
     enum err err = document.failed || text.failed ? ERR_MEMORY : OK;
-    if (err == OK) err = nodes_say(engine, batch, ANSWER_TYPE, node_answer_schema(), &answer, node_id, ERASURE_LASTS_MS);
+    if (err == OK) err = nodes_say(engine, batch, ANSWER_TYPE, node_answer_schema(), &answer, node_id, ABSENCE_MS_MAX);
     buf_free(&document);
     buf_free(&text);
     return err;
@@ -336,7 +337,7 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
                            const struct node_question *told) {
     const bool erase = told->what == QUESTION_ERASE;
     struct erasure erasure = {.since_ms = engine_wall_ms(engine), .by = told->by, .reason = told->reason};
-    const uint64_t lasts_ms = erase ? ERASURE_LASTS_MS : QUESTION_LASTS_MS;
+    const uint64_t lasts_ms = erase ? ABSENCE_MS_MAX : QUESTION_LASTS_MS;
     struct buf left = {0};
     enum err err = OK;
     for (size_t i = 0; i < question->count && err == OK; i++) {

@@ -5,6 +5,7 @@
 #define NODE_QUESTIONS_H
 
 #include "crypto/agency.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/answer.h"
@@ -12,7 +13,7 @@
 
 #define QUESTION_ID_BYTES  16
 #define QUESTION_KNOWN_MAX 512        /* most object versions that a question can list as already known to the asking node */
-#define QUESTION_LASTS_MS  3600000ull /* lifetime of a question to the agency's other nodes; after it, nobody waits for an answer */
+#define QUESTION_LASTS_MS  HOUR_MS /* lifetime of a question to the agency's other nodes; after it, nobody waits for an answer */
 #define QUESTION_TYPE      "comity-node-question"
 #define ANSWER_TYPE        "comity-node-answer"
 /* most bytes of an answer in one message, so that it can be sent directly over a link (node/engine/ownlog/say.h) */

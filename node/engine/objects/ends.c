@@ -1,6 +1,7 @@
 #include "node/engine/objects/ends.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/list_rows.h"
@@ -18,7 +19,6 @@
 
 #define SLOT_ENDS_KEPT 16   /* room for more is given back when the slot gets another object */
 #define SWEEP_ROWS     2048 /* in one round */
-#define DAY_MS         (24 * 3600 * 1000ull)
 #define MARK_BYTES     8
 #define NO_MEMORY      "out of memory for the ends of objects"
 

@@ -1,5 +1,6 @@
 #include "node/engine/objects/holders.h"
 
+#include "crypto/bisect.h"
 #include "node/base/ids.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/recall_rows.h"
@@ -139,15 +140,7 @@ static bool is_like(struct engine *engine, const struct stored_version *version,
 }
 
 static size_t first_from(struct stored_versions stored, uint64_t modified_ms) {
-    size_t low = 0, high = stored.count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (stored.list[middle].version.modified_ms < modified_ms)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, stored.count, stored.list[i].version.modified_ms < modified_ms);
 }
 
 void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,

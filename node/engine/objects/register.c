@@ -1,5 +1,6 @@
 #include "node/engine/objects/register.h"
 
+#include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/runtime/runtime.h"
@@ -11,7 +12,6 @@
 #define PARTS_KEY_BYTES 24
 #define PART_BYTES      12
 #define PARTS_PER_FACT  (MEMORY_VALUE_BYTES_MAX / PART_BYTES)
-#define SLOTS_MIN       256
 #define IDLE_MS         (10 * 60 * 1000ull)
 
 SCHEMA(publication_head, UINT(time_ms), UINT(last_count), BOOL(everybody), BOOL(others), FIXED_OR_EMPTY(group_id),
@@ -51,22 +51,14 @@ void register_free(struct engine *engine) {
     struct registry *registry = registry_of(engine);
     for (size_t i = 0; i < registry->count; i++) buf_free(&registry->list[i].head);
     free(registry->list);
-    free(registry->slots);
+    hashtable_free(&registry->inclusions);
     buf_free(&registry->times);
     buf_free(&registry->found);
     *registry = (struct registry){0};
 }
 
 static size_t place_of(const struct registry *registry, uint64_t id) {
-    size_t low = 0, high = registry->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (registry->list[middle].id < id)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, registry->count, registry->list[i].id < id);
 }
 
 static struct registered *row_take(struct registry *registry, uint64_t id) {
@@ -80,38 +72,16 @@ static struct registered *row_take(struct registry *registry, uint64_t id) {
     return &grown[at];
 }
 
-static size_t slot_first(const struct registry *registry, uint64_t mark) { return mark & (registry->slot_capacity - 1); }
-
-static size_t slot_next(const struct registry *registry, size_t at) { return (at + 1) & (registry->slot_capacity - 1); }
-
-static bool slots_grow(struct registry *registry) {
-    struct inclusion *before = registry->slots;
-    const size_t count = registry->slot_capacity;
-    struct inclusion *slots = calloc(count ? 2 * count : SLOTS_MIN, sizeof *slots);
-    if (!slots) return false;
-    registry->slots = slots;
-    registry->slot_capacity = count ? 2 * count : SLOTS_MIN;
-    for (size_t i = 0; i < count; i++) {
-        size_t at = slot_first(registry, before[i].mark);
-        while (before[i].id != 0 && slots[at].id != 0) at = slot_next(registry, at);
-        if (before[i].id != 0) slots[at] = before[i];
-    }
-    free(before);
-    return true;
-}
-
 static bool part_index(struct registry *registry, struct registered *row, struct part part) {
     bool counted = false;
-    if (4 * (registry->slot_count + 1) > 3 * registry->slot_capacity && !slots_grow(registry)) return false;
-    size_t at = slot_first(registry, part.mark);
-    for (; registry->slots[at].id != 0; at = slot_next(registry, at)) {
-        const struct inclusion *other = &registry->slots[at];
-        if (other->mark != part.mark || other->id != row->id) continue;
+    for (const struct inclusion *other = NULL; (other = hashtable_next(&registry->inclusions, part.mark, other));) {
+        if (other->id != row->id) continue;
         if (other->version == part.version) return true;
         counted = true;
     }
-    registry->slots[at] = (struct inclusion){part.mark, row->id, part.version, (uint32_t)(registry->times.size / 8 - 1)};
-    registry->slot_count++;
+    struct inclusion *added = hashtable_add(&registry->inclusions, sizeof *added, part.mark);
+    if (!added) return false;
+    *added = (struct inclusion){added->mark, row->id, part.version, (uint32_t)(registry->times.size / 8 - 1)};
     row->parts += !counted;
     return true;
 }
@@ -176,10 +146,10 @@ const struct registered *register_find(const struct engine *engine, uint64_t id,
 
 static struct inclusions found_add(struct engine *engine, uint64_t mark) {
     struct registry *registry = registry_of(engine);
-    for (size_t at = slot_first(registry, mark); registry->slots && registry->slots[at].id != 0; at = slot_next(registry, at))
-        if (registry->slots[at].mark == mark) buf_put_raw(&registry->found, &registry->slots[at], sizeof *registry->slots);
+    for (const struct inclusion *each = NULL; (each = hashtable_next(&registry->inclusions, mark, each));)
+        buf_put_raw(&registry->found, each, sizeof *each);
     if (registry->found.failed) engine_fail(engine, "out of memory for the register of publications");
-    return (struct inclusions){(const void *)registry->found.data, registry->found.size / sizeof *registry->slots};
+    return (struct inclusions){(const void *)registry->found.data, registry->found.size / sizeof(struct inclusion)};
 }
 
 struct inclusions register_of_mark(struct engine *engine, uint64_t mark) {

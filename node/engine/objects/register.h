@@ -4,6 +4,7 @@
 #ifndef NODE_REGISTER_H
 #define NODE_REGISTER_H
 
+#include "node/base/hashtable.h"
 #include "node/control/secrecy.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/runtime/principal.h"
@@ -67,7 +68,7 @@ struct registered {
 
 /* That one publication has an object in one version. */
 struct inclusion {
-    uint64_t mark, id; /* id 0: a free slot */
+    uint64_t mark, id;
     uint32_t version;
     uint32_t time_index; /* in the registry's `times` */
 };
@@ -81,9 +82,8 @@ struct registry {
     uint64_t used_ms;
     struct registered *list; /* by id */
     size_t count, capacity;
-    struct inclusion *slots; /* open addressing */
-    size_t slot_count, slot_capacity;
-    struct buf times; /* for each fact with parts: when they were entered (8 bytes) */
+    struct hashtable inclusions; /* by their marks */
+    struct buf times;            /* for each fact with parts: when they were entered (8 bytes) */
     struct buf found;
 };
 MODULE_STATE(registry);

@@ -5,6 +5,7 @@
 #define NODE_STANDING_H
 
 #include "crypto/agency.h"
+#include "crypto/units.h"
 #include "gossip/records/label.h"
 
 /* One version of an object, as one node published it. */
@@ -36,7 +37,7 @@ enum end_kind {
 #define END_ALL UINT64_MAX
 /* An END_LEFT is forgotten after this time. By then its versions are recalled, and their payloads have expired. recall/left.c
    keeps it where that is in doubt. */
-#define END_LEFT_KEPT_MS (80ull * 24 * 3600 * 1000)
+#define END_LEFT_KEPT_MS (80 * DAY_MS)
 #define END_UNDATED      0 /* as `at_ms`: ends nothing that is written, and only bars publishing */
 #define END_SAID_NOTHING 1 /* as `said`: bars the value of a list, and no content */
 

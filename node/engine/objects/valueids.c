@@ -9,13 +9,14 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TURN_ITEMS     2048
-#define FIRST_CAPACITY 4096
+#define TURN_ITEMS 2048
+
+struct valueid {
+    uint64_t hash, cursor; /* hash of a STIX id, and the store position of an item with that value */
+};
 
 void valueids_free(struct valueids *ids) {
-    free(ids->slots);
-    ids->slots = NULL;
-    ids->count = ids->capacity = 0;
+    hashtable_free(&ids->rows);
     ids->at = 0;
     ids->going_on = false;
 }
@@ -36,28 +37,11 @@ static uint64_t hash_of_id(const struct valueids *ids, struct bytes id) {
     return get_be64(hash);
 }
 
-static size_t slot_of(const struct valueid *slots, size_t capacity, uint64_t hash) {
-    size_t at = hash & (capacity - 1);
-    while (slots[at].cursor != 0 && slots[at].hash != hash) at = (at + 1) & (capacity - 1);
-    return at;
-}
-
 static enum err put(struct valueids *ids, uint64_t hash, uint64_t cursor) {
-    if (ids->count == VALUEIDS_MAX) return ERR_LIMIT;
-    if (2 * (ids->count + 1) > ids->capacity) {
-        size_t capacity = ids->capacity ? 2 * ids->capacity : FIRST_CAPACITY;
-        struct valueid *grown = calloc(capacity, sizeof *grown);
-        if (!grown) return ERR_MEMORY;
-        for (size_t i = 0; i < ids->capacity; i++)
-            if (ids->slots[i].cursor != 0) grown[slot_of(grown, capacity, ids->slots[i].hash)] = ids->slots[i];
-        free(ids->slots);
-        ids->slots = grown;
-        ids->capacity = capacity;
-    }
-    struct valueid *slot = &ids->slots[slot_of(ids->slots, ids->capacity, hash)];
-    ids->count += slot->cursor == 0;
-    *slot = (struct valueid){hash, cursor};
-    return OK;
+    if (ids->rows.count == VALUEIDS_MAX) return ERR_LIMIT;
+    struct valueid *row = hashtable_put(&ids->rows, sizeof *row, hash);
+    if (row) row->cursor = cursor;
+    return row ? OK : ERR_MEMORY;
 }
 
 /* Adds the STIX ids of an item's values to the table that finds a stored value by its STIX id. */
@@ -90,8 +74,7 @@ enum err valueids_find(struct engine *engine, struct bytes id, uint64_t *cursor)
     enum err err = go_on(engine);
     ids->going_on = err == ERR_BUSY;
     if (err != OK) return err;
-    if (ids->capacity == 0) return ERR_NOT_FOUND;
-    const struct valueid *slot = &ids->slots[slot_of(ids->slots, ids->capacity, hash_of_id(ids, id))];
-    *cursor = slot->cursor;
-    return slot->cursor != 0 ? OK : ERR_NOT_FOUND;
+    const struct valueid *row = hashtable_find(&ids->rows, hash_of_id(ids, id));
+    *cursor = row ? row->cursor : 0;
+    return row ? OK : ERR_NOT_FOUND;
 }

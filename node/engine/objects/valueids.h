@@ -5,6 +5,7 @@
 #define NODE_VALUEIDS_H
 
 #include "gossip/records/item.h"
+#include "node/base/hashtable.h"
 #include "node/engine/runtime/state.h"
 
 #define VALUEIDS_MAX (4u * 1024 * 1024) /* most entries in the hash table: 128 MB */
@@ -12,10 +13,7 @@
 struct engine;
 
 struct valueids {
-    struct valueid {
-        uint64_t hash, cursor; /* hash of a STIX id, and the store position of an item with that value (0: free slot) */
-    } * slots;
-    size_t count, capacity;
+    struct hashtable rows;
     uint64_t at; /* the values of the items up to this store position have been added to the table of STIX ids */
     /* a caller was told to retry its look-up, because the table of the stored values' STIX ids is still being built */
     bool going_on;

@@ -1,5 +1,6 @@
 #include "node/engine/objects/walk.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/records.h"
@@ -55,15 +56,7 @@ void found_free(struct found *found) {
 
 /* How many of the cursors are below this one? */
 static size_t found_below(const struct found *found, uint64_t cursor) {
-    size_t low = 0, high = found->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (found->cursors[middle] < cursor)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, found->count, found->cursors[i] < cursor);
 }
 
 /* --- the position --- */

@@ -5,12 +5,12 @@
 
 #include "crypto/hash.h"
 #include "gossip/records/item.h"
+#include "node/base/hashtable.h"
 
 /* A table with open addressing. Zero-initialise, then fill the key. */
 struct inflight {
-    uint64_t *slots;
-    size_t count, capacity; /* count: used slots, including those of removed items; capacity: a power of two */
-    uint8_t key[16];        /* random, so that nobody can choose items with colliding hashes */
+    struct hashtable marks;
+    uint8_t key[16]; /* random, so that nobody can choose items with colliding hashes */
 };
 
 void inflight_free(struct inflight *inflight);

@@ -1,6 +1,7 @@
 #include "node/engine/ownlog/pair_texts.h"
 
 #include "crypto/pair.h"
+#include "crypto/units.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/runtime/records.h"
@@ -19,8 +20,8 @@
 #define TEXTS_GIVEN 8
 /* an epoch that is dated this much later than a payload with ML-KEM ciphertexts does not need that payload in order to be opened */
 #define SERVES_MS    PAIRS_PAYLOAD_KEPT_MS
-#define FORGET_EVERY PREKEY_DAY_MS
-#define FORGET_MS    (PREKEY_KEEP_MS + 2 * PREKEY_DAY_MS)
+#define FORGET_EVERY DAY_MS
+#define FORGET_MS    (PREKEY_KEEP_MS + 2 * DAY_MS)
 
 /* The numbers in the row of a payload that has not been searched. */
 enum { ROW_ARRIVED, ROW_DATED, ROW_EXPIRES, ROW_NUMBERS };
@@ -68,7 +69,7 @@ static bool before_this_node(struct engine *engine, uint64_t time_ms) {
     struct entry first;
     bool verified;
     const enum err err = store_entry(engine->store, engine->node_id, 1, &bytes, &verified);
-    const bool before = err == OK && entry_parse(&first, bytes_of_buf(&bytes)) == OK && time_ms + PREKEY_DAY_MS < first.time_ms;
+    const bool before = err == OK && entry_parse(&first, bytes_of_buf(&bytes)) == OK && time_ms + DAY_MS < first.time_ms;
     buf_free(&bytes);
     return before;
 }

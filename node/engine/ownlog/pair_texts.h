@@ -9,11 +9,12 @@
 #ifndef NODE_PAIR_TEXTS_H
 #define NODE_PAIR_TEXTS_H
 
+#include "crypto/units.h"
 #include "gossip/records/entry.h"
 #include "node/engine/runtime/state.h"
 
 /* how long epochs wait for a payload with ciphertexts before their author is asked for their secrets instead */
-#define PAIR_TEXTS_WAIT_MS (3600 * 1000ull)
+#define PAIR_TEXTS_WAIT_MS HOUR_MS
 
 struct engine;
 struct store_batch;

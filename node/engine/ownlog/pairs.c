@@ -2,6 +2,7 @@
 
 #include "crypto/pair.h"
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "gossip/records/features.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/announced.h"
@@ -115,7 +116,7 @@ void pairs_prekey_before(struct engine *engine, struct epoch_reader *reader) {
     const struct prekey *newest = gossip_prekey(engine->gossip, reader->node_id);
     if (!known || !known->replaced || !newest || newest->id != known->prekey_id + 1) return;
     /* the previous prekey is used for at most a day, long before its node deletes it */
-    if (engine_wall_ms(engine) > newest->created_ms + PREKEY_DAY_MS) return;
+    if (engine_wall_ms(engine) > newest->created_ms + DAY_MS) return;
     reader->prekey_id = known->prekey_id;
     memcpy(reader->prekey_public, known->prekey_public, PREKEY_PUBLIC_BYTES);
 }

@@ -1,6 +1,7 @@
 #include "node/engine/ownlog/prekeys.h"
 
 #include "crypto/keyfile.h"
+#include "crypto/units.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
@@ -10,9 +11,8 @@
 
 #include <string.h>
 
-#define WEEK_MS  (7 * PREKEY_DAY_MS)
 #define SAVE_MS  (10ull * 60000)
-#define STILL_MS (25ull * 3600 * 1000)
+#define STILL_MS (25 * HOUR_MS)
 
 static bool reseals(const struct engine *engine, const uint8_t *node_id) {
     uint32_t features;
@@ -38,7 +38,7 @@ const char *prekeys_kept_for(const struct engine *engine) {
 /* Returns the time between two rotations of this node's short-lived key. */
 static uint64_t every_ms(const struct engine *engine) {
     uint64_t days = (gossip_log_count(engine->gossip) + PREKEYS_NODES_EACH - 1) / PREKEYS_NODES_EACH;
-    return days < 1 ? PREKEY_DAY_MS : days * PREKEY_DAY_MS < PREKEY_ROTATE_MS ? days * PREKEY_DAY_MS : PREKEY_ROTATE_MS;
+    return days < 1 ? DAY_MS : days * DAY_MS < PREKEY_ROTATE_MS ? days * DAY_MS : PREKEY_ROTATE_MS;
 }
 
 bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t now_ms) {

@@ -325,7 +325,7 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
 /* Once nothing is in flight, the index contains everything that was published. */
 static void inflight_settle(struct engine *engine) {
     struct publisher *publisher = publisher_of(engine);
-    if (publisher->inflight.count == 0 || publisher->count > 0 || publisher->blocks_out > 0) return;
+    if (publisher->inflight.marks.count == 0 || publisher->count > 0 || publisher->blocks_out > 0) return;
     inflight_clear(&publisher->inflight);
 }
 

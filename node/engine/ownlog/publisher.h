@@ -4,6 +4,7 @@
 #ifndef NODE_PUBLISHER_H
 #define NODE_PUBLISHER_H
 
+#include "crypto/units.h"
 #include "gossip/core/action.h"
 #include "gossip/core/audience.h"
 #include "gossip/core/author.h"
@@ -28,7 +29,7 @@ struct page_head;
 /* number of index matches for one object id that fit into a fixed array; more need a heap allocation */
 #define PUBLISHER_HITS_MAX    64
 #define PUBLISHER_READERS_MAX 8
-#define PUBLISHER_EXPIRE_MS   (75ull * 24 * 3600 * 1000)
+#define PUBLISHER_EXPIRE_MS   ABSENCE_MS_MAX
 
 /* An entry of this node's log in progress: drafted, then signed, then stored and distributed. */
 struct draft {

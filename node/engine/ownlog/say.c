@@ -1,6 +1,7 @@
 #include "node/engine/ownlog/say.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/meter.h"
@@ -20,7 +21,7 @@
 #define DIALS_MAX   5
 /* if a node is known to be running but has had no link to this one for this long, messages for it are sent through the log
    instead */
-#define LOG_MS (24ull * 3600 * 1000)
+#define LOG_MS DAY_MS
 
 static void name_of(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t number) {
     char hex[2 * NODE_ID_BYTES + 1];

@@ -7,9 +7,10 @@
 
 #include "crypto/agency.h"
 #include "crypto/epoch.h"
+#include "crypto/units.h"
 
 #define SAY_SESSIONS_MAX 512 /* most sessions, inbound and outbound together; the least recently used one is evicted */
-#define SAY_SESSION_MS   (24ull * 3600 * 1000)
+#define SAY_SESSION_MS   DAY_MS
 
 struct engine;
 struct frame;

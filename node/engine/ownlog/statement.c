@@ -1,5 +1,6 @@
 #include "node/engine/ownlog/statement.h"
 
+#include "crypto/units.h"
 #include "node/engine/ownlog/say.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
@@ -197,7 +198,7 @@ static bool record_read(struct record *out, struct bytes bytes) {
 
 /* False: it is damaged or too old. */
 static bool record_sendable(const struct engine *engine, struct record *out, struct bytes bytes) {
-    return record_read(out, bytes) && out->head.created_ms + STATEMENT_WAIT_MS >= engine_wall_ms(engine);
+    return record_read(out, bytes) && out->head.created_ms + ABSENCE_MS_MAX >= engine_wall_ms(engine);
 }
 
 bool statement_record_item(struct engine *engine, struct bytes bytes, struct bytes *item, unsigned *needs) {

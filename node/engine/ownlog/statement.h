@@ -24,8 +24,6 @@
 #define STATEMENT_BYTES_MAX (64u << 20)
 /* most statements with the same recipients that go into one block */
 #define STATEMENT_BATCH_MAX 256
-/* a queued statement that cannot be encrypted for its recipients for this long is dropped */
-#define STATEMENT_WAIT_MS (75ull * 24 * 3600 * 1000)
 /* The only statement that a restored node writes before it has caught up (siblings/common_records.h). */
 #define COMMON_ASK_TYPE "comity-common-ask"
 

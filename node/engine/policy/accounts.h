@@ -4,6 +4,7 @@
 #ifndef NODE_ACCOUNTS_H
 #define NODE_ACCOUNTS_H
 
+#include "crypto/units.h"
 #include "gossip/codec/schema.h"
 #include "node/access/totp.h"
 #include "node/access/users.h"
@@ -11,8 +12,8 @@
 
 #define ACCOUNTS_SESSIONS_MAX      1024
 #define ACCOUNTS_SESSIONS_MAX_EACH 16 /* most sessions of one user; a further one ends the oldest */
-#define ACCOUNTS_SESSION_MS        (12ull * 3600 * 1000)
-#define ACCOUNTS_IDLE_MS           (2ull * 3600 * 1000) /* a session ends after this long without a request */
+#define ACCOUNTS_SESSION_MS        (12 * HOUR_MS)
+#define ACCOUNTS_IDLE_MS           (2 * HOUR_MS) /* a session ends after this long without a request */
 /* the time of a session's last request is saved to disk at most this often */
 #define ACCOUNTS_ASKED_MS      (10ull * 60 * 1000)
 #define ACCOUNTS_ADDRESS_BYTES 46

@@ -1,5 +1,6 @@
 #include "node/engine/policy/agreement_file.h"
 
+#include "crypto/units.h"
 #include "node/engine/policy/ended_agreements.h"
 #include "node/engine/policy/hit_terms.h"
 #include "node/base/moment.h"
@@ -8,7 +9,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define HOUR_MS      UINT64_C(3600000)
 #define RETENTION_MS (100 * 366 * 24 * HOUR_MS)
 
 /* The agreement parsed so far. The callbacks that read single YAML values find it in tree->context. */

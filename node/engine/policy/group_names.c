@@ -1,5 +1,6 @@
 #include "node/engine/policy/group_names.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/dir.h"
 #include "node/access/tokens.h"
@@ -31,15 +32,7 @@ static group_owner owner_of(const char *label, struct bytes a, struct bytes b) {
 /* Binary search among the bindings of names to groups: returns the index of the binding with hash `mark`, or the index at which to
    insert it. */
 static size_t place_of(const struct group_names *names, uint64_t mark) {
-    size_t low = 0, high = names->count;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (names->rows[middle].mark < mark)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    return BISECT(i, 0, names->count, names->rows[i].mark < mark);
 }
 
 static struct group_meaning *row_find(struct group_names *names, uint64_t mark) {

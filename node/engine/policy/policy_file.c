@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 
@@ -10,8 +11,6 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define DAY_MS UINT64_C(86400000)
 
 /* --- output channels (exits) and labels: which objects may leave, and under which conditions --- */
 

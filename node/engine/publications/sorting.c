@@ -27,7 +27,7 @@ void sorting_free(struct sorting *sorting) {
     for (size_t i = 0; i < sorting->run_count; i++) inflight_free(&sorting->runs[i].named);
     free(sorting->runs);
     free(sorting->rows);
-    free(sorting->by_id);
+    hashtable_free(&sorting->by_id);
     buf_free(&sorting->members);
     *sorting = (struct sorting){0};
 }
@@ -47,23 +47,13 @@ static size_t row_new(struct sorting *sorting, struct row row) {
     return sorting->count;
 }
 
-static size_t *id_slot(const struct sorting *sorting, uint64_t id) {
-    size_t at = (id >> 1) & (sorting->id_capacity - 1);
-    while (sorting->by_id[at] != 0 && sorting->rows[sorting->by_id[at] - 1].id != id) at = (at + 1) & (sorting->id_capacity - 1);
-    return &sorting->by_id[at];
-}
-
 struct row *sorting_row(struct sorting *sorting, uint64_t id) {
-    if (2 * (sorting->id_count + 1) > sorting->id_capacity) {
-        free(sorting->by_id);
-        sorting->id_capacity = sorting->id_capacity ? 2 * sorting->id_capacity : 64;
-        if (!(sorting->by_id = calloc(sorting->id_capacity, sizeof *sorting->by_id))) return NULL;
-        for (size_t i = 0; i < sorting->count; i++)
-            if (sorting->rows[i].id != 0) *id_slot(sorting, sorting->rows[i].id) = i + 1;
-    }
-    size_t *slot = id_slot(sorting, id);
-    if (*slot == 0 && (*slot = row_new(sorting, (struct row){.id = id})) != 0) sorting->id_count++;
-    return *slot != 0 ? &sorting->rows[*slot - 1] : NULL;
+    const uint64_t hash = id ^ id << 32;
+    size_t index;
+    for (const void *at = NULL; hashtable_index_next(&sorting->by_id, hash, &at, &index);)
+        if (sorting->rows[index].id == id) return &sorting->rows[index];
+    const size_t number = row_new(sorting, (struct row){.id = id});
+    return number != 0 && hashtable_index_add(&sorting->by_id, hash, number - 1) ? &sorting->rows[number - 1] : NULL;
 }
 
 static void type_add(struct row *row, struct row_type more) {

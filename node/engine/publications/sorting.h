@@ -6,6 +6,7 @@
 #ifndef NODE_SORTING_H
 #define NODE_SORTING_H
 
+#include "node/base/hashtable.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/inflight.h"
 #include "node/engine/objects/register.h"
@@ -61,9 +62,8 @@ struct sorting {
 
     struct row *rows; /* those without parts do not count */
     size_t count, capacity;
-    size_t *by_id; /* open addressing over the rows with an id */
-    size_t id_count, id_capacity;
-    struct run *runs; /* that are open */
+    struct hashtable by_id; /* an index of the rows with an id */
+    struct run *runs;       /* that are open */
     size_t run_count, run_capacity;
     struct buf members; /* struct member */
     char types[SORTING_TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];

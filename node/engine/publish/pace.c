@@ -1,6 +1,8 @@
 #include "node/engine/publish/pace.h"
 
-#define PAUSE_MS_MAX (ALLOWANCE_DAY_MS / PACE_PER_DAY)
+#include "crypto/units.h"
+
+#define PAUSE_MS_MAX (DAY_MS / PACE_PER_DAY)
 /* blocks that were written without waiting add their pauses to the next wait, but at most this many pauses */
 #define PAUSES_MAX 8
 

@@ -1,5 +1,6 @@
 #include "node/engine/query/consumers.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/tombstones.h"
@@ -52,18 +53,9 @@ void consumer_of_subscription(struct consumer_stand *out, const struct subscript
 /* --- rows --- */
 
 static size_t place_of(const struct consumers *all, const uint8_t *key, bool *found) {
-    size_t low = 0, high = all->count;
-    *found = false;
-    while (low < high && !*found) {
-        size_t middle = low + (high - low) / 2;
-        int order = memcmp(all->rows[middle].stand.key, key, CONSUMERS_HASH_BYTES);
-        *found = order == 0;
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return high;
+    const size_t at = BISECT(i, 0, all->count, memcmp(all->rows[i].stand.key, key, CONSUMERS_HASH_BYTES) < 0);
+    *found = at < all->count && memcmp(all->rows[at].stand.key, key, CONSUMERS_HASH_BYTES) == 0;
+    return at;
 }
 
 const struct consumer_row *consumers_find(const struct consumers *all, const struct consumer_stand *stand) {

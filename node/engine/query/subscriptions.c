@@ -1,5 +1,6 @@
 #include "node/engine/query/subscriptions.h"
 
+#include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
@@ -15,21 +16,9 @@
 
 /* The index at which a name is, or would be inserted. */
 static size_t place_of(const struct subscriptions *all, struct bytes name, bool *found) {
-    size_t low = 0, high = all->count;
-    *found = false;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        int order = bytes_compare(bytes_of_text(all->list[middle]->name), name);
-        if (order == 0) {
-            *found = true;
-            return middle;
-        }
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return low;
+    const size_t at = BISECT(i, 0, all->count, bytes_compare(bytes_of_text(all->list[i]->name), name) < 0);
+    *found = at < all->count && bytes_equal_text(name, all->list[at]->name);
+    return at;
 }
 
 struct subscription *subscription_find(struct engine *engine, struct bytes name) {

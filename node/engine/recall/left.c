@@ -1,5 +1,6 @@
 #include "node/engine/recall/left.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "gossip/statements/left.h"
@@ -18,7 +19,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DAY_MS  (24 * 3600 * 1000ull)
 #define LOOK_MS (10 * 60 * 1000ull)
 /* Items are recalled between 20 and 40 days after they left. The day depends on the block, so that no edition pays for all. */
 #define AGE_DAYS    20

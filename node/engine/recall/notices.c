@@ -1,5 +1,6 @@
 #include "node/engine/recall/notices.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
@@ -7,7 +8,7 @@
 
 #include <string.h>
 
-#define KEPT_MS (365ull * 24 * 3600 * 1000)
+#define KEPT_MS (365 * DAY_MS)
 /* if a recall has at most this many objects, a notice (who recalled the object, and why) is kept for each; for a larger recall none
    is kept */
 #define OBJECTS_MAX 256

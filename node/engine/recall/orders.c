@@ -1,5 +1,6 @@
 #include "node/engine/recall/orders.h"
 
+#include "crypto/units.h"
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/holders.h"
@@ -186,7 +187,7 @@ enum err order_take(struct engine *engine, struct store_batch *batch, struct byt
     size_t at = find(engine, told.object_id, &held);
     bool same = at != SIZE_MAX && held.modified_ms == told.modified_ms;
     /* A sibling that gave an order for the object long ago answers a new one with that. */
-    if (at == SIZE_MAX && told.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine)) return OK;
+    if (at == SIZE_MAX && told.given_ms + ABSENCE_MS_MAX < engine_wall_ms(engine)) return OK;
     if (at != SIZE_MAX && held.modified_ms > told.modified_ms) return OK;
     if (same) join(&done, held.done, told.done);
     if (same && done.size == held.done.size) {
@@ -239,7 +240,7 @@ bool orders_missing(const struct engine *engine, struct bytes object_id, order_m
     struct order order;
     if (find(engine, object_id, &order) == SIZE_MAX) return false;
     /* No node takes so old an order. One that has this node's memory has the end. */
-    const bool stale = order.given_ms + ORDERS_KEPT_MS < engine_wall_ms(engine);
+    const bool stale = order.given_ms + ABSENCE_MS_MAX < engine_wall_ms(engine);
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++)
         if (!node->revoked && !ids_have_node(order.done, node->id) &&
             !(stale && memory_confirmed(engine, node->id, memory_mark(engine))))

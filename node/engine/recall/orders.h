@@ -7,9 +7,6 @@
 #include "node/engine/objects/standing.h"
 #include "node/store/store.h"
 
-/* how long recall orders are kept; a node that was offline for longer must be set up again */
-#define ORDERS_KEPT_MS (75ull * 24 * 3600 * 1000)
-
 struct engine;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or

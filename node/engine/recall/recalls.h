@@ -20,6 +20,7 @@
 #ifndef NODE_RECALLS_H
 #define NODE_RECALLS_H
 
+#include "crypto/units.h"
 #include "gossip/records/recall.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/runtime/clock_check.h"
@@ -100,7 +101,7 @@ struct recall_due {
 };
 /* most unconfirmed recalled blocks that are tracked; only `comity recall status` shows further ones */
 #define RECALL_DUE_MAX    65536
-#define RECALL_OVERDUE_MS (24ull * 3600 * 1000)
+#define RECALL_OVERDUE_MS DAY_MS
 static inline bool recall_overdue(const struct recall_due *due, uint64_t now_ms) {
     return due->waiting > 0 && now_ms >= due->noted_ms + RECALL_OVERDUE_MS;
 }

@@ -1,5 +1,6 @@
 #include "node/engine/recall/tombstones.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/runtime.h"
@@ -347,7 +348,7 @@ static bool rows_prune(void *context, const char *key, struct bytes value) {
 void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
     struct tombstones *gone = tombstones_of(engine);
     struct pruning pruning = {.now_ms = now_ms, .floor = gone->last > TOMBSTONE_ROWS_MAX ? gone->last - TOMBSTONE_ROWS_MAX : 0};
-    bool early = now_ms < gone->prune_due_ms && gone->prune_due_ms - now_ms <= TOMBSTONE_DAY_MS;
+    bool early = now_ms < gone->prune_due_ms && gone->prune_due_ms - now_ms <= DAY_MS;
     /* Do not prune while rows are being written: both commits would store the first and last row number. */
     if (recalls_of(engine)->writing || gone->first > gone->last || (early && gone->first > pruning.floor)) return;
     pruning.heard = heard;
@@ -355,7 +356,7 @@ void tombstones_tick(struct engine *engine, uint64_t now_ms, uint64_t heard) {
     if (!pruning.batch) return;
     enum err err = store_meta_each(engine->store, META_TOMBSTONES, rows_prune, &pruning);
     bool good = err == OK && pruning.err == OK;
-    if (pruning.rows < TICK_ROWS) gone->prune_due_ms = now_ms + TOMBSTONE_DAY_MS; /* else continue in a minute */
+    if (pruning.rows < TICK_ROWS) gone->prune_due_ms = now_ms + DAY_MS; /* else continue in a minute */
     if (!good || pruning.rows == 0) {
         store_batch_free(pruning.batch);
         if (!good) engine_notice(engine, "the withdrawal list cannot be read: it is damaged on disk");

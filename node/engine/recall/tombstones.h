@@ -19,6 +19,7 @@
 #ifndef NODE_TOMBSTONES_H
 #define NODE_TOMBSTONES_H
 
+#include "crypto/units.h"
 #include "gossip/records/item.h"
 #include "gossip/policy/policy_facts.h"
 #include "node/formats/text/uuid.h"
@@ -26,9 +27,8 @@
 #include "node/engine/runtime/state.h"
 #include "node/control/scope.h"
 
-#define TOMBSTONE_DAY_MS  (24ull * 3600 * 1000)
-#define TOMBSTONE_KEEP_MS (30 * TOMBSTONE_DAY_MS)
-#define TOMBSTONE_WAIT_MS (90 * TOMBSTONE_DAY_MS)
+#define TOMBSTONE_KEEP_MS (30 * DAY_MS)
+#define TOMBSTONE_WAIT_MS (90 * DAY_MS)
 /* most withdrawal records (about 400 MB); consumers that missed deleted ones must resynchronise */
 #define TOMBSTONE_ROWS_MAX 2000000
 

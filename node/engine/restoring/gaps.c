@@ -1,5 +1,6 @@
 #include "node/engine/restoring/gaps.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/restoring/heirs.h"
@@ -14,7 +15,7 @@
 
 #define LOOK_MS      20000
 #define SILENT_MS    60000 /* after a start, in which a missing answer is no matter */
-#define PAUSE_MAX_MS (24ull * 3600 * 1000)
+#define PAUSE_MAX_MS DAY_MS
 
 static bool rows_sound(const void *record) { return ((const struct gaps_told *)record)->rows.size % GAP_TOLD_BYTES == 0; }
 SCHEMA_WITH(gaps_told, 0, rows_sound, IS(1), BIN(rows, 0, (uint64_t)GAP_TOLD_BYTES *AGENCY_NODES_MAX));

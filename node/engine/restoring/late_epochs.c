@@ -1,6 +1,7 @@
 #include "node/engine/restoring/late_epochs.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/restoring/gaps.h"
@@ -20,7 +21,7 @@
 
 /* if another node's prekey arrives this long after it was made, our epochs probably reach that node late too, when it may have
    deleted the prekeys that open them (after seven days) */
-#define LATE_MS (5 * PREKEY_DAY_MS)
+#define LATE_MS (5 * DAY_MS)
 /* delay before epoch secrets are sent, so that the rest of a log can arrive first */
 #define SOON_MS  10000
 #define AGAIN_MS 60000

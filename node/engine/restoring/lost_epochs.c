@@ -1,6 +1,7 @@
 #include "node/engine/restoring/lost_epochs.h"
 
 #include "crypto/secret.h"
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/runtime.h"
@@ -25,7 +26,7 @@
 #define LOOK_MS (10ull * 60 * 1000)
 /* interval at which partners are asked again for lost epoch secrets: a partner may have confirmed this node since, or have
    upgraded */
-#define AGAIN_MS (24ull * 3600 * 1000)
+#define AGAIN_MS DAY_MS
 /* stop asking for lost secrets this long after the restore, when the blocks from before it have expired */
 #define WANTED_MS (2 * PUBLISHER_EXPIRE_MS)
 #define LOGS_MAX  (LOST_LOG_BYTES * AGENCY_NODES_MAX)

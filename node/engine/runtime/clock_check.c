@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_put.h"
 #include "node/store/keys.h"
@@ -10,7 +11,6 @@
    time of that confirmation, and how long the clock has been unconfirmed. */
 #define LOOK_MS   1000
 #define KEEP_MS   600000
-#define MINUTE_MS 60000ull
 
 enum { KEPT_NOT, KEPT_CONFIRMED, KEPT_BY_PERSON };
 

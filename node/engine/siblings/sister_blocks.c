@@ -1,5 +1,6 @@
 /* Who may fetch a sibling's `direct` payload here: its readers, as the agency's memory names them. Release 0.3.0 and earlier keep
    no memory, so the nodes also tell each other the readers that still wait. Store key: "secret/sister/NODE/SEQ". */
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/base/ids.h"
 #include "node/engine/memory/address.h"
@@ -13,7 +14,7 @@
 #include <string.h>
 
 /* how long this node remembers a direct block that a sibling node has not delivered yet: as long as payloads are kept */
-#define KEPT_MS (75ull * 24 * 3600 * 1000)
+#define KEPT_MS ABSENCE_MS_MAX
 
 struct waiting_block {
     uint8_t node_id[NODE_ID_BYTES];

@@ -1,5 +1,6 @@
 #include "node/engine/sources/misreports.h"
 
+#include "crypto/units.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/policy_file.h"
@@ -14,7 +15,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define DAY_MS      (24 * 3600 * 1000ull)
 #define VOTES_MAX   (64 * 1024)
 #define HITS_MAX    64 /* most stored objects that are checked for one value */
 #define BENIGN_BITS (1024 * 1024)

@@ -1,5 +1,6 @@
 #include "node/engine/sources/reactions.h"
 
+#include "crypto/bisect.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
@@ -55,14 +56,7 @@ const struct reaction *reactions_find(const struct engine *engine, const struct 
     *count = 0;
     if (reactions->count == 0) return NULL;
     const uint64_t mark = store_id_mark(engine->store, id);
-    size_t low = 0, high = reactions->count;
-    while (low < high) {
-        const size_t middle = low + (high - low) / 2;
-        if (reactions->list[middle].mark < mark)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, reactions->count, reactions->list[i].mark < mark);
     while (low + *count < reactions->count && reactions->list[low + *count].mark == mark) ++*count;
     return reactions->list + low;
 }

@@ -1,5 +1,6 @@
 #include "node/engine/sources/renewals.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/renewal.h"
 #include "node/engine/blocking/stale.h"
@@ -12,7 +13,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define MINUTE_MS (60 * 1000ull)
 /* an item that was published within this time is not announced to its readers as still current (renewed) when it is published
    again */
 #define FRESH_MS (60 * MINUTE_MS)

@@ -1,6 +1,7 @@
 #include "node/engine/sources/sources.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/hashtable.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/follow.h"
 #include "node/engine/recall/tombstones.h"
@@ -184,7 +185,7 @@ static void words_halve(struct sources *sources) {
 
 static void word_add(struct sources *sources, struct observable value, const uint8_t *agency_id, struct word word) {
     uint64_t hash = sources->key ^ value.kind;
-    for (size_t i = 0; i < value.value.size; i++) hash = (hash ^ value.value.data[i]) * 1099511628211u;
+    hash = fnv_add(hash, value.value);
     hash ^= hash >> 29;
     if (hash & sources->mask) return;
     while (sources->word_count == VOTES_MAX) words_halve(sources);

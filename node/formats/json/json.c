@@ -1,5 +1,7 @@
 #include "node/formats/json/json.h"
 
+#include "crypto/bisect.h"
+
 #include <assert.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -108,14 +110,7 @@ struct intake_place json_locate(const struct json *json, size_t at) {
     const struct collector *told = json->told;
     assert(told != NULL);
     struct intake_place place = told->place;
-    size_t low = 0, high = told->gap_count; /* gaps below `low` stand at or before `at` */
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        if (told->gaps[middle].kept <= at)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    const size_t low = BISECT(i, 0, told->gap_count, told->gaps[i].kept <= at); /* gaps below `low` stand at or before `at` */
     place.byte_offset += at;
     uint64_t line_offset = told->line_offset;
     if (low > 0) {

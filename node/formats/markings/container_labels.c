@@ -16,8 +16,8 @@ struct container_labels_marks {
     struct bytes marks, unsure, unsure_id;
 };
 
-struct held {
-    uint64_t key; /* hash of the object's id; 0: a free slot */
+struct inherited {
+    uint64_t key; /* hash of the object's id */
     uint32_t label;
     uint8_t tlp;
 };
@@ -25,19 +25,13 @@ struct held {
 void container_labels_free(struct container_labels *holders) {
     free(holders->list);
     free(holders->refs);
-    free(holders->held);
+    hashtable_free(&holders->inherited);
     free(holders->labels);
     arena_free(&holders->texts);
     *holders = (struct container_labels){0};
 }
 
-uint64_t container_labels_key(struct bytes id) {
-    uint64_t key = 0xcbf29ce484222325ull; /* hash the id with FNV-1a, then mix the bits of the result */
-    for (size_t i = 0; i < id.size; i++) key = (key ^ id.data[i]) * 0x100000001b3ull;
-    key = (key ^ (key >> 32)) * 0xd6e8feb86659fd93ull;
-    key ^= key >> 32;
-    return key ? key : 1;
-}
+uint64_t container_labels_key(struct bytes id) { return hashtable_hash(id) | 1; }
 
 /* Grows an array to hold `more` elements after `count`. */
 static void *grown(void *array, size_t size, size_t count, size_t more, size_t *capacity) {
@@ -122,34 +116,26 @@ enum err container_labels_add(struct container_labels *holders, struct bytes id,
     return OK;
 }
 
-/* Returns the hash table's slot that holds this key, or else the free slot where the key belongs. */
-static struct held *held_at(const struct container_labels *holders, uint64_t key) {
-    size_t at = key & (holders->held_size - 1);
-    while (holders->held[at].key != 0 && holders->held[at].key != key) at = (at + 1) & (holders->held_size - 1);
-    return &holders->held[at];
-}
-
 /* Passes one container's label on to all objects that it refers to. */
 static enum err hand_on(struct container_labels *holders, const struct holder *holder, bool *changed) {
     enum tlp tlp = holder->tlp;
     uint32_t label = holder->label, joined;
-    const struct held *above = holder->own ? NULL : held_at(holders, holder->key);
+    const struct inherited *above = holder->own ? NULL : hashtable_find(&holders->inherited, holder->key);
     enum err err = OK;
-    if (above && above->key != 0) {
+    if (above) {
         tlp = tlp_stricter(tlp, (enum tlp)above->tlp);
         err = labels_join(holders, label, above->label, &label);
     }
     if (tlp == TLP_NONE && label == 0) return err;
     for (size_t i = 0; i < holder->count && err == OK; i++) {
-        struct held *held = held_at(holders, holders->refs[holder->first + i]);
-        if (held->key == 0) {
-            held->key = holders->refs[holder->first + i];
-            *changed = true;
-        }
-        err = labels_join(holders, held->label, label, &joined);
-        if (joined == held->label && held->tlp >= tlp) continue;
-        held->label = joined;
-        if (tlp > held->tlp) held->tlp = (uint8_t)tlp;
+        const size_t before = holders->inherited.count;
+        struct inherited *row = hashtable_put(&holders->inherited, sizeof *row, holders->refs[holder->first + i]);
+        if (!row) return ERR_MEMORY;
+        *changed |= holders->inherited.count > before;
+        err = labels_join(holders, row->label, label, &joined);
+        if (joined == row->label && row->tlp >= tlp) continue;
+        row->label = joined;
+        if (tlp > row->tlp) row->tlp = (uint8_t)tlp;
         *changed = true;
     }
     return err;
@@ -159,11 +145,7 @@ enum err container_labels_settle(struct container_labels *holders) {
     bool changed = holders->count > 0;
     enum err err = OK;
     if (holders->full || holders->count == 0) return OK;
-    holders->held_size = 64;
-    while (holders->held_size < 2 * holders->ref_count + 2) holders->held_size *= 2;
-    free(holders->held);
-    holders->held = calloc(holders->held_size, sizeof *holders->held);
-    if (!holders->held) return ERR_MEMORY;
+    hashtable_clear(&holders->inherited);
     for (unsigned round = 0; changed && err == OK; round++) {
         changed = false;
         if (round == CONTAINER_LABELS_DEPTH_MAX) holders->full = true;
@@ -175,12 +157,12 @@ enum err container_labels_settle(struct container_labels *holders) {
 
 bool container_labels_find(const struct container_labels *holders, struct bytes id, struct container_label *out) {
     *out = (struct container_label){0};
-    if (!holders->held) return false;
-    const struct held *held = held_at(holders, container_labels_key(id));
-    if (held->key == 0) return false;
-    out->tlp = (enum tlp)held->tlp;
-    if (held->label > 0) {
-        const struct container_labels_marks *marks = &holders->labels[held->label - 1];
+    if (holders->inherited.count == 0) return false;
+    const struct inherited *row = hashtable_find(&holders->inherited, container_labels_key(id));
+    if (!row) return false;
+    out->tlp = (enum tlp)row->tlp;
+    if (row->label > 0) {
+        const struct container_labels_marks *marks = &holders->labels[row->label - 1];
         out->marks = marks->marks;
         out->unsure = marks->unsure;
         out->unsure_id = marks->unsure_id;

@@ -5,6 +5,7 @@
 #define NODE_CONTAINER_LABELS_H
 
 #include "gossip/records/marks.h"
+#include "node/base/hashtable.h"
 #include "node/formats/text/arena.h"
 
 #define CONTAINER_LABELS_REFS_MAX (1024 * 1024) /* the most object_refs in one input */
@@ -21,7 +22,6 @@ struct container_label {
 };
 
 struct holder;
-struct held;
 struct container_labels_marks;
 
 /* The containers of one input and their labels. Zero-initialise it; release it with container_labels_free. */
@@ -29,9 +29,9 @@ struct container_labels {
     struct holder *list;
     /* the ids of the objects that the input's containers, such as reports, refer to; each id is hashed by container_labels_key */
     uint64_t *refs;
-    struct held *held; /* hash table of the contained objects' inherited labels, with 2^n slots; built by container_labels_settle */
+    struct hashtable inherited; /* the contained objects' labels; built by container_labels_settle */
     struct container_labels_marks *labels;
-    size_t count, capacity, ref_count, ref_capacity, held_size, label_count, label_capacity;
+    size_t count, capacity, ref_count, ref_capacity, label_count, label_capacity;
     struct arena texts;
     /* the input's containers, such as reports, exceeded a limit of this table, so the labels that objects inherit from them are
        unknown */

@@ -2,6 +2,7 @@
 #include "node/formats/misp/misp_query.h"
 
 #include "crypto/hash.h"
+#include "crypto/units.h"
 #include "node/base/moment.h"
 #include "node/formats/json/json_out.h"
 
@@ -10,7 +11,6 @@
 #include <string.h>
 #include <strings.h>
 
-#define DAY_S              86400
 #define DATE_CHARS         10
 #define DIGITS_MAX         12
 #define SHOWN_BYTES        40
@@ -176,7 +176,7 @@ uint64_t misp_day_s(struct bytes date) {
    as 14d; as a date; or as a time in UTC. */
 static bool time_read(const struct reading *reading, const struct jsontree_node *node, uint64_t *out_s) {
     static const char units[] = "dhms";
-    static const uint64_t seconds[] = {DAY_S, 3600, 60, 1};
+    static const uint64_t seconds[] = {DAY_SECONDS, 3600, 60, 1};
     uint64_t ms;
     if (!has_text(node) || node->text.size == 0) return false;
     const struct bytes rest = digits_read(out_s, node->text);
@@ -210,7 +210,7 @@ static enum err dates_read(const struct reading *reading, const struct jsontree_
     struct misp_period period, *dates = &reading->query->event_date;
     const enum err err = period_read(reading, node, &period);
     if (err != OK) return err;
-    if (role == ROLE_FROM) dates->from_s = period.from_s - period.from_s % DAY_S;
+    if (role == ROLE_FROM) dates->from_s = period.from_s - period.from_s % DAY_SECONDS;
     if (role == ROLE_TO || period.to_s != UINT64_MAX) dates->to_s = period.to_s != UINT64_MAX ? period.to_s : period.from_s;
     return OK;
 }

@@ -1,12 +1,13 @@
 #include "node/formats/office/cell_number.h"
 
+#include "crypto/units.h"
+
 #include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <strings.h>
 #include <time.h>
 
-#define DAY_SECONDS 86400
 #define DAYS_MAX    2957004 /* the year 9999 in either count */
 #define DAY_1970    25569   /* in the count from 1900 */
 #define DAY_1904    1462

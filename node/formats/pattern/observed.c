@@ -1,5 +1,6 @@
 #include "node/formats/pattern/observed.h"
 
+#include "crypto/bisect.h"
 #include "node/base/moment.h"
 
 #include <sodium.h>
@@ -16,8 +17,8 @@ void observed_free(struct observed *observed) {
     free(observed->list);
     free(observed->objects);
     free(observed->roots);
-    free(observed->ids);
-    free(observed->texts);
+    hashtable_free(&observed->ids);
+    hashtable_free(&observed->texts);
     *observed = (struct observed){0};
 }
 
@@ -31,6 +32,11 @@ static void *grown(void **list, size_t count, size_t *capacity, size_t size) {
 
 /* --- hash tables --- */
 
+struct observed_slot {
+    uint64_t hash;
+    uint32_t node;
+};
+
 static uint64_t hashed(const struct observed *observed, struct bytes text) {
     uint8_t key[crypto_shorthash_KEYBYTES] = {0}, hash[crypto_shorthash_BYTES];
     uint64_t value;
@@ -38,19 +44,6 @@ static uint64_t hashed(const struct observed *observed, struct bytes text) {
     crypto_shorthash(hash, text.data, text.size, key);
     memcpy(&value, hash, sizeof value);
     return value;
-}
-
-static size_t slots_for(size_t count) {
-    size_t slots = 16;
-    while (slots < 2 * count) slots *= 2;
-    return slots;
-}
-
-/* Probes a hash table, and returns the first slot that has this hash or is free. `slots`, the table's size, is a power of two. */
-static struct observed_slot *slot_of(struct observed_slot *table, size_t slots, uint64_t hash) {
-    size_t at = hash & (slots - 1);
-    while (table[at].node != 0 && table[at].hash != hash) at = (at + 1) & (slots - 1);
-    return &table[at];
 }
 
 /* --- adding objects --- */
@@ -158,8 +151,8 @@ static enum err objects_find(struct observed *observed, struct observation *obse
     for (; refs != 0 && err == OK; refs = jsontree_at(tree, refs)->next) {
         const struct jsontree_node *ref = jsontree_at(tree, refs);
         if (ref->kind != JSONTREE_STRING) continue;
-        const struct observed_slot *slot = slot_of(observed->ids, observed->id_slots, hashed(observed, ref->text));
-        if (slot->node != 0) err = object_add(observed, ref->text, slot->node);
+        const struct observed_slot *slot = hashtable_find(&observed->ids, hashed(observed, ref->text));
+        if (slot) err = object_add(observed, ref->text, slot->node);
     }
     observation->object_end = (uint32_t)observed->object_count;
     if (err == OK && observation->object < observation->object_end)
@@ -170,22 +163,16 @@ static enum err objects_find(struct observed *observed, struct observation *obse
 
 enum err observed_end(struct observed *observed) {
     const struct jsontree *tree = &observed->tree;
-    size_t texts = 0;
-    for (size_t i = 1; i < tree->count; i++) texts += tree->nodes[i].kind == JSONTREE_STRING;
-    observed->id_slots = slots_for(observed->root_count);
-    observed->text_slots = slots_for(texts);
-    observed->ids = calloc(observed->id_slots, sizeof *observed->ids);
-    observed->texts = calloc(observed->text_slots, sizeof *observed->texts);
-    if (observed->ids == NULL || observed->texts == NULL) return ERR_MEMORY;
     for (size_t i = 0; i < observed->root_count; i++) {
-        uint64_t hash = hashed(observed, jsontree_string(tree, observed->roots[i], "id"));
-        *slot_of(observed->ids, observed->id_slots, hash) = (struct observed_slot){hash, observed->roots[i]};
+        const uint64_t hash = hashed(observed, jsontree_string(tree, observed->roots[i], "id"));
+        struct observed_slot *slot = hashtable_put(&observed->ids, sizeof *slot, hash);
+        if (!slot) return ERR_MEMORY;
+        slot->node = observed->roots[i];
     }
-    for (size_t i = 1; i < tree->count; i++) {
-        if (tree->nodes[i].kind != JSONTREE_STRING) continue;
-        uint64_t hash = hashed(observed, tree->nodes[i].text);
-        *slot_of(observed->texts, observed->text_slots, hash) = (struct observed_slot){hash, (uint32_t)i};
-    }
+    for (size_t i = 1; i < tree->count; i++)
+        if (tree->nodes[i].kind == JSONTREE_STRING &&
+            hashtable_note(&observed->texts, hashed(observed, tree->nodes[i].text)) == ERR_MEMORY)
+            return ERR_MEMORY;
     enum err err = OK;
     for (size_t i = 0; i < observed->count && err == OK; i++) err = objects_find(observed, &observed->list[i]);
     if (err == OK && observed->count > 0) qsort(observed->list, observed->count, sizeof *observed->list, observation_order);
@@ -193,19 +180,10 @@ enum err observed_end(struct observed *observed) {
 }
 
 uint32_t observed_find(const struct observed *observed, const struct observation *observation, struct bytes id) {
-    size_t low = observation->object, high = observation->object_end;
-    while (low < high) {
-        size_t middle = low + (high - low) / 2;
-        int order = bytes_compare(observed->objects[middle].id, id);
-        if (order == 0) return observed->objects[middle].node;
-        if (order < 0)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return 0;
+    const size_t at = BISECT(i, observation->object, observation->object_end, bytes_compare(observed->objects[i].id, id) < 0);
+    return at < observation->object_end && bytes_equal(observed->objects[at].id, id) ? observed->objects[at].node : 0;
 }
 
 bool observed_has_text(const struct observed *observed, struct bytes text) {
-    return slot_of(observed->texts, observed->text_slots, hashed(observed, text))->node != 0;
+    return hashtable_find(&observed->texts, hashed(observed, text)) != NULL;
 }

@@ -3,6 +3,7 @@
 #ifndef NODE_OBSERVED_H
 #define NODE_OBSERVED_H
 
+#include "node/base/hashtable.h"
 #include "node/formats/json/jsontree.h"
 
 /* A cyber-observable object of an observation. */
@@ -20,11 +21,6 @@ struct observation {
     uint32_t object, object_end; /* the range of this observation's objects in observed.objects, where they are sorted by id */
 };
 
-struct observed_slot {
-    uint64_t hash;
-    uint32_t node;
-};
-
 struct observed {
     struct jsontree tree;
     struct observation *list; /* the observations; observed_end sorts them by last_us */
@@ -35,8 +31,7 @@ struct observed {
     size_t root_count, root_capacity;
     /* two hash tables: `ids` finds an object by its id; `texts` has every string of the input, to see quickly that a pattern's
        constant occurs nowhere */
-    struct observed_slot *ids, *texts;
-    size_t id_slots, text_slots;
+    struct hashtable ids, texts;
     uint64_t seed;
     size_t unusable; /* number of observed-data objects skipped because they have no time, or were observed 0 times */
 };

@@ -3,6 +3,8 @@
    an observation of its own. That is a matching in a bipartite graph, and needs no backtracking. */
 #include "node/formats/pattern/pattern_match.h"
 
+#include "crypto/bisect.h"
+
 #include <stdlib.h>
 
 #define NONE      UINT32_MAX
@@ -97,16 +99,7 @@ static const struct pattern_leaf *leaf_of(struct pattern_match *match, uint32_t 
    `last_min`; leaf->to if there is none. Candidates are sorted by their end time. */
 static size_t candidate_next(struct pattern_match *match, const struct pattern_leaf *leaf, size_t at, int64_t first_max,
                              int64_t last_min) {
-    if (at == leaf->from) {
-        size_t high = leaf->to;
-        while (at < high) {
-            size_t middle = at + (high - at) / 2;
-            if (match->observed->list[match->candidates[middle].observation].last_us < last_min)
-                at = middle + 1;
-            else
-                high = middle;
-        }
-    }
+    if (at == leaf->from) at = BISECT(i, at, leaf->to, match->observed->list[match->candidates[i].observation].last_us < last_min);
     for (; at < leaf->to && !over(match); at++) {
         step(match);
         if (match->candidates[at].first_least > first_max) break;

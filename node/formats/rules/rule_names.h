@@ -3,11 +3,11 @@
 #define NODE_RULE_NAMES_H
 
 #include "crypto/bytes.h"
+#include "node/base/hashtable.h"
 
 /* Zero-initialise. */
 struct rule_names {
-    uint64_t *slots; /* open addressing; 0: free */
-    size_t count, capacity;
+    struct hashtable hashes;
     bool failed;
 };
 

@@ -1,5 +1,7 @@
 #include "node/formats/rules/yara_text.h"
 
+#include "crypto/bisect.h"
+
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
@@ -199,14 +201,7 @@ static bool naming_next(struct naming *naming) {
         if (set && budget_spent(naming->source->budget)) return false; /* only a set can mean many rules */
         naming->word = token.text;
         naming->whole = set ? between(token.text.data, after.data) : token.text;
-        naming->at = 0;
-        for (size_t high = naming->source->count; naming->at < high;) {
-            const size_t middle = naming->at + (high - naming->at) / 2;
-            if (bytes_compare(naming->source->by_name[middle]->name, token.text) < 0)
-                naming->at = middle + 1;
-            else
-                high = middle;
-        }
+        naming->at = BISECT(i, 0, naming->source->count, bytes_compare(naming->source->by_name[i]->name, token.text) < 0);
         return true;
     }
     return false;

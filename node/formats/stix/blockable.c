@@ -1,5 +1,6 @@
 #include "node/formats/stix/blockable.h"
 
+#include "crypto/bisect.h"
 #include "node/formats/values/address.h"
 #include "node/formats/text/input.h"
 #include "node/base/moment.h"
@@ -135,19 +136,11 @@ static bool same_in_our_form(struct blockable_reader *reader, struct observable 
 
 static void observable_find(struct blockable_reader *reader, struct observable wanted, enum tlsprint print) {
     const struct item *item = reader->item;
-    size_t from = 0, to = item->observable_count;
+    const size_t at = BISECT(i, 0, item->observable_count, compare(item->observables[i], wanted) < 0);
     reader->valued = true;
-    while (from < to) {
-        size_t middle = from + (to - from) / 2;
-        int order = compare(item->observables[middle], wanted);
-        if (order == 0) {
-            name(reader, middle, print);
-            return;
-        }
-        if (order < 0)
-            from = middle + 1;
-        else
-            to = middle;
+    if (at < item->observable_count && compare(item->observables[at], wanted) == 0) {
+        name(reader, at, print);
+        return;
     }
     for (size_t i = 0; i < item->observable_count; i++)
         if (same_in_our_form(reader, item->observables[i], wanted)) {

@@ -1,5 +1,6 @@
 #include "node/formats/stix/stixcheck.h"
 
+#include "node/base/hashtable.h"
 #include "node/formats/text/percent.h"
 #include "node/formats/json/jsonwalk.h"
 
@@ -188,7 +189,7 @@ static const struct demand *demand_of(struct bytes type) {
    depends on an object's strings, so objects of one type and structure are equally valid. Most objects of a bundle share a few
    structures. */
 static uint64_t shape_of(const struct item *item, uint64_t shape) {
-    for (size_t i = 0; i < item->type.size; i++) shape = (shape ^ item->type.data[i]) * 0x100000001b3u;
+    shape = fnv_add(shape, item->type);
     return shape ^ shape >> 32;
 }
 

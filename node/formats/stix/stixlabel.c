@@ -93,7 +93,7 @@ bool stixlabel_missing(const struct stix *stix) {
 
 enum err stixlabel_collect(struct stix *stix, bool *complete) {
     struct stixobject *object = &stix->object;
-    bool held = stix->last && stixlabel_missing(stix) && (stix->holders.held || stix->holders.full);
+    bool held = stix->last && stixlabel_missing(stix) && (stix->holders.inherited.count || stix->holders.full);
     *complete = true;
     stix->item.marks = bytes_of(NULL, 0);
     stix->unclear.count = 0;

@@ -1,13 +1,12 @@
 #include "node/formats/table/made.h"
 
+#include "crypto/units.h"
 #include "node/formats/markings/markrefs.h"
 #include "node/formats/table/generate.h"
 
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define DAY_MS (24 * 3600 * 1000ull)
 
 static enum err id_make(char out[static ITEM_ID_BYTES_MAX + 1], const struct made *made, const struct intake_options *options) {
     uint8_t space[UUID_BYTES], uuid[UUID_BYTES];

@@ -5,16 +5,14 @@
 
 #include "crypto/bytes.h"
 #include "gossip/records/label.h"
+#include "node/base/hashtable.h"
 
 enum repeats_said { REPEATS_NEW, REPEATS_SAME, REPEATS_OTHER };
-
-struct repeats_slot;
 
 /* The values seen so far in one input. Zero-initialise; release with repeats_free. Takes 16 bytes for each value, and as much again
    in reserve. */
 struct repeats {
-    struct repeats_slot *slots;
-    size_t count, capacity;
+    struct hashtable values;
 };
 
 void repeats_free(struct repeats *repeats);

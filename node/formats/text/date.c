@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare timegm and memmem */
 #include "node/formats/text/date.h"
 
+#include "crypto/units.h"
 #include "node/formats/text/blanks.h"
 #include "node/base/moment.h"
 #include "node/formats/text/month_words.h"
@@ -12,7 +13,6 @@
 #include <unistr.h>
 
 #define TEXT_BYTES_MAX 64
-#define DAY_MS         (24ull * 3600 * 1000)
 
 /* The unread part of a text. */
 struct reader {

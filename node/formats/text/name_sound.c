@@ -2,6 +2,8 @@
    these keys: see comparison_keys.h before you change them. */
 #include "node/formats/text/name.h"
 
+#include "node/base/hashtable.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/param.h>
@@ -255,7 +257,7 @@ void name_sounds(struct name_sounds *out, const struct name_word *word) {
     if (word->script == LATIN_NONE) {
         /* A word without a Latin form matches only itself. Its key is a hash, so that all letters of a long word count. */
         uint64_t hash = 0xcbf29ce484222325;
-        for (size_t i = 0; i < word->size; i++) hash = (hash ^ (uint8_t)word->latin[i]) * 0x100000001b3;
+        hash = fnv_add(hash, bytes_of(word->latin, word->size));
         snprintf(out->list[0], NAME_SOUND_BYTES, "#%016llx", (unsigned long long)hash);
         return;
     }

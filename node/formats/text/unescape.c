@@ -1,11 +1,12 @@
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/text/unescape.h"
 
+#include "crypto/units.h"
+
 #include <unistr.h>
 
 #define ESC                0x1b
 #define SEQUENCE_BYTES_MAX 64 /* size limit of a terminal escape sequence */
-#define LABEL_BYTES_MAX    63
 
 /* One escape: its size, and the character that it stands for. Size 0: there is none. */
 struct escape {
@@ -100,7 +101,7 @@ static struct escape dns_label(struct bytes line, size_t at) {
     uint32_t length = 0, next;
     const size_t size = label_mark(from(line, at), &length);
     const bool inside = at > 0 && (letter(line.data[at - 1]) || digit(line.data[at - 1]) || line.data[at - 1] == '-');
-    if (size == 0 || length > LABEL_BYTES_MAX || at + size + length > line.size) return (struct escape){0};
+    if (size == 0 || length > DOMAIN_LABEL_BYTES_MAX || at + size + length > line.size) return (struct escape){0};
     if (length == 0) return inside ? character(size, ' ') : (struct escape){0};
     const struct bytes behind = from(line, at + size + length);
     if (!label_mark(behind, &next) && !starts(behind, "[C")) return (struct escape){0};

@@ -1,10 +1,10 @@
 #include "node/formats/text/when.h"
 
+#include "crypto/units.h"
 #include "node/base/moment.h"
 
 #include <string.h>
 
-#define DAY_MS   (24 * 3600 * 1000ull)
 #define SPAN_MAX 100000 /* units: beyond any deadline, and no overflow */
 
 bool when_parse(uint64_t *out_ms, struct bytes text, uint64_t now_ms) {

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/logscan.h"
 
+#include "crypto/units.h"
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/logurl.h"
@@ -9,8 +10,6 @@
 #include "node/formats/values/logpersons.h"
 
 #include <strings.h>
-
-#define NAME_BYTES_MAX 253
 
 static const struct {
     const char *name, *text;
@@ -59,7 +58,7 @@ static bool normal(const struct logline *line, struct observable *out, enum obse
 /* Passes a word of the log line to the callback for observed values if the word looks like a domain name rather than a file name or
    a version number: its last label has only letters, or is internationalised. */
 static void name_meet(const struct logline *line, struct bytes name) {
-    uint8_t lowered[NAME_BYTES_MAX];
+    uint8_t lowered[DOMAIN_BYTES_MAX];
     const uint8_t *dot = memrchr(name.data, '.', name.size);
     if (!dot || name.size > sizeof lowered) return;
     struct bytes last = bytes_of(dot + 1, (size_t)(name.data + name.size - dot) - 1);
@@ -80,7 +79,7 @@ static void names_look(const struct logline *line, struct bytes name) {
     struct observable held;
     uint64_t hash = valueset_begin(set);
     size_t dots = 0;
-    for (size_t i = name.size; i-- > 0 && name.size - i <= NAME_BYTES_MAX;) {
+    for (size_t i = name.size; i-- > 0 && name.size - i <= DOMAIN_BYTES_MAX;) {
         hash = valueset_byte(hash, lower(name.data[i]));
         dots += name.data[i] == '.';
         if (dots > 0 && (i == 0 || name.data[i - 1] == '.') && valueset_has_hash(set, valueset_end(hash, OBSERVABLE_DOMAIN)) &&

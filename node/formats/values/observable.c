@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/values/observable.h"
 
+#include "crypto/units.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/values/url_form.h"
@@ -9,8 +10,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define NAME_BYTES_MAX        253
-#define LABEL_BYTES_MAX       63
 #define EMAIL_LOCAL_BYTES_MAX 64
 
 static const char no_memory[] = "out of memory";
@@ -42,7 +41,7 @@ static const char *name_fault(struct bytes name) {
         ['s'] = 1, ['t'] = 1, ['u'] = 1, ['v'] = 1, ['w'] = 1, ['x'] = 1, ['y'] = 1, ['z'] = 1,
     };
     if (name.size == 0) return "the domain name is empty";
-    if (name.size > NAME_BYTES_MAX) return "the domain name is longer than 253 octets";
+    if (name.size > DOMAIN_BYTES_MAX) return "the domain name is longer than 253 octets";
     size_t label_bytes = 0;
     for (size_t i = 0; i < name.size; i++) {
         if (name.data[i] == '.') {
@@ -50,7 +49,7 @@ static const char *name_fault(struct bytes name) {
             label_bytes = 0;
         } else if (!allowed[name.data[i]]) {
             return "the domain name has a character that no domain name may have";
-        } else if (++label_bytes > LABEL_BYTES_MAX) {
+        } else if (++label_bytes > DOMAIN_LABEL_BYTES_MAX) {
             return "the domain name has a label longer than 63 octets";
         }
     }
@@ -67,7 +66,7 @@ static bool is_ascii(struct bytes text) {
 static enum err domain(struct bytes *out, struct bytes text, struct arena *arena, const char **reason) {
     if (text.size > 1 && text.data[text.size - 1] == '.') text.size--;
     if (!is_ascii(text)) {
-        char name[4 * NAME_BYTES_MAX + 1];
+        char name[4 * DOMAIN_BYTES_MAX + 1];
         uint8_t *ascii = NULL;
         if (text.size >= sizeof name || memchr(text.data, 0, text.size) != NULL)
             return refuse(reason, "the domain name is too long");

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/reading.h"
 
+#include "crypto/units.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/valuescan.h"
@@ -11,7 +12,6 @@
 #include <string.h>
 #include <strings.h>
 
-#define NAME_BYTES_MAX  253
 #define LABEL_BYTES_MAX 32 /* size limit of a hash's label, such as "Certificate SHA-1 thumbprint:" */
 
 static bool has(struct bytes text, char c) { return text.size > 0 && memchr(text.data, c, text.size) != NULL; }
@@ -40,8 +40,8 @@ static bool top_special(const char *top) {
 /* True if the name ends in a top-level domain that exists. The public suffix list has some of them, such as za, only with a second
    label (co.za). */
 bool reading_top_known(struct bytes name) {
-    char text[NAME_BYTES_MAX + 1];
-    if (name.size > NAME_BYTES_MAX) return false;
+    char text[DOMAIN_BYTES_MAX + 1];
+    if (name.size > DOMAIN_BYTES_MAX) return false;
     for (size_t i = 0; i < name.size; i++) text[i] = (char)tolower(name.data[i]);
     text[name.size] = 0;
     const char *dot = strrchr(text, '.'), *top = dot ? dot + 1 : text;

@@ -4,17 +4,14 @@
 #define NODE_URLINDEX_H
 
 #include "crypto/bytes.h"
+#include "node/base/hashtable.h"
 
 #define URLINDEX_FOUND_MAX 3
 
 /* A hash table from URL prefixes to URLs. Zero-initialise it. */
 struct urlindex {
     struct buf texts;
-    struct urlindex_place {
-        uint64_t hash;     /* hash of a URL prefix; 0: free */
-        uint32_t at, size; /* the URL's position in `texts` */
-    } * places;
-    size_t capacity, count;
+    struct hashtable places;
 };
 
 void urlindex_free(struct urlindex *index);

@@ -9,7 +9,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define PLACES_FIRST 4096 /* initial slot count; like all sizes, a power of two */
+#define BITS_FIRST 32768
 
 static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes value) {
     uint64_t hash = valueset_begin(set);
@@ -17,62 +17,39 @@ static uint64_t hash_of(const struct valueset *set, unsigned kind, struct bytes 
     return valueset_end(hash, kind);
 }
 
-static bool tables_make(struct valueset *set, size_t places) {
-    /* size the bitmap that pre-filters lookups: eight bits for each slot of the hash table, which is sixteen for each value,
-       because at most half of the slots are used */
-    size_t bits = places * 8;
-    set->places = huge_pages_new(places * sizeof *set->places);
-    set->bits = huge_pages_new(bits / 8);
-    set->mask = places - 1;
-    set->bit_mask = bits - 1;
-    return set->places && set->bits;
+static void bit_set(struct valueset *set, uint64_t hash) {
+    const size_t bit = (hash >> 20) & set->bit_mask;
+    set->bits[bit / 64] |= 1ull << bit % 64;
+}
+
+static bool bits_make(struct valueset *set, size_t count) {
+    uint64_t *bits = huge_pages_new(count / 8);
+    if (!bits) return false;
+    huge_pages_free(set->bits, (set->bit_mask + 1) / 8);
+    set->bits = bits;
+    set->bit_mask = count - 1;
+    for (const uint64_t *hash = NULL; (hash = hashtable_each(&set->hashes, hash));) bit_set(set, *hash);
+    return true;
 }
 
 bool valueset_init(struct valueset *set, uint64_t seed) {
     *set = (struct valueset){.seed = seed};
-    if (tables_make(set, PLACES_FIRST)) return true;
-    valueset_free(set);
-    return false;
-}
-
-static void tables_free(struct valueset *set) {
-    huge_pages_free(set->places, (set->mask + 1) * sizeof *set->places);
-    huge_pages_free(set->bits, (set->bit_mask + 1) / 8);
-    set->places = set->bits = NULL;
+    return bits_make(set, BITS_FIRST);
 }
 
 void valueset_free(struct valueset *set) {
     free(set->endings);
-    tables_free(set);
+    hashtable_free(&set->hashes);
+    huge_pages_free(set->bits, (set->bit_mask + 1) / 8);
+    set->bits = NULL;
     urlindex_free(&set->urls);
 }
 
-static void hash_put(struct valueset *set, uint64_t hash) {
-    size_t at = hash >> 1 & set->mask, bit = (hash >> 20) & set->bit_mask;
-    while (set->places[at] && set->places[at] != hash) at = (at + 1) & set->mask;
-    set->count += !set->places[at];
-    set->places[at] = hash;
-    set->bits[bit / 64] |= 1ull << bit % 64;
-}
-
-static bool grow(struct valueset *set) {
-    struct valueset before = *set;
-    size_t places = 4 * (before.mask + 1);
-    if (!tables_make(set, places)) {
-        tables_free(set);
-        *set = before;
-        return false;
-    }
-    set->count = 0;
-    for (size_t i = 0; i <= before.mask; i++)
-        if (before.places[i]) hash_put(set, before.places[i]);
-    tables_free(&before);
-    return true;
-}
-
 static bool put(struct valueset *set, unsigned kind, struct bytes value) {
-    if (set->count * 2 > set->mask && !grow(set)) return false;
-    hash_put(set, hash_of(set, kind, value));
+    const uint64_t hash = hash_of(set, kind, value);
+    if (16 * set->hashes.count > set->bit_mask && !bits_make(set, 4 * (set->bit_mask + 1))) return false;
+    if (hashtable_note(&set->hashes, hash) == ERR_MEMORY) return false;
+    bit_set(set, hash);
     set->kinds[kind] = true;
     return true;
 }

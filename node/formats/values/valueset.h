@@ -4,6 +4,7 @@
 #define NODE_VALUESET_H
 
 #include "gossip/records/item.h"
+#include "node/base/hashtable.h"
 #include "node/formats/values/urlindex.h"
 
 /* Two extra kinds of entry in a valueset, numbered after enum observable_kind: the host of a stored URL, as text; and the host of a
@@ -18,13 +19,11 @@
 typedef bool valueset_asks(void *context, struct observable value);
 
 struct valueset {
-    uint64_t seed;    /* random seed of the hash, so that nobody can provoke collisions */
-    uint64_t *places; /* hash table of the values' hashes; 0: a free slot */
-    size_t mask, count;
-    uint64_t *
-        /* A bitmap that is tested before the hash table, with sixteen bits for each value that the set can hold. It fits the
-           processor's cache, and rules out nearly all absent values. */
-        bits;
+    uint64_t seed; /* random seed of the hash, so that nobody can provoke collisions */
+    struct hashtable hashes;
+    /* A bitmap that is tested before the hash table, with at least sixteen bits for each value. It fits the processor's cache, and
+       rules out nearly all absent values. */
+    uint64_t *bits;
     size_t bit_mask;
     uint64_t ipv4, ipv6[3]; /* bit n is set if the set has an IPv4 (or IPv6) network with prefix length n */
     bool kinds[VALUESET_BORN + 1];
@@ -62,10 +61,7 @@ static inline uint64_t valueset_end(uint64_t hash, unsigned kind) {
 static inline bool valueset_has_hash(const struct valueset *set, uint64_t hash) {
     size_t bit = (hash >> 20) & set->bit_mask;
     if (!(set->bits[bit / 64] >> bit % 64 & 1)) return false;
-    if (set->asks) return true;
-    for (size_t at = hash >> 1 & set->mask; set->places[at]; at = (at + 1) & set->mask)
-        if (set->places[at] == hash) return true;
-    return false;
+    return set->asks || hashtable_find(&set->hashes, hash);
 }
 
 /* A URL's host: after "//" and any user name, up to the port, path, query or fragment. Empty if it has none. */

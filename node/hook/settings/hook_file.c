@@ -1,14 +1,12 @@
 #include "node/hook/settings/hook_file.h"
 
+#include "crypto/units.h"
 #include "node/formats/filter/filter.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/yaml/yaml_table.h"
 
 #include <stdlib.h>
 #include <string.h>
-
-#define SECOND_MS UINT64_C(1000)
-#define DAY_MS    (24 * 3600 * SECOND_MS)
 
 /* --- checks of individual settings --- */
 

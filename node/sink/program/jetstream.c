@@ -1,4 +1,5 @@
 /* jetstream: the sink's stream, through JetStream's JSON API. */
+#include "crypto/units.h"
 #include "node/base/clock.h"
 #include "node/base/log.h"
 #include "node/formats/json/document_map.h"
@@ -12,7 +13,7 @@
 #define DESCRIPTION    "Kept by comity-sink"
 #define LISTED_AT_ONCE 500
 #define ERASED_AT_ONCE 100
-#define WITHDRAWN_MS   (30 * 24 * 3600 * 1000ull)
+#define WITHDRAWN_MS   (30 * DAY_MS)
 #define SUBJECT_BYTES  (2 * SINK_TEXT_BYTES)
 
 struct jetstream {

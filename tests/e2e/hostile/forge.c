@@ -1,6 +1,7 @@
 /* forge: signing and sealing what no honest node would. */
 #include "tests/e2e/hostile/forge.h"
 
+#include "crypto/units.h"
 #include "node/base/clock.h"
 
 #include <sodium.h>
@@ -11,7 +12,7 @@
 
 #define BOMB_PLAIN_BYTES   (64u * 1024 * 1024)
 #define BOMB_CLAIMED_BYTES (32 * 1024) /* within the ratio that is allowed */
-#define VALID_MS           (30 * PREKEY_DAY_MS)
+#define VALID_MS           (30 * DAY_MS)
 
 uint64_t forge_now_ms(void) { return clock_wall_ms(); }
 
@@ -174,7 +175,7 @@ static void record_add(struct member *member, struct buf *body) {
 
 void forge_node(struct member *member, const struct member_key *key, const char *const *endpoints, size_t endpoint_count) {
     uint64_t now_ms = forge_now_ms();
-    struct agency_node node = {.not_before_ms = now_ms - PREKEY_DAY_MS, .not_after_ms = now_ms + VALID_MS};
+    struct agency_node node = {.not_before_ms = now_ms - DAY_MS, .not_after_ms = now_ms + VALID_MS};
     struct buf body = {0};
     sign_public_of_seed(node.sign_public, key->sign_seed);
     memcpy(node.curve_public, key->curve_public, CURVE_KEY_BYTES);

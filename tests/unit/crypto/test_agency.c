@@ -1,6 +1,7 @@
 /* agency: chains that verify, every rule of who may sign what, cuts and survivors, fingerprints. */
 #include "crypto/agency.h"
 
+#include "crypto/units.h"
 #include "tests/unit/support/fixture_crypto.h"
 
 #include <setjmp.h>
@@ -60,7 +61,7 @@ static void test_chain(void **state) {
     assert_non_null(node);
     assert_false(node->revoked);
     /* Renewed: later dates and one endpoint in place of two. */
-    assert_true(node->not_before_ms == FIXTURE_NOW_MS + 30 * PREKEY_DAY_MS);
+    assert_true(node->not_before_ms == FIXTURE_NOW_MS + 30 * DAY_MS);
     assert_int_equal(node->endpoint_count, 1);
     assert_string_equal(node->endpoints[0].text, "tcp://node40.example.org:7470");
     fixture_public(key, 50);
@@ -244,7 +245,7 @@ static void test_nodes(void **state) {
     other = fixture_node(41);
     other.not_after_ms = other.not_before_ms;
     assert_int_equal(apply_node(&agency, &other, 30), ERR_RANGE);
-    other.not_after_ms = other.not_before_ms + 91 * PREKEY_DAY_MS;
+    other.not_after_ms = other.not_before_ms + 91 * DAY_MS;
     assert_int_equal(apply_node(&agency, &other, 30), OK);
     other.not_after_ms++;
     assert_int_equal(apply_node(&agency, &other, 30), ERR_RANGE);
@@ -264,7 +265,7 @@ static void test_nodes(void **state) {
 /* A certificate that was dated by a wrong clock, ahead or behind, takes the place of none that holds. */
 static void test_terms(void **state) {
     (void)state;
-    const uint64_t now_ms = FIXTURE_NOW_MS, day_ms = PREKEY_DAY_MS;
+    const uint64_t now_ms = FIXTURE_NOW_MS, day_ms = DAY_MS;
     struct agency agency = agency_small();
     struct agency_node node = fixture_node(40);
     const struct agency_node *held = &agency.nodes[0];

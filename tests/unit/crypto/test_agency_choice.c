@@ -2,6 +2,7 @@
    key. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
+#include "crypto/units.h"
 #include "tests/unit/support/fixture_crypto.h"
 
 #include <setjmp.h>
@@ -35,8 +36,8 @@ static void node_add(struct chain *chain, uint32_t number, uint32_t signer) {
 static void node_renew(struct chain *chain, uint32_t number, uint32_t signer, uint64_t days) {
     struct agency_node node = fixture_node(number);
     struct buf body = {0};
-    node.not_before_ms += days * PREKEY_DAY_MS;
-    node.not_after_ms += days * PREKEY_DAY_MS;
+    node.not_before_ms += days * DAY_MS;
+    node.not_after_ms += days * DAY_MS;
     assert_int_equal(agency_draft_node(&body, &chain->agency, &node, FIXTURE_NOW_MS), OK);
     assert_int_equal(record_add(chain, &body, signer), OK);
 }
@@ -134,7 +135,7 @@ static void test_ops_key(void **state) {
     assert_int_equal(record_add(&chain, &body, OPS), OK);
     assert_memory_equal(chain.agency.nodes[0].curve_public, fixture_node(NODE).curve_public, CURVE_KEY_BYTES);
     node_renew(&chain, NODE, OPS, 30);
-    assert_int_equal(chain.agency.nodes[0].not_after_ms, FIXTURE_NOW_MS + 120 * PREKEY_DAY_MS);
+    assert_int_equal(chain.agency.nodes[0].not_after_ms, FIXTURE_NOW_MS + 120 * DAY_MS);
     node_add(&chain, SECOND, ROOT_0);
     assert_true(names(&chain, SECOND));
     node_revoke(&chain, 0, OPS);

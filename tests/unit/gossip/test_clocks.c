@@ -1,14 +1,14 @@
 /* clocks: which reports of the time must agree before expired data is erased. */
 #include "gossip/core/clocks.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <string.h>
 /* cmocka.h needs the two headers above. */
 #include <cmocka.h>
 
-#define HOUR_MS  3600000ll
-#define DAY_MS   (24 * HOUR_MS)
 #define NOW_MS   1790000000000ull
 #define START_MS 5000ull /* the monotonic clock's value when a test starts */
 #define NOBODY   9999

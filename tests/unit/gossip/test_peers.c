@@ -1,4 +1,5 @@
 /* peers: pinning, longer chains, parted chains, prekeys, unpinning, and who is welcome when. */
+#include "crypto/units.h"
 #include "gossip/core/peers.h"
 #include "tests/unit/support/fixture_gossip.h"
 
@@ -121,8 +122,8 @@ static void test_welcome(void **state) {
     assert_false(peer_welcome(&peer, from_ms, 4999));
     assert_true(peer_welcome(&peer, to_ms - 1, 5000));
     assert_false(peer_welcome(&peer, to_ms, 5000));
-    assert_true(peer_welcome(&peer, from_ms - PREKEY_DAY_MS + 1, 5000)); /* clocks differ */
-    assert_false(peer_welcome(&peer, from_ms - PREKEY_DAY_MS, 5000));
+    assert_true(peer_welcome(&peer, from_ms - DAY_MS + 1, 5000)); /* clocks differ */
+    assert_false(peer_welcome(&peer, from_ms - DAY_MS, 5000));
     node.revoked = true;
     assert_false(peer_welcome(&peer, from_ms, 5000));
 }

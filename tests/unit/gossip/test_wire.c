@@ -1,5 +1,6 @@
 /* wire: each message survives the way there and back, one byte past each limit is refused, and the bytes stay what they are:
    tests/golden/wire/NAME.ok holds each in hexadecimal (COMITY_GOLDEN_UPDATE=1 writes them again; the difference is the review). */
+#include "crypto/units.h"
 #include "gossip/records/features.h"
 #include "gossip/records/wire.h"
 
@@ -217,7 +218,7 @@ static void test_features(void **state) {
     const uint64_t now_ms = 1790000000000;
     features_write(field, 0x80000005u, now_ms);
     assert_true(features_read(field) == 0x80000005u);
-    assert_in_range(features_time_ms(field), now_ms - FEATURES_MINUTE_MS / 2, now_ms + FEATURES_MINUTE_MS / 2);
+    assert_in_range(features_time_ms(field), now_ms - MINUTE_MS / 2, now_ms + MINUTE_MS / 2);
     features_write(field, 1, 0);
     assert_true(features_read(field) == 1 && features_time_ms(field) == 0);
     /* As the last released version announces its one feature. */

@@ -1,6 +1,8 @@
 /* fixture_crypto: keys, agencies and chains that tests of crypto/ share. */
 #include "tests/unit/support/fixture_crypto.h"
 
+#include "crypto/units.h"
+
 #include <assert.h>
 #include <sodium.h>
 #include <stdio.h>
@@ -54,7 +56,7 @@ struct agency_root_draft fixture_root(uint8_t threshold, uint32_t root, uint32_t
 }
 
 struct agency_node fixture_node(uint32_t number) {
-    struct agency_node node = {.not_before_ms = FIXTURE_NOW_MS, .not_after_ms = FIXTURE_NOW_MS + 90 * PREKEY_DAY_MS};
+    struct agency_node node = {.not_before_ms = FIXTURE_NOW_MS, .not_after_ms = FIXTURE_NOW_MS + 90 * DAY_MS};
     uint8_t secret[32];
     fixture_public(node.sign_public, number);
     fixture_seed(secret, number + 1);
@@ -72,15 +74,15 @@ void fixture_chain(struct buf *chain, struct agency *agency, size_t records) {
         struct buf body = {0};
         struct agency_root_draft root = i == 0 ? fixture_root(2, 10, 20, 3, 30) : fixture_root(2, 20, 25, 3, 31);
         struct agency_node node = fixture_node(i == 2 ? 50 : 40);
-        uint64_t now_ms = FIXTURE_NOW_MS + i * PREKEY_DAY_MS;
+        uint64_t now_ms = FIXTURE_NOW_MS + i * DAY_MS;
         uint8_t id[NODE_ID_BYTES], head[HASH_BYTES];
         enum err error = OK;
         fixture_seed(head, 60);
         if (i == 0) error = agency_draft_root(&body, NULL, &root, now_ms);
         if (i == 1 || i == 2) error = agency_draft_node(&body, agency, &node, now_ms);
         if (i == 3) {
-            node.not_before_ms += 30 * PREKEY_DAY_MS;
-            node.not_after_ms += 30 * PREKEY_DAY_MS;
+            node.not_before_ms += 30 * DAY_MS;
+            node.not_after_ms += 30 * DAY_MS;
             node.endpoint_count = 1;
             error = agency_draft_node(&body, agency, &node, now_ms);
         }

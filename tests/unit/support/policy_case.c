@@ -1,10 +1,10 @@
 #include "tests/unit/support/policy_case.h"
 
+#include "crypto/units.h"
+
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
-
-#define DAY_MS (24ll * 3600 * 1000)
 
 static const uint8_t reader_id[AGENCY_ID_BYTES] = {7}, other_id[AGENCY_ID_BYTES] = {8};
 static const uint8_t group_id[MARKS_GROUP_BYTES] = {9};

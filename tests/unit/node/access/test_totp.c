@@ -1,6 +1,8 @@
 /* One-time codes: the vectors of RFC 6238, no second use, limited guessing. */
 #include "node/access/totp.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stddef.h>
@@ -10,7 +12,6 @@
 
 #define NOW_MS 1800000000000ull
 #define NOW    (NOW_MS / TOTP_STEP_MS)
-#define DAY_MS (24ull * 3600 * 1000)
 
 static const uint8_t secret[] = "12345678901234567890";
 

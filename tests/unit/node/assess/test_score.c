@@ -1,6 +1,8 @@
 /* The score: the manual's worked examples, and which reports count. */
 #include "node/assess/score.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
@@ -8,8 +10,6 @@
 #include <string.h>
 
 #include <cmocka.h>
-
-#define DAY_MS (24ull * 3600 * 1000)
 
 static struct score score;
 

@@ -25,7 +25,6 @@
 #define A      0
 #define B      1
 #define C      2
-#define DAY_MS (24 * 3600 * 1000ull)
 
 static void text_put(struct buf *out, const char *text) {
     if (text)

@@ -1,4 +1,5 @@
 /* An expired object is given to no reader or export, and the next sweep erases it, even if the clock was set back in between. */
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/blocking/egress.h"
@@ -14,8 +15,6 @@
 
 #include <cmocka.h>
 
-#define HOUR_MS 3600000ull
-#define DAY_MS  (24 * HOUR_MS)
 #define BEGIN   1790000000000ull
 
 /* The clocks of this test. */

@@ -52,14 +52,14 @@ static void test_table(void **state) {
     for (unsigned i = 0; i < MANY; i += 2) inflight_remove(&inflight, mark_of(&inflight, i, 5, 0, audience));
     for (unsigned i = 0; i < MANY; i++) assert_true(inflight_add(&inflight, mark_of(&inflight, i, 5, 0, audience)) == (i % 2 == 0));
     inflight_clear(&inflight);
-    assert_true(inflight.count == 0 && inflight.capacity == 0); /* what a bulk publication grew is given back */
+    assert_true(inflight.marks.count == 0 && inflight.marks.capacity == 0); /* what a bulk publication grew is given back */
     assert_true(inflight_add(&inflight, mark_of(&inflight, 1, 5, 0, audience)));
-    size_t capacity = inflight.capacity;
+    size_t capacity = inflight.marks.capacity;
     inflight_clear(&inflight);
-    assert_int_equal(inflight.capacity, capacity);
+    assert_int_equal(inflight.marks.capacity, capacity);
     assert_true(inflight_add(&inflight, mark_of(&inflight, 1, 5, 0, audience)));
     inflight_free(&inflight);
-    assert_null(inflight.slots);
+    assert_null(inflight.marks.slots);
 }
 
 int main(void) {

@@ -1,5 +1,6 @@
 /* Open matters (the operator's to-do list): what each module lists, their order, who may see them, and what an acknowledgement
    does. */
+#include "crypto/units.h"
 #include "node/base/clock.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/matters/matters.h"
@@ -22,9 +23,6 @@
 #include <string.h>
 
 #include <cmocka.h>
-
-#define HOUR_MS 3600000ull
-#define DAY_MS  (24 * HOUR_MS)
 
 static struct fixture fixture;
 static struct engine *engine;

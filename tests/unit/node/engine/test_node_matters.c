@@ -1,6 +1,7 @@
 /* A certificate appears on the list of open matters two weeks before it expires, and not earlier. */
 #include "node/engine/admin/node_matters.h"
 
+#include "crypto/units.h"
 #include "node/engine/matters/matters.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/genesis.h"
@@ -14,8 +15,6 @@
 #include <string.h>
 
 #include <cmocka.h>
-
-#define DAY_MS (24 * 3600 * 1000ull)
 
 static uint64_t day; /* days since the node was created */
 static uint64_t wall_ms(const struct clock *clock) {

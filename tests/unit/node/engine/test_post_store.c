@@ -1,4 +1,5 @@
 /* What became of posts: kept a day and not longer, told to their own user only, there again after a restart, and bounded. */
+#include "crypto/units.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/control/requests_processes.h"
 #include "node/engine/runtime/runtime.h"
@@ -17,7 +18,6 @@
 
 #include <cmocka.h>
 
-#define HOUR_MS 3600000ull
 #define NOW_MS  1800000000000ull
 
 static struct fixture fixture;

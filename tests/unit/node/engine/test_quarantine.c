@@ -1,4 +1,5 @@
 /* Quarantine entries: what creates and removes one, what a decision does, and that all of it is stored. */
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
@@ -85,7 +86,7 @@ struct object {
 
 static void object_make(struct object *object, const uint8_t *agency_id, uint64_t day, const char *value, const char *second) {
     memset(object, 0, sizeof *object);
-    object->head = (struct page_head){.cursor = ++cursors, .item_count = 1, .arrived_ms = NOW_MS + day * VOLUME_DAY_MS};
+    object->head = (struct page_head){.cursor = ++cursors, .item_count = 1, .arrived_ms = NOW_MS + day * DAY_MS};
     memcpy(object->head.agency_id, agency_id, AGENCY_ID_BYTES);
     snprintf(object->value, sizeof object->value, "%s", value);
     object->item.type = bytes_of_text("indicator");

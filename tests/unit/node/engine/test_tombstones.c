@@ -1,5 +1,6 @@
 /* The withdrawal list: rows are seen when they are on disk, in order, each once, also over a restart; old ones go; and the places of
    subscriptions in it only move forward, until it does not reach them any more. */
+#include "crypto/units.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
 #include "node/engine/recall/visibility.h"
@@ -214,7 +215,7 @@ static void tick(uint64_t now_ms) {
 
 /* Rows that a subscription has not heard of wait for it, but not for ever; one that has seen nothing keeps nothing. Once a day. */
 static void test_waiting(void **state) {
-    const uint64_t now_ms = clock_wall_ms(), later_ms = now_ms + TOMBSTONE_KEEP_MS + TOMBSTONE_DAY_MS;
+    const uint64_t now_ms = clock_wall_ms(), later_ms = now_ms + TOMBSTONE_KEEP_MS + DAY_MS;
     struct subscription *fresh = subscription_new(bytes_of_text("fresh"), bytes_of(NULL, 0));
     struct subscription *behind = subscription_new(bytes_of_text("behind"), bytes_of(NULL, 0));
     struct subscription *reader = behind; /* subscriptions_free has it */
@@ -230,15 +231,15 @@ static void test_waiting(void **state) {
     assert_true(store_erase_due(engine.store)); /* out of all files, too */
     assert_int_equal(seen_after(MANY / 2).count, MANY - MANY / 2);
     reader->at.gone = MANY;
-    tick(later_ms + TOMBSTONE_DAY_MS / 2);
+    tick(later_ms + DAY_MS / 2);
     assert_int_equal(tombstones_of(&engine)->first, first);
-    tick(later_ms + TOMBSTONE_DAY_MS);
+    tick(later_ms + DAY_MS);
     assert_int_equal(tombstones_of(&engine)->first, MANY + 1);
     notes_store(7000, 1);
     reader->at.gone = MANY;
-    tick(now_ms + TOMBSTONE_WAIT_MS - TOMBSTONE_DAY_MS);
+    tick(now_ms + TOMBSTONE_WAIT_MS - DAY_MS);
     assert_int_equal(tombstones_of(&engine)->first, MANY + 1);
-    tick(now_ms + TOMBSTONE_WAIT_MS + TOMBSTONE_DAY_MS);
+    tick(now_ms + TOMBSTONE_WAIT_MS + DAY_MS);
     assert_int_equal(tombstones_of(&engine)->first, MANY + 2);
 }
 

@@ -176,7 +176,7 @@ static void run_of(const struct export_format *format, unsigned kinds) {
         assert_true(at == 0 || (objects[i].there && at == objects[i].answer.cursor));
         held += at != 0;
     }
-    assert_int_equal(held, table.objects);
+    assert_int_equal(held, table.places.count);
     export_table_free(&table);
 }
 
@@ -212,11 +212,11 @@ static void only_values_are_a_change(void **state) {
     assert_false(table.changed);
     answer->item.observables[0] = (struct observable){OBSERVABLE_IPV4, bytes_of("\x08\x08\x08\x08\x20", 5)};
     assert_int_equal(export_table_put(&table, answer, false), OK);
-    assert_true(table.changed && table.objects == 1);
+    assert_true(table.changed && table.places.count == 1);
     table.changed = false;
     answer->item.revoked = true;
     assert_int_equal(export_table_put(&table, answer, false), OK);
-    assert_true(table.changed && table.objects == 0);
+    assert_true(table.changed && table.places.count == 0);
     export_table_free(&table);
 }
 
@@ -240,7 +240,7 @@ static void apart(void **state) {
     struct export *work = export_to(&text, &options);
     assert_int_equal(export_table_write(&table, work), OK);
     export_free(work);
-    assert_int_equal(table.objects, 2000);
+    assert_int_equal(table.places.count, 2000);
     assert_int_equal(text.size, 2 + 2000 * 14);
     export_table_free(&table);
     buf_free(&text);

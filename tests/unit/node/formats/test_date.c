@@ -1,5 +1,7 @@
 #include "node/formats/text/date.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
@@ -7,7 +9,6 @@
 #include <string.h>
 #include <cmocka.h>
 
-#define DAY_MS         86400000ull
 #define DECEMBER_31_MS 1924905600000ull /* date -u -d 2030-12-31 +%s000 */
 #define FEBRUARY_1_MS  1896134400000ull /* 2030-02-01 */
 #define EVENING_MS     (DECEMBER_31_MS + 21 * 3600000ull + 41 * 60000ull)

@@ -1,6 +1,7 @@
 /* filter: what a text takes, and what is said of a bad one. */
 #include "node/formats/filter/filter.h"
 
+#include "crypto/units.h"
 #include "gossip/records/marks.h"
 
 #include <setjmp.h>
@@ -11,7 +12,6 @@
 #include <string.h>
 #include <cmocka.h>
 
-#define DAY_MS (24ull * 3600 * 1000)
 #define NOW_MS 1800000000000ull /* 2027-01-15T08:00:00Z */
 
 /* An indicator of a domain, an address and a network, with marks of its own. */

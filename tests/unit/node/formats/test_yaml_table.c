@@ -1,13 +1,13 @@
 /* A table reads every kind of field, reports each mistake with its position and remedy, and writes back what it reads. */
 #include "node/formats/yaml/yaml_table.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdint.h>
 #include <string.h>
 #include <cmocka.h>
-
-#define DAY_MS UINT64_C(86400000)
 
 struct room {
     char name[9];

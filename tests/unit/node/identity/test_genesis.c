@@ -2,6 +2,7 @@
 #include "crypto/prekey.h"
 #include "crypto/secret.h"
 #include "crypto/selftest.h"
+#include "crypto/units.h"
 #include "node/identity/genesis.h"
 
 #include <setjmp.h>
@@ -45,7 +46,7 @@ static void test_the_card_verifies(void **state) {
     assert_int_equal(node->endpoint_count, 1);
     assert_string_equal(node->endpoints[0].text, "tcp://127.0.0.1:7400");
     assert_true(node->not_before_ms < NOW_MS);
-    assert_int_equal(node->not_after_ms, NOW_MS + 90 * PREKEY_DAY_MS);
+    assert_int_equal(node->not_after_ms, NOW_MS + 90 * DAY_MS);
     assert_int_equal(card.prekey_count, 1);
     assert_int_equal(card.prekey_entries[0].seq, 1);
     assert_int_equal(prekey_read(&prekey, card.prekey_entries[0].body), OK);

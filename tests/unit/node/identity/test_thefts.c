@@ -5,6 +5,7 @@
    COMITY_SEEDS=20000 tries that many seeds; a failure names its seed, and COMITY_SEED=N repeats it. */
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
+#include "crypto/units.h"
 #include "node/identity/rotation.h"
 #include "tests/unit/support/fixture_crypto.h"
 
@@ -59,9 +60,9 @@ static bool node_put(struct buf *chain, uint32_t number, uint32_t curve, uint64_
     struct buf body = {0};
     state_of(&agency, chain);
     memcpy(node.curve_public, fixture_node(curve).curve_public, CURVE_KEY_BYTES);
-    node.not_before_ms += day * PREKEY_DAY_MS;
-    node.not_after_ms += day * PREKEY_DAY_MS;
-    enum err err = agency_draft_node(&body, &agency, &node, FIXTURE_NOW_MS + day * PREKEY_DAY_MS);
+    node.not_before_ms += day * DAY_MS;
+    node.not_after_ms += day * DAY_MS;
+    enum err err = agency_draft_node(&body, &agency, &node, FIXTURE_NOW_MS + day * DAY_MS);
     return record_put(chain, &body, err, signer);
 }
 
@@ -144,7 +145,7 @@ static void root_forge(struct theft *theft, struct buf *chain) {
     struct agency agency;
     struct buf body = {0};
     state_of(&agency, chain);
-    enum err err = agency_draft_root(&body, &agency, &draft, FIXTURE_NOW_MS + ++theft->day * PREKEY_DAY_MS);
+    enum err err = agency_draft_root(&body, &agency, &draft, FIXTURE_NOW_MS + ++theft->day * DAY_MS);
     assert_false(record_put(chain, &body, err, THIEF));
 }
 
@@ -197,9 +198,9 @@ static void owner_rotates(struct theft *theft) {
         else
             memcpy(draft.surviving[draft.surviving_count++], request.agency.nodes[i].id, NODE_ID_BYTES);
     assert_int_equal(rotation_follow(&request, &draft, &restored), OK);
-    assert_int_equal(agency_draft_root(&request.body, &request.agency, &draft, FIXTURE_NOW_MS + ++theft->day * PREKEY_DAY_MS), OK);
+    assert_int_equal(agency_draft_root(&request.body, &request.agency, &draft, FIXTURE_NOW_MS + ++theft->day * DAY_MS), OK);
     fixture_seed(seed, ROOT_1);
-    assert_int_equal(rotation_seal(&request, sign_key_of_seed(seed), restored, FIXTURE_NOW_MS + theft->day * PREKEY_DAY_MS), OK);
+    assert_int_equal(rotation_seal(&request, sign_key_of_seed(seed), restored, FIXTURE_NOW_MS + theft->day * DAY_MS), OK);
     copy(&theft->owner, &request.chain);
     theft->rotated = true;
     request_free(&request);

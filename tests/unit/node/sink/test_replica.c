@@ -1,4 +1,5 @@
 /* A replica makes a cluster equal to the node's messages, in any order of its two sessions; and the sink's settings. */
+#include "crypto/units.h"
 #include "node/base/dir.h"
 #include "node/sink/replica.h"
 
@@ -11,7 +12,6 @@
 #include <cmocka.h>
 
 #define OBJECTS 3000
-#define DAY_MS  (24 * 3600 * 1000ull)
 #define NOW_MS  (20000 * DAY_MS)
 
 /* The cluster of these tests keeps of each document its digest, and needs the newest handle to remove it. */

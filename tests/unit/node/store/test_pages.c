@@ -1,4 +1,5 @@
 /* Pages and their keys: what is sealed opens, at its place and unaltered only; bucket keys live as long as a batch that brings them. */
+#include "crypto/units.h"
 #include "node/store/pages.h"
 #include "node/store/keys.h"
 
@@ -14,7 +15,6 @@
 #include <string.h>
 #include <unistd.h>
 
-#define DAY_MS     86400000ULL
 #define ARRIVED_MS 1700000000000ULL
 
 struct setting {

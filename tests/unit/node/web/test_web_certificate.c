@@ -2,6 +2,8 @@
    keep the first file. */
 #include "node/web/web_certificate.h"
 
+#include "crypto/units.h"
+
 #include <gnutls/x509.h>
 #include <setjmp.h>
 #include <stdarg.h>
@@ -10,8 +12,7 @@
 
 #include <cmocka.h>
 
-#define DAY_S 86400ull
-#define NOW_S (20000 * DAY_S)
+#define NOW_S (20000 * DAY_SECONDS)
 
 static const struct web_names names = {.list = {"node.example", "192.0.2.7", "2001:db8::7"}, .count = 3};
 static const struct web_names more = {.list = {"node.example", "new.example"}, .count = 2};
@@ -58,14 +59,14 @@ static void renewed(void **state) {
     assert_true(bytes_equal(bytes_of_buf(&again), bytes_of_buf(&authority)));
     assert_int_equal(web_certificate_renew(&first, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S), OK);
     days_of(bytes_of_buf(&first), &from_s, &until_s);
-    assert_true(from_s <= NOW_S && until_s > NOW_S + 800 * DAY_S);
-    assert_true(until_s - from_s <= 825 * DAY_S);
+    assert_true(from_s <= NOW_S && until_s > NOW_S + 800 * DAY_SECONDS);
+    assert_true(until_s - from_s <= 825 * DAY_SECONDS);
     for (size_t i = 0; i < names.count; i++) assert_true(trusted(bytes_of_buf(&first), bytes_of_buf(&authority), names.list[i]));
 
     buf_clear(&again);
-    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 400 * DAY_S, &again), WEB_CERTIFICATE_GOOD);
-    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 420 * DAY_S, &again), WEB_CERTIFICATE_DUE);
-    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_S), OK);
+    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 400 * DAY_SECONDS, &again), WEB_CERTIFICATE_GOOD);
+    assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 420 * DAY_SECONDS, &again), WEB_CERTIFICATE_DUE);
+    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_SECONDS), OK);
     assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&first), "node.example")); /* a client that kept the first file */
 
     /* A later name is reported, and renews nothing. The server's key cannot issue. */
@@ -78,10 +79,10 @@ static void renewed(void **state) {
 
     /* A certificate issued near the end of its authority expires with the authority. */
     buf_clear(&second);
-    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S + 3600 * DAY_S),
+    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S + 3600 * DAY_SECONDS),
                      OK);
     days_of(bytes_of_buf(&second), &from_s, &until_s);
-    assert_int_equal(until_s, NOW_S + 3650 * DAY_S);
+    assert_int_equal(until_s, NOW_S + 3650 * DAY_SECONDS);
 
     assert_int_equal(web_certificate_authority(&other, &other_key, &names, NOW_S), OK);
     assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&other_key), &names, NOW_S), ERR_FORMAT);
@@ -101,7 +102,7 @@ static void unlimited_make(struct buf *out, struct bytes key) {
     assert_int_equal(gnutls_x509_crt_set_version(crt, 3) | gnutls_x509_crt_set_serial(crt, "\1", 1) |
                          gnutls_x509_crt_set_key(crt, secret) | gnutls_x509_crt_set_dn(crt, "CN=Comity", NULL) |
                          gnutls_x509_crt_set_basic_constraints(crt, 1, 0) | gnutls_x509_crt_set_activation_time(crt, NOW_S) |
-                         gnutls_x509_crt_set_expiration_time(crt, NOW_S + 3650 * DAY_S),
+                         gnutls_x509_crt_set_expiration_time(crt, NOW_S + 3650 * DAY_SECONDS),
                      0);
     assert_int_equal(gnutls_x509_crt_sign2(crt, crt, secret, GNUTLS_DIG_SHA256, 0), 0);
     assert_int_equal(gnutls_x509_crt_export2(crt, GNUTLS_X509_FMT_PEM, &pem), 0);

@@ -1,13 +1,14 @@
 /* A day of renewals keeps an address banned, whether or not the bouncer extends a decision that it already has. */
 #include "node/web/web_crowdsec.h"
 
+#include "crypto/units.h"
+
 #include <setjmp.h>
 #include <stdarg.h>
 
 #include <cmocka.h>
 
 #define POLL_MS 10000
-#define DAY_MS  (24 * 3600000ull)
 
 /* Returns the longest time without a ban. The bouncer applies each answer `late_ms` after it was made. */
 static uint64_t longest_gap(uint64_t start_ms, bool extends, uint64_t late_ms) {
