@@ -161,7 +161,7 @@ static enum err file_place(const char *dir, const char *name, struct bytes conte
     if (size < 0 || (size_t)size >= sizeof made) return ERR_TOO_BIG;
     int fd = mkostemp(made, O_CLOEXEC);
     if (fd < 0) return dir_err_of(errno);
-    if (fchmod(fd, mode) != 0) err = dir_err_of(errno);
+    if (mode != 0600 && fchmod(fd, mode) != 0) err = dir_err_of(errno);
     if (err == OK) err = fd_write_all(fd, content);
     if (close(fd) != 0 && err == OK) err = dir_err_of(errno);
     /* link() refuses an existing name where rename() would replace it. */
@@ -170,11 +170,25 @@ static enum err file_place(const char *dir, const char *name, struct bytes conte
     return err == OK ? folder_sync(dir) : err;
 }
 
+static struct {
+    const char *dir;
+    dir_deputy *deputy;
+} delegated;
+
+void dir_delegate(const char *dir, dir_deputy *deputy) {
+    delegated.dir = dir;
+    delegated.deputy = deputy;
+}
+
+static bool is_delegated(const char *dir) { return delegated.deputy && strcmp(dir, delegated.dir) == 0; }
+
 enum err dir_write(const char *dir, const char *name, struct bytes content, mode_t mode) {
+    if (is_delegated(dir)) return delegated.deputy(DIR_WRITES, name, content);
     return file_place(dir, name, content, mode, true);
 }
 
 enum err dir_create(const char *dir, const char *name, struct bytes content, mode_t mode) {
+    if (is_delegated(dir)) return delegated.deputy(DIR_CREATES, name, content);
     return file_place(dir, name, content, mode, false);
 }
 
@@ -182,6 +196,7 @@ enum err dir_remove(const char *dir, const char *name) {
     char path[DIR_PATH_MAX];
     enum err err = dir_path(path, dir, name);
     if (err != OK) return err;
+    if (is_delegated(dir)) return delegated.deputy(DIR_REMOVES, name, bytes_of(NULL, 0));
     return unlink(path) == 0 ? folder_sync(dir) : dir_err_of(errno);
 }
 

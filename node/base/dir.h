@@ -19,6 +19,7 @@
 #define DIR_CARD      "card"          /* this agency's card, text form; rewritten when prekeys rotate */
 #define DIR_TRUST     "trust"         /* pinned cards, NAME.card */
 #define DIR_STORE     "store"         /* RocksDB */
+#define DIR_OBSERVED  "observed"      /* values seen in this agency's logs (node/engine/observed/retro.h) */
 #define DIR_TOKENS    "web.tokens"    /* 0600; clients of the web process, with hashes of their tokens */
 #define DIR_USERS     "web.users"     /* 0600; console users, with hashes of their credentials (node/access/users.h) */
 #define DIR_WEB_CERT  "web.crt"       /* PEM; made at the first start, unless the configuration names another */
@@ -35,7 +36,7 @@
 #define DIR_STOLEN           "stolen"
 #define DIR_STOLEN_BYTES_MAX 65536
 #define DIR_STOPPED          "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
-#define DIR_BACKUP           "backup"  /* a folder, while a backup is made; flock */
+#define DIR_BACKUP           "backup"  /* a folder, empty unless a backup is being made; flock */
 #define DIR_SOURCE           "settings-source" /* where `--config` takes the settings from (node/cmd/cli/settings_source.h) */
 #define DIR_INIT             "init-unfinished" /* while `comity init` writes (node/cmd/agency/init_mark.h) */
 #define DIR_LOCK             "lock"            /* flock, held while the node runs; holds its pid as text */
@@ -74,6 +75,11 @@ enum err dir_write(const char *dir, const char *name, struct bytes content, mode
 enum err dir_create(const char *dir, const char *name, struct bytes content, mode_t mode) MUST_USE;
 /* Unlinks and syncs the directory. ERR_NOT_FOUND, ERR_DENIED, ERR_IO. */
 enum err dir_remove(const char *dir, const char *name) MUST_USE;
+
+/* From now on `deputy` does these three for the files of `dir`, which is borrowed (node/process/scribe.h). Null: nobody does. */
+enum dir_change { DIR_WRITES, DIR_CREATES, DIR_REMOVES };
+typedef enum err dir_deputy(enum dir_change change, const char *name, struct bytes content);
+void dir_delegate(const char *dir, dir_deputy *deputy);
 
 /* Takes the lock; `*fd` (close-on-exec) holds it until it is closed. ERR_BUSY: *holder is the pid that has it (0: unknown). */
 enum err dir_lock(int *fd, const char *dir, long *holder) MUST_USE;

@@ -1,6 +1,7 @@
 #include "node/engine/engine.h"
 
 #include "crypto/selftest.h"
+#include "node/engine/engine_confine.h"
 #include "node/engine/modules.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/policy_file.h"
@@ -8,6 +9,7 @@
 #include "node/engine/recall/visibility.h"
 #include "node/engine/ingest/load.h"
 #include "node/process/sandbox.h"
+#include "node/process/scribe.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
 #include "node/engine/objects/versions.h"
@@ -294,6 +296,7 @@ int engine_free(struct engine *engine) {
     attempts_free(&engine->attempts);
     gossip_close(engine->gossip);
     if (engine->store) store_close(engine->store);
+    scribe_stop();
     actions_free(&engine->actions);
     block_codec_free(engine->codec);
     labelmap_free(&engine->labels);
@@ -321,7 +324,7 @@ static int start(struct engine *engine, char why[static 256]) {
         return snprintf(why, 256, "the self-test of the policy failed at '%s'", what), PROC_EXIT_INTERNAL;
     int code = engine_prepare(engine, why);
     if (code != 0) return code;
-    if (sandbox_enter(ROLE_ENGINE, engine->settings.dir, why) != OK) return PROC_EXIT_INTERNAL;
+    if (engine_confine(engine->settings.dir, why) != OK) return PROC_EXIT_INTERNAL;
     return engine_open(engine, why);
 }
 

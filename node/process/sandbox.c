@@ -5,7 +5,9 @@
 
                  files            sockets                         processes, memory
      net         none             TCP over IPv4 and IPv6          threads; no exec, fork, ptrace; no new executable memory
-     engine      below DIR only   inherited ones, accept          the same
+     engine      reads DIR, and   inherited ones, accept          the same
+                 writes the
+                 folders below
      key         none             inherited ones                  the same
      web         none             TCP sockets that listen already the same
      live        none             TCP over IPv4 and IPv6          the same
@@ -29,6 +31,8 @@
 #define _GNU_SOURCE /* AT_EMPTY_PATH, CLONE_THREAD */
 #include "node/process/sandbox.h"
 
+#include "node/access/access_files.h"
+#include "node/base/dir.h"
 #include "node/process/landlock.h"
 
 #include <errno.h>
@@ -60,6 +64,8 @@ enum {
     S = 1 << ROLE_SSO | 1 << ROLE_FETCH,
     ALL = N | E | K | W | L | H | S
 };
+
+const char *const sandbox_engine_folders[] = {DIR_STORE, DIR_TRUST, DIR_OBSERVED, DIR_BACKUP, NULL};
 
 static bool calls_out(enum role role) { return (S >> role & 1) != 0; }
 
@@ -153,6 +159,7 @@ static const struct right {
     {"rt_sigtimedwait", ALL},
     {"sigaltstack", ALL},
     {"getrlimit", ALL},
+    {"wait4", E}, /* for its scribe */
     /* network: the kinds of sockets are told apart below */
     {"connect", N | L | S},
     {"sendmmsg", S}, /* the C library asks name servers with it */
@@ -161,8 +168,8 @@ static const struct right {
     {"accept", N | E | W | L},
     {"accept4", N | E | W | L},
     /* files: landlock says where */
-    {"open", E | H},
-    {"openat", E | H},
+    {"open", H},
+    {"openat", H},
     {"creat", E | H},
     {"stat", E | H | S},
     {"lstat", E | H},
@@ -185,7 +192,6 @@ static const struct right {
     {"sync_file_range", E | H},
     {"syncfs", E},
     {"ftruncate", E},
-    {"truncate", E},
     {"fallocate", E},
     {"fadvise64", E},
     {"readahead", E},
@@ -194,17 +200,15 @@ static const struct right {
     {"rename", E | H},
     {"renameat", E | H},
     {"renameat2", E | H},
-    {"link", E},
-    {"linkat", E},
+    {"link", E | H},
+    {"linkat", E | H},
     {"unlink", E | H},
     {"unlinkat", E | H},
     {"mkdir", E | H},
     {"mkdirat", E | H},
     {"rmdir", E},
     {"flock", E},
-    {"fchmod", E | H},
-    {"chmod", E},
-    {"fchmodat", E},
+    {"fchmod", H},
     {"umask", E},
     {"utimensat", E},
     {"futimesat", E},
@@ -245,6 +249,11 @@ static const struct refusal {
     {"readlink", FILELESS, EACCES},
     {"readlinkat", FILELESS, EACCES},
     {"unlink", FILELESS, EACCES},
+    /* Landlock does not see a change of mode, nor a truncation before Linux 6.2. */
+    {"chmod", E, EPERM},
+    {"fchmod", E, EPERM},
+    {"fchmodat", E, EPERM},
+    {"truncate", E, EPERM},
     {"ioctl", ALL & ~S, ENOTTY},
     {"open", S, EACCES},
     {"bind", S, EACCES},
@@ -277,6 +286,13 @@ static bool rule_one(scmp_filter_ctx filter, uint32_t action, const char *call, 
     return rule_add(filter, action, call, 1, only, only);
 }
 
+/* O_TRUNC empties even a file that is opened for reading. */
+static bool rules_engine_open(scmp_filter_ctx filter, const char *call, unsigned argument) {
+    return rule_one(filter, SCMP_ACT_ALLOW, call, SCMP_CMP(argument, SCMP_CMP_MASKED_EQ, O_TRUNC, 0)) &&
+           rule_one(filter, SCMP_ACT_ALLOW, call, SCMP_CMP(argument, SCMP_CMP_MASKED_EQ, O_ACCMODE, O_WRONLY)) &&
+           rule_one(filter, SCMP_ACT_ALLOW, call, SCMP_CMP(argument, SCMP_CMP_MASKED_EQ, O_ACCMODE, O_RDWR));
+}
+
 /* Rules that look at arguments. */
 static bool rules_compared(scmp_filter_ctx filter, enum role role) {
     const scmp_datum_t thread = CLONE_THREAD | CLONE_VM | CLONE_SIGHAND;
@@ -293,6 +309,7 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
 #ifndef __SANITIZE_ADDRESS__
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0));
 #endif
+    if (role == ROLE_ENGINE) good = good && rules_engine_open(filter, "open", 1) && rules_engine_open(filter, "openat", 2);
     if (role != ROLE_ENGINE && role != ROLE_HOOK && !calls_out(role)) {
         /* By descriptor yes, by name no. */
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, AT_EMPTY_PATH));
@@ -366,6 +383,18 @@ int __lsan_is_turned_off(void);
 int __lsan_is_turned_off(void) { return sandbox_entered; }
 #endif
 
+/* `paths` has DIR. Adds what the engine may write in it, and returns the number of all. */
+static size_t engine_paths(struct landlock_path *paths) {
+    static char texts[COUNT(sandbox_engine_folders)][DIR_PATH_MAX];
+    paths[0].may = LANDLOCK_READ;
+    for (size_t i = 0; i < COUNT(texts); i++) {
+        if (dir_path(texts[i], paths[0].path, sandbox_engine_folders[i] ? sandbox_engine_folders[i] : ACCESS_LOCK) != OK)
+            return 1 + i;
+        paths[1 + i] = (struct landlock_path){texts[i], LANDLOCK_READ | LANDLOCK_WRITE, true};
+    }
+    return 1 + COUNT(texts);
+}
+
 enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) {
     return sandbox_enter_folders(role, &dir, dir != NULL ? 1 : 0, why);
 }
@@ -376,6 +405,7 @@ enum err sandbox_enter_folders(enum role role, const char *const *folders, size_
     if (count > FOLDERS_MAX) return ERR_TOO_BIG;
     for (size_t i = 0; i < count; i++)
         paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | (calls_out(role) ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
+    if (role == ROLE_ENGINE && count == 1) count = engine_paths(paths);
     limits_set(role);
     if (prctl(PR_SET_DUMPABLE, 0) != 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
         snprintf(why, 256, "prctl: %s", strerror(errno));

@@ -132,8 +132,10 @@ static enum outcome copy_name(struct backing *backing) {
 static void release(struct backing *backing) {
     if (backing->folder_fd >= 0) {
         char copy[DIR_PATH_MAX];
-        /* Files that cannot be removed now go with the next backup. */
-        if (dir_path(copy, backing->folder, DIR_STORE) == OK && folder_remove(copy) == OK) rmdir(backing->folder);
+        /* The folder stays, since a running engine may write only to the one that it found at its start. */
+        if (dir_path(copy, backing->folder, DIR_STORE) == OK && folder_remove(copy) != OK)
+            command_fail(backing->invocation, OUTCOME_SUCCESS, "note: %s cannot be removed now; it goes with the next backup",
+                         copy);
         close(backing->folder_fd);
     }
     if (backing->lock >= 0) close(backing->lock);

@@ -64,7 +64,7 @@ struct retro_day *retro_day_open(struct engine *engine, uint32_t day) {
 }
 
 void retro_path(const struct engine *engine, char out[static 1100], uint32_t day, uint32_t from, uint32_t to) {
-    snprintf(out, 1100, "%s/" OBSERVED_DIR "/%05u-%08x-%08x", engine->settings.dir, (unsigned)day, (unsigned)from, (unsigned)to);
+    snprintf(out, 1100, "%s/" DIR_OBSERVED "/%05u-%08x-%08x", engine->settings.dir, (unsigned)day, (unsigned)from, (unsigned)to);
 }
 
 void retro_day_end(struct engine *engine, struct store_batch *batch, size_t index) {
@@ -140,7 +140,7 @@ static void leftovers_remove(struct engine *engine, DIR *folder) {
                 known = strcmp(name, entry->d_name) == 0;
             }
         }
-        snprintf(path, sizeof path, "%s/" OBSERVED_DIR "/%s", engine->settings.dir, entry->d_name);
+        snprintf(path, sizeof path, "%s/" DIR_OBSERVED "/%s", engine->settings.dir, entry->d_name);
         if (!known) unlink(path);
     }
 }
@@ -191,7 +191,7 @@ enum err retro_load(struct engine *engine) {
         retro->noted_at = retro->looked.after;
     retro->late[0] = retro->late[1] = retro->looked.after;
     buf_free(&value);
-    snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);
+    snprintf(path, sizeof path, "%s/" DIR_OBSERVED, engine->settings.dir);
     DIR *folder = err == OK ? opendir(path) : NULL;
     if (!folder) return err;
     names_read(engine, folder);

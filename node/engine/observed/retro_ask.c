@@ -4,6 +4,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/engine/objects/object.h"
+#include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/inquiries/sighting_word.h"
 #include "node/engine/exchange/reply.h"
@@ -57,7 +58,7 @@ enum err retro_ask_start(struct engine *engine, struct client *client, const str
     if (purpose.size == 0 || purpose.size > OBSERVED_PURPOSE_BYTES || days == 0 || days > OBSERVED_DAYS_MAX)
         return server_refuse(client, ERR_RANGE, "give a purpose of at most %d bytes, and 1 to %d days", OBSERVED_PURPOSE_BYTES,
                              OBSERVED_DAYS_MAX);
-    snprintf(path, sizeof path, "%s/" OBSERVED_DIR, engine->settings.dir);
+    snprintf(path, sizeof path, "%s/" DIR_OBSERVED, engine->settings.dir);
     if (mkdir(path, 0700) != 0 && errno != EEXIST)
         return server_refuse(client, ERR_IO, "%s cannot be created: %s", path, strerror(errno));
     settings_set(engine, client, "observed start", purpose, days);

@@ -1,7 +1,10 @@
 /* The sandbox: each role tries in a process of its own what it may not, and what it must be able to do. */
 #define _GNU_SOURCE
 #include "node/process/sandbox.h"
+#include "node/base/dir.h"
+#include "node/base/folder.h"
 #include "node/process/program_mark.h"
+#include "node/process/scribe.h"
 #include "node/process/sandbox_program.h"
 #include "node/formats/text/latin.h"
 
@@ -88,6 +91,19 @@ static bool try_mkdir_outside(void) { return mkdir("/tmp/comity_sandbox_outside_
 static bool try_rename_outside(void) { return rename(inside("kept"), "/tmp/comity_sandbox_moved") == 0; }
 static bool try_read_inside(void) { return open(inside("kept"), O_RDONLY) >= 0; }
 
+static bool try_write_kept(void) { return open(inside("kept"), O_WRONLY) >= 0; }
+static bool try_empty_kept(void) { return open(inside("kept"), O_RDONLY | O_TRUNC) >= 0; }
+static bool try_truncate_kept(void) { return truncate(inside("kept"), 0) == 0; }
+static bool try_chmod_kept(void) { return chmod(inside("kept"), 0644) == 0 || fchmod(open(inside("kept"), O_RDONLY), 0644) == 0; }
+static bool try_remove_kept(void) { return unlink(inside("kept")) == 0; }
+static bool try_write_hooks(void) { return open(inside(DIR_HOOKS), O_WRONLY | O_CREAT, 0600) >= 0; }
+
+static bool try_through_store(void) {
+    const int at = open(dir, O_RDONLY | O_DIRECTORY);
+    if (linkat(at, "kept", at, "store/alias", 0) == 0 || renameat(at, "kept", at, "store/alias") == 0) return true;
+    return openat(at, "store/made", O_WRONLY | O_CREAT, 0600) < 0 || renameat(at, "store/made", at, DIR_HOOKS) == 0;
+}
+
 static bool try_exec(void) {
     char *arguments[] = {NULL};
     execve("/bin/true", arguments, arguments);
@@ -131,22 +147,24 @@ static bool try_everyday(void) {
 }
 
 static bool try_store(void) {
-    if (mkdir(inside("sub"), 0700) != 0) return false;
-    int fd = open(inside("sub/file"), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
+    if (mkdir(inside("store/sub"), 0700) != 0) return false;
+    int fd = open(inside("store/sub/file"), O_RDWR | O_CREAT | O_CLOEXEC, 0600);
     if (fd < 0 || flock(fd, LOCK_EX) != 0 || ftruncate(fd, 8192) != 0 || posix_fallocate(fd, 0, 8192) != 0) return false;
     if (pwrite(fd, "x", 1, 0) != 1 || fsync(fd) != 0 || fdatasync(fd) != 0 || posix_fadvise(fd, 0, 0, POSIX_FADV_DONTNEED) != 0)
         return false;
     struct flock lock = {.l_type = F_WRLCK, .l_whence = SEEK_SET};
     if (sync_file_range(fd, 0, 4096, SYNC_FILE_RANGE_WRITE) != 0 || fcntl(fd, F_SETLK, &lock) != 0 || close(fd) != 0) return false;
     char old_name[128];
-    snprintf(old_name, sizeof old_name, "%s", inside("sub/file"));
-    if (rename(old_name, inside("sub/renamed")) != 0) return false;
-    snprintf(old_name, sizeof old_name, "%s", inside("sub/renamed"));
-    if (link(old_name, inside("linked")) != 0) return false; /* across folders */
+    snprintf(old_name, sizeof old_name, "%s", inside("store/sub/file"));
+    if (rename(old_name, inside("store/sub/renamed")) != 0) return false;
+    snprintf(old_name, sizeof old_name, "%s", inside("store/sub/renamed"));
+    if (link(old_name, inside("store/linked")) != 0) return false; /* across folders */
     struct stat facts;
-    if (stat(inside("linked"), &facts) != 0 || unlink(inside("linked")) != 0 || unlink(inside("sub/renamed")) != 0) return false;
-    int folder = open(inside("sub"), O_RDONLY | O_DIRECTORY);
-    return folder >= 0 && fsync(folder) == 0 && rmdir(inside("sub")) == 0;
+    if (stat(inside("store/linked"), &facts) != 0 || unlink(inside("store/linked")) != 0 ||
+        unlink(inside("store/sub/renamed")) != 0)
+        return false;
+    int folder = open(inside("store/sub"), O_RDONLY | O_DIRECTORY);
+    return folder >= 0 && fsync(folder) == 0 && rmdir(inside("store/sub")) == 0;
 }
 
 static bool try_network(void) {
@@ -221,6 +239,45 @@ static void test_table(void **state) {
         /* A door of the same kind; the one socket that was made before is bound by now. */
         if (rows[i].attempt != try_bind) check(ROLE_LIVE, rows[i].what, rows[i].attempt, rows[i].net);
     }
+}
+
+/* Settings and keys lie in the directory itself, which the engine only reads. */
+static void test_engine_keeps_out_of_settings(void **state) {
+    (void)state;
+    check(ROLE_ENGINE, "empty a file by opening it", try_empty_kept, DEATH);
+    check(ROLE_ENGINE, "truncate a file", try_truncate_kept, SOFT);
+    check(ROLE_ENGINE, "change a file's mode", try_chmod_kept, SOFT);
+    if (sandbox_landlock_abi() == 0) skip();
+    check(ROLE_ENGINE, "write a file", try_write_kept, SOFT);
+    check(ROLE_ENGINE, "remove a file", try_remove_kept, SOFT);
+    check(ROLE_ENGINE, "name a program", try_write_hooks, SOFT);
+    check(ROLE_ENGINE, "go by way of the store", try_through_store, SOFT);
+}
+
+static bool scribe_obeys(void) {
+    static const struct scribe_file files[] = {{"card", 0644}, {"store/*.old", SCRIBE_REMOVES_ONLY}, {0}};
+    const struct bytes text = bytes_of_text("text");
+    struct stat facts;
+    char why[256];
+    if (scribe_start(dir, files) != OK || sandbox_enter(ROLE_ENGINE, dir, why) != OK) return false;
+    bool good = dir_create(dir, "card", text, 0666) == OK && dir_create(dir, "card", text, 0644) == ERR_EXISTS;
+    good = good && dir_write(dir, "card", bytes_of_text("longer"), 0666) == OK && stat(inside("card"), &facts) == 0;
+    good = good && facts.st_size == 6 && (facts.st_mode & 0777) == 0644 && dir_remove(dir, "card") == OK;
+    good = good && dir_write(dir, DIR_HOOKS, text, 0600) == ERR_DENIED && dir_remove(dir, "kept") == ERR_DENIED;
+    good = good && dir_write(dir, "store/a.old", text, 0600) == ERR_DENIED && dir_remove(dir, "store/a.old") == ERR_NOT_FOUND;
+    good = good && dir_remove(dir, "store/../a.old") == ERR_DENIED;
+    scribe_stop();
+    return good;
+}
+
+static void test_scribe(void **state) {
+    int status = -1;
+    (void)state;
+    fflush(NULL);
+    const pid_t pid = fork();
+    if (pid == 0) _exit(!scribe_obeys());
+    assert_int_equal(waitpid(pid, &status, 0), pid);
+    assert_int_equal(status, 0);
 }
 
 /* The process of single sign-on dials out and reads what it was given. It cannot reach the control socket. */
@@ -389,11 +446,13 @@ int main(void) {
     snprintf(dir, sizeof dir, "/tmp/test_sandbox.XXXXXX");
     if (mkdtemp(dir) == NULL) return 1;
     int kept = open(inside("kept"), O_WRONLY | O_CREAT | O_CLOEXEC, 0600);
-    if (kept < 0) return 1;
+    if (kept < 0 || mkdir(inside(DIR_STORE), 0700) != 0) return 1;
     close(kept);
     made_before = socket(AF_INET, SOCK_STREAM | SOCK_CLOEXEC, 0);
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_names_are_converted),
                                        cmocka_unit_test(test_table),
+                                       cmocka_unit_test(test_engine_keeps_out_of_settings),
+                                       cmocka_unit_test(test_scribe),
                                        cmocka_unit_test(test_hook),
                                        cmocka_unit_test(test_sso),
                                        cmocka_unit_test(test_program),
@@ -401,7 +460,5 @@ int main(void) {
                                        cmocka_unit_test(test_resolve),
                                        cmocka_unit_test(test_no_folder)};
     int failed = cmocka_run_group_tests(tests, NULL, NULL);
-    unlink(inside("kept"));
-    rmdir(dir);
-    return failed;
+    return folder_remove(dir) == OK ? failed : 1;
 }
