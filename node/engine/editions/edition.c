@@ -6,6 +6,7 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
+#include "node/engine/publish/relayed.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -119,7 +120,9 @@ void edition_note(struct client *client, struct bytes encoded, const struct item
     struct edition *edition = edition_of(client);
     struct item item;
     const bool refused = verdict->err != OK && verdict->err != ERR_EXISTS;
-    edition->refused += refused;
+    /* What a list may not say is no sign of a failed download. */
+    *(refused && verdict->rule && strcmp(verdict->rule, RELAYED_RULE) == 0 ? &edition->asked.retracted : &edition->refused) +=
+        refused;
     if (!list_set(edition->list) || refused || item_decode(&item, encoded) != OK) return;
     const uint64_t mark = inflight_mark_of(&edition->seen, item.id);
     (void)inflight_add(&edition->seen, mark);

@@ -13,6 +13,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/recall/narrow.h"
 #include "node/engine/objects/later.h"
+#include "node/engine/publish/relayed.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/publish/outbox.h"
@@ -192,6 +193,16 @@ static bool is_same_list(struct engine *engine, const struct publication *public
     return !list_set(publication->list) || !object_ended(engine, head, cursor, held);
 }
 
+/* May this sender say such a thing at all? */
+static bool sender_says(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {
+    const char *why = publication->user.fetches ? relayed_left_out(item, list_kept(publication->list)) : NULL;
+    if (statement_is(item->type))
+        refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are reserved for the mesh");
+    else if (why)
+        refuse(verdict, ERR_DENIED, RELAYED_RULE, why);
+    return verdict->err == OK;
+}
+
 /* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
 static void judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags, struct item *item,
                   enum carriage *carriage, struct item_verdict *verdict) {
@@ -203,15 +214,13 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, err, "item.form", "the client sent an item that is not well formed");
         return;
     }
-    if (statement_is(item->type)) {
-        refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are reserved for the mesh");
-        return;
-    }
+    if (!sender_says(publication, item, verdict)) return;
     const struct read_mark reads = store_read_mark(engine->store);
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);
     bool is_new = versions_none(engine, item->id); /* most items are new and need no index lookup */
-    if (decision->allow && !is_new && sender_displaces(engine, publication, item)) {
+    /* An item that the policy refuses may still end its object, which a list may do only to its own. */
+    if ((decision->allow || publication->user.fetches) && !is_new && sender_displaces(engine, publication, item)) {
         engine_tell(engine, LOG_CONTROL_REFUSED, LOG_FIELDS(LOG_TEXT("by", publication->user.by), LOG_TEXT("request", "publish")),
                     "%s tried to replace an object that it may not see: refused", publication->user.by);
         refuse(verdict, ERR_DENIED, "id.taken",

@@ -209,7 +209,8 @@ bool origin_refuses(struct engine *engine, const struct publication *publication
     } else
         texts_all(engine, publication, item, flags, cursors, count, &texts);
     if (texts.other == 0 || (texts.own != 0 && (texts.replicated || texts.own < texts.other))) return false;
-    if (origin_catalogue(engine, item) || created_here(engine, item) || permitted(engine, publication, &texts)) return false;
+    const bool ours = !publication->user.fetches && created_here(engine, item); /* a server can name any creator */
+    if (origin_catalogue(engine, item) || ours || permitted(engine, publication, &texts)) return false;
     if (texts.reads)
         snprintf(reason, ORIGIN_REASON_BYTES, "%s is its author, under %s: %s", engine_agency_name(engine, texts.author),
                  tlp_name(texts.tlp), hint);

@@ -16,7 +16,7 @@ import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-from lib import OK, REFUSED, USAGE, check, check_equal, free_port, indicator, main, must, skip, story  # noqa: E402
+from lib import OK, REFUSED, USAGE, bundle, check, check_equal, free_port, indicator, main, must, skip, story  # noqa: E402
 from web import enable, start, token  # noqa: E402
 
 ROOT = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "..")
@@ -109,6 +109,32 @@ def fresh(place):
     enable(node)
     start(place, node, link=False)
     return node
+
+
+@story
+def speaks_for_itself(place):
+    """What would count as the agency's own verdict or deed is left out, however much of the list it is. A budget ends a large one."""
+    node, partner = place.mesh("cert.example", "police.example")
+    ours, listed = indicator("ours.example"), indicator("listed.example")
+    check_equal(node("publish", place.path("ours.json", bundle([ours])), "--tlp", "green", "--to", partner.name).code, OK, "own")
+    made = lambda kind, **more: {"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, uuid.uuid4()),
+                                 "created": ours["created"], "modified": ours["created"], **more}
+    unwanted = [indicator("ours.example", "1", labels=["Benign"]), indicator("ours.example", "2", revoked=True),
+                made("opinion", opinion="strongly-disagree", object_refs=[ours["id"]]), made("sighting", sighting_of_ref=ours["id"]),
+                made("x-comity-task", description="Search the flat"), made("x-comity-invented"),
+                made("file", name="a", x_comity_parts=["artifact--%s" % uuid.uuid4()]),
+                dict(ours, modified="2026-02-01T00:00:00.000Z", valid_until="2026-01-02T00:00:00Z")]
+    served = [listed, made("malware", name="Loader", is_family=True), made("x-vendor-tactic", name="T")] + unwanted
+    with server(lambda request: (200, {}, bundle(served))) as url:
+        code, row = fetch(node, "add", "feed", url, "--to", partner.name, "--tlp", "green")
+        check_equal((code, row["objects"], row["refused"]), (OK, 3, len(unwanted)), "values and context are taken", row)
+        check_equal(sorted(blocked(node)), ["listed.example", "ours.example"], "the own report stands")
+        served[0] = dict(listed, modified="2026-02-01T00:00:00.000Z", revoked=True)
+        check_equal((fetch(node, "now", "feed")[0], blocked(node)), (OK, ["ours.example"]), "a list still ends its own value")
+        served[:] = [indicator(name) for name in names(5)]
+        code, row = fetch(node, "add", "large", url, "--max-objects", "4")
+        check(code == REFUSED and "--max-objects raises" in row["error"] and len(blocked(node)) == 1, "past the budget, nothing", row)
+        check_equal((fetch(node, "add", "large", url, "--max-objects", "5", "--replace")[0], len(blocked(node))), (OK, 6), "within it")
 
 
 @story
