@@ -4,7 +4,7 @@
 
 VERBS(188, ASK_RULE)
 /* The current rules after the cursor `number`, as far as one turn reads. Reply: a document {cursor: where to go on, or 0 at the
-   end; rules: [{author, cursor, id, label, language, name, state}...]}. */
+   end; rules: [{author, cursor, id, label, language, name, never_block, state}...]}. */
 VERB(ASK_RULE, "list", "rule list", TABLE(ask_verb_number), BY_LOGIN, SHOWS, rules_ask_list)
 /* Decide on the rules at these cursors, so on the texts that the list has shown. Reply: [number of rules], once it is on disk. */
 VERB(ASK_RULE, "release", "rule release", TABLE(ask_rules), BY_LOGIN, OWN_ROW, rules_ask_decide)

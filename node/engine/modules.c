@@ -116,6 +116,7 @@
 #include "node/engine/policy/sealing.h"
 #include "node/engine/trust/sealing_matters.h"
 #include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/rules_held_back.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/query/blocklist_ask.h"
 #include "node/engine/objects/stored.h"
@@ -327,6 +328,11 @@ static const struct module list[] = {
      .work = overrules_work,
      .withdrawn = overrules_withdrawn,
      .hidden = overrules_withdrawn},
+    {.name = "rules held back",
+     STATE(rules_held_back),
+     .load = rules_held_back_load,
+     .work = rules_held_back_work,
+     .matters = rules_held_back_matters},
     {.name = "stale reports", STATE(stale), .work = stale_work},
     {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
     {.name = "tallies",

@@ -63,6 +63,8 @@
 #define META_POST_STATUS       "secret/post/"             /* per UUID: the status of a TAXII POST */
 /* followed by a serial number; stores an action that waits for a second person's approval */
 #define META_PENDING_ACT       "secret/act/"
+/* two cursors, between which rules wait that releases up to 0.4.0 exported (node/engine/blocking/rules_held_back.h) */
+#define META_RULES_HELD_BACK   "rules-held-back"
 /* per hash of a matter's id: the record that somebody has acknowledged that open matter */
 #define META_MATTER            "secret/matter/"
 /* followed by a serial number; stores an erasure that this agency's other nodes have yet to confirm */

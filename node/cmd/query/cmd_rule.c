@@ -95,7 +95,8 @@ static enum outcome choice_end(struct choice *choice, enum outcome outcome) {
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "rules", "id, from: author, language, label, state, name", NULL, "No rules.\n");
+    return print_list(out, document, "rules", "id, from: author, language, label, state, never-block values: never_block, name",
+                      NULL, "No rules.\n");
 }
 
 static enum outcome list_run(const struct invocation *invocation) {
@@ -127,7 +128,7 @@ static enum err pattern_take(void *context, const struct answer *answer) {
 }
 
 static enum err show_words(struct buf *out, struct bytes document) {
-    print_facts(out, document, "rule: id, name, from: author, language, label, state");
+    print_facts(out, document, "rule: id, name, from: author, language, label, state, never-block: never_block");
     buf_put_u8(out, '\n');
     /* Nothing that a sensor would read may be hidden from the person who decides. */
     for (struct bytes text = document_string(document, "text"); text.size > 0;) {
@@ -166,6 +167,19 @@ static enum err decided_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+/* A person who releases many rules at once has not read each. */
+static void protected_warn(const struct choice *choice) {
+    struct bytes rows = bytes_of_buf(&choice->rows.values);
+    for (uint32_t i = 0; i < choice->rows.count; i++) {
+        const struct bytes row = row_take(&rows), id = document_string(row, "id"), values = document_string(row, "never_block");
+        if (values.size > 0)
+            command_fail(
+                choice->invocation, OUTCOME_SUCCESS,
+                "warning: %.*s does more than alert, and names never-block values: %.*s; `comity rule refuse` takes it back",
+                (int)id.size, (const char *)id.data, (int)values.size, (const char *)values.data);
+    }
+}
+
 static enum outcome decide_run(const struct invocation *invocation) {
     const bool all = command_has(invocation, "waiting");
     if (all ? invocation->argument_count > 1 || !command_has(invocation, "from") : invocation->argument_count < 2)
@@ -182,8 +196,10 @@ static enum outcome decide_run(const struct invocation *invocation) {
         ask.cursors.values = bytes_of_buf(&packed);
         outcome = client_counts(&choice.client, QUESTION_OF(RULE, ask_rules, &ask), NULL, NULL, &count, 1);
     }
+    const bool releases = strcmp(invocation->arguments[0], "release") == 0;
+    if (outcome == OUTCOME_SUCCESS && releases) protected_warn(&choice);
     buf_clear(&packed);
-    document_map(&packed, KEY("released", (bool)(strcmp(invocation->arguments[0], "release") == 0)), KEY("rules", decided));
+    document_map(&packed, KEY("released", releases), KEY("rules", decided));
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&packed), decided_words);
     buf_free(&packed);
     return choice_end(&choice, outcome);
@@ -212,7 +228,8 @@ const struct command cmd_rule = {
         "A partner's rule is code for your sensor. `comity export yara`, `sigma` and `suricata-rules` write it only once a person\n"
         "has released it, or if the policy names the partner under trust_rules. RULE is its name or its id. A decision holds at\n"
         "all nodes of the agency, for that text: a changed rule waits again. `refuse` also takes back a release, and overrides\n"
-        "trust. Rules that switch others off, include files or run scripts are never exported, whatever was decided.",
+        "trust. Trust does not cover Suricata rules that drop, reject or unset a flowbit; `list` and `show` name the never-block\n"
+        "values in them. Rules that switch others off, include files or run scripts are never exported, whatever was decided.",
     .prints_json = true,
     .looks = "list show",
     .options = options,

@@ -1,14 +1,19 @@
 #include "node/engine/blocking/rule_gate.h"
 
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/rules/suricata_text.h"
+#include "node/formats/values/observable.h"
 #include "node/store/read_failures.h"
 
+#include <ctype.h>
 #include <string.h>
 
-#define DECISION_BYTES 9
+#define DECISION_BYTES  9
+#define PROTECTED_BYTES 300
 
 const char *rule_state_name(enum rule_state state) {
     static const char *const names[] = {"waits", "released", "refused", "trusted", "own"};
@@ -48,15 +53,54 @@ static bool is_fetched(const struct engine *engine, const struct object_view *vi
     return row ? row->fetched : list_set(list);
 }
 
+static bool author_trusted(const struct engine *engine, const struct object_view *view) {
+    return memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+           policy_names_has(&engine->policy.trust_rules, bytes_of_text(engine_agency_name(engine, view->author)));
+}
+
+static bool only_alerts(const struct rule *rule) { return rule->language != RULE_SURICATA || suricata_only_alerts(rule->pattern); }
+
 enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule) {
     uint8_t decision[DECISION_BYTES];
     if (decision_get(decision, engine, view, rule) != OK || decision[8] > RULE_RELEASED) return RULE_REFUSED;
     const bool ours = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (ours && !is_fetched(engine, view)) return RULE_OWN;
     if (decision[8] == RULE_RELEASED) return RULE_RELEASED;
-    if (ours) return RULE_WAITS;
-    return policy_names_has(&engine->policy.trust_rules, bytes_of_text(engine_agency_name(engine, view->author))) ? RULE_TRUSTED
-                                                                                                                  : RULE_WAITS;
+    return author_trusted(engine, view) && only_alerts(rule) ? RULE_TRUSTED : RULE_WAITS;
+}
+
+bool rule_gate_beyond_trust(struct engine *engine, const struct object_view *view, const struct rule *rule) {
+    return author_trusted(engine, view) && rule_gate_state(engine, view, rule) == RULE_WAITS;
+}
+
+/* Cuts the next word that may be an address, a network or a name off the text. */
+static struct bytes word_take(struct bytes *text) {
+    size_t begin = 0, end;
+    while (begin < text->size && !isalnum(text->data[begin])) begin++;
+    for (end = begin; end < text->size && (isalnum(text->data[end]) || (text->data[end] && strchr(".:/-_", text->data[end])));)
+        end++;
+    struct bytes word = bytes_of(text->data + begin, end - begin);
+    *text = bytes_of(text->data + end, text->size - end);
+    while (word.size > 0 && word.data[word.size - 1] == '.') word.size--;
+    return word;
+}
+
+void rule_gate_protected(struct buf *out, const struct engine *engine, const struct rule *rule) {
+    struct buf spelled = {0};
+    struct arena arena = {0};
+    if (!only_alerts(rule)) suricata_spelled(&spelled, rule->pattern);
+    for (struct bytes text = bytes_of_buf(&spelled); text.size > 0 && out->size < PROTECTED_BYTES; arena_reset(&arena)) {
+        const struct bytes word = word_take(&text);
+        struct observable value;
+        const char *why;
+        if (observable_of_list(&value, word, &arena, &why) != OK || neverblock_judge(engine, value).word != LISTS_STOPPED) continue;
+        if (out->size > 0) buf_put_text(out, ", ");
+        buf_put(out, word);
+    }
+    if (out->size >= PROTECTED_BYTES) buf_put_text(out, " ...");
+    out->failed |= spelled.failed;
+    arena_free(&arena);
+    buf_free(&spelled);
 }
 
 bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language) {

@@ -1,5 +1,6 @@
 /* Lists detection rules, and records what a person has decided on them (node/control/requests_rules.h). */
 #include "node/control/requests_rules.h"
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/rule_gate.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/ledger/ledger.h"
@@ -21,6 +22,17 @@ static struct bytes name_cut(struct bytes name) {
     return name;
 }
 
+static void row_put(struct document_rows *rows, struct engine *engine, const struct object_view *view, const struct rule *rule) {
+    struct buf protected = {0};
+    rule_gate_protected(&protected, engine, rule);
+    document_row(rows, KEY("author", AGENCY(engine, view->author)), KEY("cursor", view->cursor), KEY("id", view->item.id),
+                 KEY("label", tlp_name(view->item.tlp)), KEY("language", rule_language_name(rule->language)),
+                 KEY("name", name_cut(rule->name)), KEY("never_block", bytes_of_buf(&protected)),
+                 KEY("state", rule_state_name(rule_gate_state(engine, view, rule))));
+    rows->values.failed |= protected.failed;
+    buf_free(&protected);
+}
+
 enum err rules_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_verb_number *ask = frame->record;
     struct walk walk = {
@@ -31,12 +43,11 @@ enum err rules_ask_list(struct engine *engine, struct client *client, const stru
     struct sight sight;
     struct rule rule;
     if (jsontree_init(&tree) != OK) return ERR_MEMORY;
+    neverblock_fresh(engine);
     sight_of_person(&sight, engine, &client->principal);
     while (rows.count < TURN_RULES && walk_next(&walk, &view))
         if (rule_of_item(&rule, &tree, &view.item) && !view.item.revoked && sight_shows(&sight, &view))
-            document_row(&rows, KEY("author", AGENCY(engine, view.author)), KEY("cursor", view.cursor), KEY("id", view.item.id),
-                         KEY("label", tlp_name(view.item.tlp)), KEY("language", rule_language_name(rule.language)),
-                         KEY("name", name_cut(rule.name)), KEY("state", rule_state_name(rule_gate_state(engine, &view, &rule))));
+            row_put(&rows, engine, &view, &rule);
     walk_leave(&walk);
     jsontree_free(&tree);
     ledger_session_look(engine, client, sight_exit(&sight), client->principal.name);

@@ -301,3 +301,59 @@ bool suricata_fits(const struct suricata_rule *rule, bool any_setting, struct ru
     while (option_take(&option, &options)) (void)option_fits(option, &content, fault);
     return fault->kind == RULE_FITS;
 }
+
+/* --- what rules do to traffic and to other rules --- */
+
+/* Reads the next rule of `text`, which `joined` then holds. */
+static bool rule_take(struct suricata_rule *out, struct buf *joined, struct bytes *text) {
+    uint64_t lines = 0;
+    while (text->size > 0 && !joined->failed) {
+        suricata_line(joined, text, &lines);
+        if (suricata_read(out, bytes_of_buf(joined), &(struct rule_fault){0})) return true;
+    }
+    return false;
+}
+
+bool suricata_only_alerts(struct bytes text) {
+    struct suricata_rule rule;
+    struct option option;
+    struct buf joined = {0};
+    bool only = true;
+    while (only && rule_take(&rule, &joined, &text)) {
+        only = rule_word_in(rule.header[0], "alert pass config");
+        while (only && option_take(&option, &rule.options))
+            only = !rule_word_in(option.name, "flowbits xbits hostbits") ||
+                   rule_word_in(piece_take(&option.value, ","), "set isset isnotset noalert");
+    }
+    only = only && !joined.failed;
+    buf_free(&joined);
+    return only;
+}
+
+static void content_spell(struct buf *out, struct bytes text) {
+    for (bool hex = false; text.size > 0; hex = !hex)
+        for (struct bytes piece = piece_take(&text, "|"); piece.size > 0; piece = from(piece, 1)) {
+            uint8_t byte = piece.data[0];
+            if (hex && (piece.size < 2 || !hex_decode(&byte, 1, bytes_of(piece.data, 2)))) continue;
+            if (hex) piece = from(piece, 1);
+            buf_put_u8(out, byte < ' ' ? '.' : byte);
+        }
+}
+
+void suricata_spelled(struct buf *out, struct bytes text) {
+    struct suricata_rule rule;
+    struct option option;
+    struct buf joined = {0};
+    while (rule_take(&rule, &joined, &text)) {
+        buf_put_format(out, " %.*s %.*s ", (int)rule.header[2].size, (const char *)rule.header[2].data, (int)rule.header[5].size,
+                       (const char *)rule.header[5].data);
+        while (option_take(&option, &rule.options)) {
+            if (rule_word_in(option.name, "content uricontent")) content_spell(out, option.value);
+            for (size_t i = 0; rule_word_in(option.name, "pcre") && i < option.value.size; i++)
+                if (option.value.data[i] != '\\') buf_put_u8(out, option.value.data[i] == '/' ? ' ' : option.value.data[i]);
+            buf_put_u8(out, ' ');
+        }
+    }
+    out->failed |= joined.failed;
+    buf_free(&joined);
+}

@@ -191,6 +191,9 @@ export const sentences = {
   "restored.unanswered":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte und neuere Versionen von {1}, bis deren Knoten {2} läuft und " +
     "diesen Knoten bestätigt hat",
+  "rules.held-back":
+    "Seit dem Upgrade gilt trust_rules nicht mehr für Suricata-Regeln, die verwerfen, abweisen oder ein Flowbit löschen. " +
+    "Einige bisher exportierte warten nun: Geben Sie sie frei, oder lehnen Sie sie ab",
   "sealing.no-ml-kem":
     "ML-KEM schützt nicht, was diese Behörde veröffentlicht, weil der Schlüssel von {1} fehlt: Aktualisieren und starten Sie " +
     "den Knoten, oder widerrufen Sie ihn",
@@ -271,6 +274,9 @@ export const sentences = {
     "Eintrag {1} der eigenen Vertrauenskette entstand nicht an diesem Knoten ({2:en}). Stammt er nicht von Kollegen an einem " +
     "anderen Knoten, haben Fremde den ops.key der Behörde",
   "trust.introduced": "{3} wird vorgestellt, von {1}",
+  "trust.introduced.named":
+    "{1} würde als {2} aufgenommen, doch die Richtlinie nennt diesen Namen. Prüfen Sie den Fingerabdruck: Jede Behörde " +
+    "wählt ihren Namen selbst",
   "trust.introduced.note": "{3} wird vorgestellt, von {1}: {5}",
   "trust.invited": "{1} ({2}) hat eine Einladung eingelöst und wartet auf die Aufnahme",
   "trust.new-node": "{1} hat einen neuen Knoten, {2} unter {3}",
