@@ -65,12 +65,13 @@ enum err guest_other_take(struct guest *guest, const struct invitation_message *
     guest->heard++;
     const bool unknown = card_take(&other->file, message->card) == OK && !same_agency(&other->file, &guest->own) &&
                          trust_name_of(guest->dir, other->file.card.agency.id, other->name) == ERR_NOT_FOUND;
-    const bool removed = unknown && guest_other_admit(guest, other, out) == ERR_REVOKED;
-    if (unknown && !removed) {
+    const enum err admitted = unknown ? guest_other_admit(guest, other, out) : OK;
+    const bool needs_person = admitted == ERR_REVOKED || admitted == ERR_UNCONFIRMED;
+    if (unknown && !needs_person) {
         guest->other_count++;
         guest->other_bytes += message->card.size;
     } else {
         card_file_free(&other->file);
     }
-    return removed ? ERR_REVOKED : OK;
+    return needs_person ? ERR_REVOKED : OK;
 }

@@ -38,7 +38,7 @@ enum err guest_host_take(struct guest *guest, const struct invitation_message *m
 enum err guest_host_admit(struct guest *guest, const char *wanted, struct trust_admission *out) MUST_USE;
 
 /* Takes the answer to the request for introduced card number `heard`. A card of this agency or of a pinned one is dropped.
-   ERR_REVOKED: so is this one, because the agency was removed here; `out` says so, and the caller goes on. */
+   ERR_REVOKED: so is this one, because only a person may pin it (trust_admit); `out` says so, and the caller goes on. */
 enum err guest_other_take(struct guest *guest, const struct invitation_message *message, struct trust_admission *out) MUST_USE;
 /* Checks whether an introduced agency may be pinned, under a local name that is still free, because two agencies may call
    themselves the same. */

@@ -2,12 +2,16 @@
 
 #include "node/base/dir.h"
 
+#include <ctype.h>
 #include <errno.h>
 #include <stdio.h>
+#include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 
-#define SUFFIX          ".removed"
-#define MARK_NAME_BYTES (2 * AGENCY_ID_BYTES + sizeof SUFFIX)
+#define POLICY_BYTES_MAX (16u << 20)
+#define SUFFIX           ".removed"
+#define MARK_NAME_BYTES  (2 * AGENCY_ID_BYTES + sizeof SUFFIX)
 
 static enum err mark_of(char folder[static DIR_PATH_MAX], char name[static MARK_NAME_BYTES], const char *dir,
                         const uint8_t *agency_id) {
@@ -33,13 +37,45 @@ enum err trust_removal_note(const char *dir, const uint8_t agency_id[static AGEN
     return err == OK ? dir_write(folder, name, bytes_of_text(""), 0600) : err;
 }
 
+static bool is_name_byte(uint8_t byte) { return isalnum(byte) || byte == '.' || byte == '_' || byte == '-'; }
+
+/* A '#' begins a comment only behind a blank, and not within quotes. A line with quotes is therefore read to its end. */
+static bool text_mentions(struct bytes text, const char *name) {
+    bool quotes = false;
+    for (size_t at = 0, end; at<text.size; at = end> at ? end : at + 1) {
+        const uint8_t byte = text.data[at];
+        for (end = at; end < text.size && is_name_byte(text.data[end]);) end++;
+        if (end - at == strlen(name) && strncasecmp((const char *)text.data + at, name, end - at) == 0) return true;
+        quotes = byte != '\n' && (quotes || byte == '"' || byte == '\'');
+        if (byte != '#' || quotes || (at > 0 && !isspace(text.data[at - 1]))) continue;
+        while (end < text.size && text.data[end] != '\n' && text.data[end] != '\r') end++;
+    }
+    return false;
+}
+
+bool trust_name_in_policy(const char *dir, const char *name) {
+    struct buf file = {0};
+    const enum err err = dir_read(&file, dir, DIR_POLICY, POLICY_BYTES_MAX);
+    size_t size = 0;
+    for (size_t i = 0; i < file.size; i++) /* so that UTF-16 reads as ASCII */
+        if (file.data[i] != 0) file.data[size++] = file.data[i];
+    const bool mentioned = err == OK ? text_mentions(bytes_of(file.data, size), name) : err != ERR_NOT_FOUND;
+    buf_free(&file);
+    return mentioned;
+}
+
 enum err trust_admit(struct trust_admission *admission) {
     const struct card *card = &admission->file->card;
     admission->change = TRUST_NEW;
     enum err err = trust_judge(&admission->change, admission->dir, admission->name, card, admission->own_id, admission->problem);
     admission->removed = err == OK && admission->change == TRUST_NEW && trust_was_removed(admission->dir, card->agency.id);
     admission->origin.by_policy = !admission->chosen;
-    if (!admission->removed || admission->chosen) return err;
+    if (err != OK || admission->chosen || admission->change != TRUST_NEW) return err;
+    if (!admission->removed && (admission->by_sibling || !trust_name_in_policy(admission->dir, admission->name))) return OK;
+    if (!admission->removed) {
+        snprintf(admission->problem, TRUST_PROBLEM_MAX, TRUST_NAME_WAITS ": `comity trust accept`", admission->name);
+        return ERR_UNCONFIRMED;
+    }
     snprintf(admission->problem, TRUST_PROBLEM_MAX,
              "%s was removed here before, so an introduction does not pin it again: use `comity trust add` with its card",
              admission->name);

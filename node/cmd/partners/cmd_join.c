@@ -127,6 +127,12 @@ static enum outcome judge(struct join *join) {
         return command_usage(invocation, "--as %s: another agency is pinned under this name", wanted);
     if (join->admission.removed) newcomer_removed_note(invocation, join->guest.name);
     if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->guest.name, problem);
+    const bool unseen = !wanted && command_has(invocation, "yes") && join->admission.change == TRUST_NEW;
+    if (err == OK && unseen && trust_name_in_policy(invocation->dir, join->guest.name))
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "warning: the agency whose code you gave calls itself %s, and gets the rights that the policy file has for "
+                     "that name; `comity trust remove %s` if it is another one",
+                     join->guest.name, join->guest.name);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
 }
@@ -248,7 +254,7 @@ const struct command cmd_join = {
     .details = "Your partner gets the code from `comity invite`. The code is valid for one hour and one agency. Without CODE, the\n"
                "command asks for it or reads it from standard input. Case, spaces and line breaks are ignored.\n"
                "Partners that the inviting agency introduces have the policy's label limit for introduced agencies, until\n"
-               "`comity trust accept NAME`. One that was removed here is not pinned again.\n"
+               "`comity trust accept NAME`. One that was removed here, or whose name the policy file mentions, is not pinned.\n"
                "If the command is interrupted, run it again with the same code to resume.",
     .arguments_max = 16,
     .prints_json = true,

@@ -436,7 +436,7 @@ static enum outcome standing_set(const struct invocation *invocation) {
 }
 
 static const struct command_verb verbs[] = {{"add", "FILE", add},
-                                            {"accept", "[NAME]", trust_accept},
+                                            {"accept", "[NAME...]", trust_accept},
                                             {"update", "FILE", update},
                                             {"confirm", "NAME", confirm},
                                             {"list", "", list},
@@ -453,6 +453,7 @@ static const struct command_option options[] = {
     {"as", "NAME", "add, accept: your name for the agency: letters, digits, '.', '_', '-'"},
     {"fingerprint", "FP", "add: the fingerprint that your partner read to you; it must match the card"},
     {"yes", NULL, "add: pin without comparing fingerprints; accept: pin without asking"},
+    {"named", NULL, "accept: all introduced agencies that wait only because the policy file mentions their name"},
     {"create", "FILE", "psk: create a pre-shared key for this partner, and write it to FILE"},
     {"file", "FILE", "psk: the key that the partner created"},
     {"remove", NULL, "psk: stop sealing with the key"},
@@ -462,7 +463,8 @@ static const struct command_option options[] = {
 
 const struct command cmd_trust = {
     .name = "trust",
-    .synopsis = "add FILE --as NAME [--fingerprint FP | --yes] [--with-history] | accept [NAME | FINGERPRINT] [--as NAME] | update "
+    .synopsis = "add FILE --as NAME [--fingerprint FP | --yes] [--with-history] | accept [NAME | FINGERPRINT]... [--as NAME] "
+                "[--named] | update "
                 "FILE | confirm NAME | list | card NAME | "
                 "suspend NAME | resume NAME | third-country NAME | member NAME | "
                 "remove NAME | psk [NAME --create FILE | --file FILE | --remove]",
@@ -473,7 +475,7 @@ const struct command cmd_trust = {
         "the links to the agency.\n"
         "`update` loads a newer card of a pinned agency or of this agency, for a revocation or a new node that the mesh cannot\n"
         "deliver.\n"
-        "`accept` pins an agency that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
+        "`accept` pins agencies that partners have introduced (`comity introduce`); without a name it lists the candidates.\n"
         "`confirm` approves the nodes that a pinned agency has since added. Ask the agency first; `comity matter` names the\n"
         "nodes.\n"
         "`card` prints a pinned agency's newest card known to the running node, for a partner that has lost all its nodes.\n"

@@ -13,7 +13,6 @@ struct wanted {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1], introducers[TRUST_ORIGIN_BYTES];
     struct card_file file;
     size_t count;
-    bool all;
 };
 
 static void text_copy(char *out, size_t size, struct bytes text) {
@@ -26,7 +25,8 @@ static void look(void *context, struct bytes row) {
     struct card_file file = {0};
     if (card_dearmour(&file.binary, document_string(row, "card")) != OK ||
         card_read(&file.card, bytes_of_buf(&file.binary)) != OK ||
-        (!bytes_equal_text(name, wanted->which) && !agency_fingerprint_matches(wanted->which, file.card.agency.id))) {
+        (!bytes_equal_text(name, wanted->which) && !bytes_equal_text(document_string(row, "policy_name"), wanted->which) &&
+         !agency_fingerprint_matches(wanted->which, file.card.agency.id))) {
         card_file_free(&file);
         return;
     }
@@ -38,7 +38,8 @@ static void look(void *context, struct bytes row) {
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "introductions", "agency, introduced by: introduced_by, since 10, note, fingerprint", NULL,
+    return print_list(out, document, "introductions",
+                      "agency, introduced by: introduced_by, since 10, in the policy as: policy_name, note, fingerprint", NULL,
                       "No agency is waiting to be accepted.\n");
 }
 
@@ -88,36 +89,72 @@ static enum outcome confirm(const struct invocation *invocation, const char *nam
     return outcome;
 }
 
-enum outcome trust_accept(const struct invocation *invocation) {
-    struct client client = {.link.channel.fd = -1};
-    struct buf document = {0};
-    struct wanted wanted = {.which = invocation->argument_count > 1 ? invocation->arguments[1] : NULL};
+struct accepting {
+    const struct invocation *invocation;
+    struct client client;
+    struct buf document;  /* the introductions; empty until they are needed */
+    enum outcome outcome; /* the first failure. It stops no other agency */
+};
+
+static enum outcome introductions_get(struct accepting *accepting) {
+    if (accepting->document.size > 0) return OUTCOME_SUCCESS;
+    client_close(&accepting->client);
+    const enum outcome outcome = client_open(&accepting->client, accepting->invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return client_document(&accepting->client, QUESTION(INVITE, ask_verb, asked_text("introduced")), &accepting->document);
+}
+
+static enum outcome one_accept(struct accepting *accepting, const char *which) {
+    const struct invocation *invocation = accepting->invocation;
+    struct wanted wanted = {.which = which};
     struct trust_origin origin = {0};
-    if (wanted.which) trust_origin_read(&origin, invocation->dir, wanted.which);
-    if (origin.by_policy) return confirm(invocation, wanted.which, &origin);
-    enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS)
-        outcome = client_document(&client, QUESTION(INVITE, ask_verb, asked_text("introduced")), &document);
-    if (outcome == OUTCOME_SUCCESS && !wanted.which) {
-        outcome = client_document_print(invocation, bytes_of_buf(&document), list_words);
-    } else if (outcome == OUTCOME_SUCCESS) {
-        document_each(bytes_of_buf(&document), "introductions", look, &wanted);
-        if (wanted.count == 0)
-            outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
-                                   "nobody introduced %s, or it is pinned already; `comity trust accept` lists the candidates",
-                                   wanted.which);
-        else if (wanted.count > 1)
-            outcome = command_fail(invocation, OUTCOME_REFUSED,
-                                   "%zu agencies call themselves %s: give the fingerprint of the one that you mean", wanted.count,
-                                   wanted.which);
-        if (outcome == OUTCOME_SUCCESS && isatty(STDIN_FILENO)) {
-            fprintf(stderr, "Introduced by %s:\n", wanted.introducers);
-            outcome = newcomer_confirm(invocation, &wanted.file.card, wanted.which);
-        }
-        if (outcome == OUTCOME_SUCCESS) outcome = pin(invocation, &client, &wanted);
+    trust_origin_read(&origin, invocation->dir, which);
+    if (origin.by_policy) return confirm(invocation, which, &origin);
+    enum outcome outcome = introductions_get(accepting);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    document_each(bytes_of_buf(&accepting->document), "introductions", look, &wanted);
+    if (wanted.count == 0)
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
+                               "nobody introduced %s, or it is pinned already; `comity trust accept` lists the candidates", which);
+    else if (wanted.count > 1)
+        outcome =
+            command_fail(invocation, OUTCOME_REFUSED,
+                         "%zu agencies call themselves %s: give the fingerprint of the one that you mean", wanted.count, which);
+    if (outcome == OUTCOME_SUCCESS && isatty(STDIN_FILENO)) {
+        fprintf(stderr, "Introduced by %s:\n", wanted.introducers);
+        outcome = newcomer_confirm(invocation, &wanted.file.card, which);
     }
-    client_close(&client);
+    if (outcome == OUTCOME_SUCCESS) outcome = pin(invocation, &accepting->client, &wanted);
     card_file_free(&wanted.file);
-    buf_free(&document);
     return outcome;
+}
+
+static void outcome_note(struct accepting *accepting, enum outcome outcome) {
+    if (accepting->outcome == OUTCOME_SUCCESS) accepting->outcome = outcome;
+}
+
+/* By name, so that of two agencies which claim one name neither gets it. */
+static void named_accept(void *context, struct bytes row) {
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    text_copy(name, sizeof name, document_string(row, "policy_name"));
+    if (name[0]) outcome_note(context, one_accept(context, name));
+}
+
+enum outcome trust_accept(const struct invocation *invocation) {
+    struct accepting accepting = {invocation, .client.link.channel.fd = -1};
+    const bool named = command_has(invocation, "named");
+    if (named && invocation->argument_count > 1) return command_usage(invocation, "give names or --named, not both");
+    if (command_has(invocation, "as") && (named || invocation->argument_count > 2))
+        return command_usage(invocation, "--as is for one agency");
+    for (size_t i = 1; i < invocation->argument_count; i++)
+        outcome_note(&accepting, one_accept(&accepting, invocation->arguments[i]));
+    if (invocation->argument_count < 2 && (accepting.outcome = introductions_get(&accepting)) == OUTCOME_SUCCESS) {
+        if (named)
+            document_each(bytes_of_buf(&accepting.document), "introductions", named_accept, &accepting);
+        else
+            accepting.outcome = client_document_print(invocation, bytes_of_buf(&accepting.document), list_words);
+    }
+    client_close(&accepting.client);
+    buf_free(&accepting.document);
+    return accepting.outcome;
 }

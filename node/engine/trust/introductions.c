@@ -24,6 +24,7 @@ SCHEMA(introduction_row, IS(1), FIXED(agency_id), UINT(at_ms), BIN(said.card, 0,
 
 void introductions_free(struct engine *engine) {
     if (introductions_of(engine)) records_free(&introductions_of(engine)->rows);
+    if (introductions_of(engine)) buf_free(&introductions_of(engine)->named);
     free(introductions_of(engine));
     introductions_set(engine, NULL);
 }
@@ -176,6 +177,16 @@ static bool newcomer_at(const struct engine *engine, size_t index, struct newcom
     return read;
 }
 
+/* The name of the policy that the newcomer would have got; "": it waits for another reason. */
+static const char *name_awaited(const struct engine *engine, const struct newcomer *newcomer) {
+    const struct buf *named = &introductions_of(engine)->named;
+    for (size_t at = 0; at + sizeof(struct named_newcomer) <= named->size; at += sizeof(struct named_newcomer)) {
+        const struct named_newcomer *each = (const void *)(named->data + at);
+        if (memcmp(each->agency_id, newcomer->agency_id, AGENCY_ID_BYTES) == 0) return each->name;
+    }
+    return "";
+}
+
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct newcomer newcomer;
@@ -185,9 +196,16 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
         agency_fingerprint(fingerprint, newcomer.agency_id);
         memcpy(matter.agency_id, newcomer.agency_id, AGENCY_ID_BYTES);
         matter_id(&matter, MATTER_TRUST, "introduced-%.9s", fingerprint);
-        matter_cause(&matter, newcomer.note[0] ? "trust.introduced.note" : "trust.introduced", "%s %s %s%s%s", newcomer.names,
-                     strchr(newcomer.names, ',') ? "introduce" : "introduces", newcomer.name, newcomer.note[0] ? ": " : "",
-                     newcomer.note);
+        if (name_awaited(engine, &newcomer)[0])
+            matter_cause(
+                &matter, "trust.introduced.named",
+                "%s would be pinned as %s, but the policy file mentions that name. Check its fingerprint: any agency chooses "
+                "its own name",
+                fingerprint, name_awaited(engine, &newcomer));
+        else
+            matter_cause(&matter, newcomer.note[0] ? "trust.introduced.note" : "trust.introduced", "%s %s %s%s%s", newcomer.names,
+                         strchr(newcomer.names, ',') ? "introduce" : "introduces", newcomer.name, newcomer.note[0] ? ": " : "",
+                         newcomer.note);
         matter_command(&matter, "comity trust accept %s", fingerprint);
         visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);
@@ -208,14 +226,18 @@ static enum err accept(struct engine *engine, const struct client *client, struc
 void introductions_work(struct engine *engine) {
     const struct policy_introductions *rule = &engine->policy.introductions;
     struct newcomer newcomer;
-    char name[TRUST_NAME_BYTES_MAX + 1], problem[TRUST_PROBLEM_MAX] = "";
+    char name[TRUST_NAME_BYTES_MAX + 1] = "", problem[TRUST_PROBLEM_MAX] = "";
     if (!introductions_of(engine) || !introductions_of(engine)->due) return;
     introductions_of(engine)->due = false;
+    buf_clear(&introductions_of(engine)->named);
     for (size_t i = 0; rule->accept > 0 && i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_words(engine, i, &newcomer)) continue;
         if (newcomer.listed >= rule->accept && !newcomer.removed && newcomer_read(&newcomer)) {
             enum err err = accept(engine, NULL, &newcomer, "", name, problem);
-            if (err == OK)
+            if (err == ERR_UNCONFIRMED) {
+                buf_put_raw(&introductions_of(engine)->named, newcomer.agency_id, AGENCY_ID_BYTES);
+                buf_put_raw(&introductions_of(engine)->named, name, sizeof name);
+            } else if (err == OK)
                 engine_notice(engine, "%s was introduced by %s, and pinned by the policy file", name, newcomer.names);
             else
                 engine_notice(engine, "an agency that the policy file accepts cannot be pinned: %s",
@@ -301,13 +323,14 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
     return server_refuse(client, err, "%s was not introduced: %s", name, err_text(err));
 }
 
-static void newcomer_put(struct buf *out, const struct newcomer *newcomer) {
+static void newcomer_put(struct buf *out, const struct engine *engine, const struct newcomer *newcomer) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct buf card = {0};
     agency_fingerprint(fingerprint, newcomer->agency_id);
     if (card_armour(&card, bytes_of_buf(&newcomer->file.binary)) != OK) buf_clear(&card);
     document_map(out, KEY("agency", newcomer->name), KEY("card", bytes_of_buf(&card)), KEY("fingerprint", fingerprint),
-                 KEY("introduced_by", newcomer->names), KEY("note", newcomer->note), KEY_TIME("since", newcomer->since_ms));
+                 KEY("introduced_by", newcomer->names), KEY("note", newcomer->note),
+                 KEY("policy_name", name_awaited(engine, newcomer)), KEY_TIME("since", newcomer->since_ms));
     buf_free(&card);
 }
 
@@ -316,7 +339,7 @@ enum err introduction_ask_list(struct engine *engine, struct client *client, con
     struct newcomer newcomer;
     for (size_t i = 0; i < introductions_of(engine)->rows.count && rows.values.size < FRAME_BODY_BYTES_MAX / 2; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
-        newcomer_put(&rows.values, &newcomer);
+        newcomer_put(&rows.values, engine, &newcomer);
         rows.count++;
         newcomer_free(&newcomer);
     }

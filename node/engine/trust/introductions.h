@@ -9,6 +9,7 @@
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/answer.h"
 #include "node/engine/runtime/state.h"
+#include "node/identity/trust_files.h"
 
 #define INTRODUCTIONS_MAX      4096
 #define INTRODUCTIONS_EACH_MAX 256 /* most introductions stored per introducing partner */
@@ -28,9 +29,15 @@ struct introduction_row {
 };
 SCHEMA_FOR(introduction_row);
 
+struct named_newcomer {
+    uint8_t agency_id[AGENCY_ID_BYTES];
+    char name[TRUST_NAME_BYTES_MAX + 1];
+};
+
 struct introductions {
     struct records rows;
-    bool due; /* introductions have changed: check whether the policy now accepts an agency automatically */
+    struct buf named; /* struct named_newcomer: those that the policy would have pinned, but for their name */
+    bool due;         /* introductions have changed: check whether the policy now accepts an agency automatically */
 };
 MODULE_LATE_STATE(introductions);
 

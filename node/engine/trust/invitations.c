@@ -173,6 +173,11 @@ static void card_hear(struct engine *engine, struct bytes binary) {
             engine_notice(engine, "%s came by an invitation and was removed here before: `comity invite accept` pins it again",
                           invitation->name);
         }
+        if (invitation->accepted && !engine_agency(engine, id) && !invitation->wanted[0] &&
+            pin_name_reserved(engine, invitation->name)) {
+            invitation->accepted = false;
+            engine_notice(engine, TRUST_NAME_WAITS ": `comity invite accept`", invitation->name);
+        }
     }
     card_file_free(&invitation->guest);
     invitation->guest = file;

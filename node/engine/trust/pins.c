@@ -11,6 +11,19 @@
 #include <stdio.h>
 #include <string.h>
 
+/* The policy in force may still have a name that was taken out of the file. */
+static bool name_in_force(const struct policy_settings *policy, const char *name) {
+    for (size_t i = 0; i < policy->agency_count; i++)
+        if (strcmp(policy->agencies[i].name, name) == 0) return true;
+    const struct bytes word = bytes_of_text(name);
+    return policy_names_has(&policy->trust_rules, word) || policy_names_has(&policy->tell_sightings, word) ||
+           policy_names_has(&policy->introductions.by, word);
+}
+
+bool pin_name_reserved(const struct engine *engine, const char *name) {
+    return name_in_force(&engine->policy, name) || trust_name_in_policy(engine->settings.dir, name);
+}
+
 enum err pin_card(struct engine *engine, struct pinner pinner, const char *name, const struct card_file *file,
                   const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) {
     struct trust_admission admission = {.dir = engine->settings.dir,
@@ -23,6 +36,10 @@ enum err pin_card(struct engine *engine, struct pinner pinner, const char *name,
     enum err err = trust_admit(&admission);
     memcpy(problem, admission.problem, TRUST_PROBLEM_MAX);
     if (err != OK || admission.change == TRUST_SAME) return err;
+    if (!admission.chosen && admission.change == TRUST_NEW && name_in_force(&engine->policy, name)) {
+        snprintf(problem, TRUST_PROBLEM_MAX, TRUST_NAME_WAITS, name);
+        return ERR_UNCONFIRMED;
+    }
     err = trust_admitted_write(&admission);
     if (err == OK) err = trust_load_one(engine, name);
     if (err != OK) {

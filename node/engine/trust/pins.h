@@ -15,8 +15,12 @@ struct pinner {
     bool guest;                  /* this agency is the invited one */
 };
 
+/* Does the policy mention the name, in its file or as it is in force? */
+bool pin_name_reserved(const struct engine *engine, const char *name);
+
 /* Pins the card as NAME, on disk and in the core. Writes a ledger row that names the introducers; without any, there was an
-   invitation. On an error, `problem` contains a message for the operator. */
+   invitation. On an error, `problem` contains a message for the operator. ERR_UNCONFIRMED: no person chose the
+   agency, and the name is reserved. */
 enum err pin_card(struct engine *engine, struct pinner pinner, const char *name, const struct card_file *file,
                   const struct trust_origin *origin, char problem[static TRUST_PROBLEM_MAX]) MUST_USE;
 

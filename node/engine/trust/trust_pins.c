@@ -88,6 +88,7 @@ static enum err card_write_here(const struct engine *engine, const struct pin *p
                                         .name = name,
                                         .file = &file,
                                         .own_id = engine->agency_id,
+                                        .by_sibling = true,
                                         .origin = limit_read(engine, pin->agency_id),
                                         .change = TRUST_UPDATE};
     admission.chosen = !admission.origin.by_policy;
