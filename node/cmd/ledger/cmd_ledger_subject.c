@@ -16,13 +16,26 @@
 
 #define REASON_MAX 1000
 
+#define KINDS_REASON 0 /* not a set of kinds: the rows whose reason has the value */
+#define REASONS_STAY "an erasure leaves these rows as they are, because who looked somebody up or acted, and why, stays on record"
+
 /* --- the answer --- */
+
+static bool is_among(const struct found *found, unsigned kinds) {
+    return kinds == KINDS_REASON ? found->reason : found->recorded && (kinds >> found->kind & 1);
+}
+
+static size_t reasons_count(const struct subject *subject) {
+    size_t count = 0;
+    for (size_t i = 0; i < subject->found_count; i++) count += subject->found[i].reason;
+    return count;
+}
 
 static void rows_json(struct json_out *json, const struct subject *subject, const char *key, unsigned kinds) {
     json_out_key(json, key);
     json_out_array(json);
     for (size_t i = 0; i < subject->found_count; i++)
-        if (kinds >> subject->found[i].kind & 1) json_out_raw(json, bytes_of_buf(&subject->found[i].line));
+        if (is_among(&subject->found[i], kinds)) json_out_raw(json, bytes_of_buf(&subject->found[i].line));
     json_out_array_end(json);
 }
 
@@ -88,6 +101,8 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
     rows_json(&json, subject, "blocks", KINDS_BLOCK);
     rows_json(&json, subject, "looked", KINDS_LOOK);
     rows_json(&json, subject, "erased", KINDS_ERASE);
+    rows_json(&json, subject, "reasons", KINDS_REASON);
+    if (reasons_count(subject) > 0) json_out_keys(&json, KEY("reasons_note", REASONS_STAY));
     agency_nodes_json(&json, &subject->nodes);
     json_out_object_end(&json);
     json_out_line(&json);
@@ -96,7 +111,7 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
 static void rows_text(struct buf *out, const struct subject *subject, const char *head, unsigned kinds) {
     buf_put_format(out, "%s\n", head);
     for (size_t i = 0; i < subject->found_count; i++) {
-        if (!(kinds >> subject->found[i].kind & 1)) continue;
+        if (!is_among(&subject->found[i], kinds)) continue;
         buf_put_text(out, "  ");
         buf_put(out, bytes_of_buf(&subject->found[i].line));
         buf_put_text(out, "\n");
@@ -150,6 +165,7 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
     rows_text(out, subject, "blocks that carried it:", KINDS_BLOCK);
     rows_text(out, subject, "who searched for it:", KINDS_LOOK);
     rows_text(out, subject, "erased before:", KINDS_ERASE);
+    if (reasons_count(subject) > 0) rows_text(out, subject, "named in a reason; " REASONS_STAY ":", KINDS_REASON);
     nodes_text(out, &subject->nodes);
 }
 
@@ -189,7 +205,7 @@ static enum err erased_take(void *context, const struct frame *frame) {
 
 /* Of the rows that have to do with the value only questions hold anything of it. */
 static bool row_erased(const struct found *found, bool similar) {
-    return found->kind == DISCLOSURE_LOOK && (similar || !found->similar);
+    return is_among(found, KINDS_LOOK) && (similar || !found->similar);
 }
 
 static enum outcome erase_ask(struct subject *subject, const char *reason, bool similar, struct erased *erased) {
@@ -262,6 +278,10 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
                        "%" PRIu64 " with a similar name stay: read them (`comity ledger subject`); if all are about this person, "
                        "--similar erases them, too\n",
                        similar);
+    if (outcome == OUTCOME_SUCCESS && invocation->json) buf_put_format(&out, "\"reasons\":%zu,", reasons_count(&subject));
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && reasons_count(&subject) > 0)
+        buf_put_format(&out, "%zu rows of this ledger have it in a reason (`comity ledger subject`); " REASONS_STAY "\n",
+                       reasons_count(&subject));
     if (outcome == OUTCOME_SUCCESS) (invocation->json ? erased_nodes_json : agency_nodes_erased)(&out, &nodes);
     agency_nodes_free(&nodes);
     command_print_buf(&out);

@@ -291,7 +291,8 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     /* skip a row of this node's own ledger unless it concerns the subject; rows from a sibling node need no check, because the
        sibling sends only rows that do */
     const enum subject_match match = row_match(subject, &row, record);
-    if (!subject->at[0] && match == SUBJECT_ABSENT) return true;
+    const enum subject_match reason = subject_in_reason(&subject->meanings, bytes_of_buf(&record->details));
+    if (!subject->at[0] && match == SUBJECT_ABSENT && reason == SUBJECT_ABSENT) return true;
     if (subject->readers_wanted && row.kind == DISCLOSURE_OUT && match == SUBJECT_EXACT)
         readers_add(subject, &subject->readers, bytes_of_buf(&record->details));
     if (subject->found_count == subject->found_capacity) {
@@ -303,7 +304,11 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
         subject->found_capacity = capacity;
     }
     struct found *found = &subject->found[subject->found_count++];
-    *found = (struct found){.number = row.number, .kind = row.kind, .similar = match == SUBJECT_SIMILAR_NAME};
+    *found = (struct found){.number = row.number,
+                            .kind = row.kind,
+                            .similar = (match ? match : reason) == SUBJECT_SIMILAR_NAME,
+                            .recorded = match || !reason,
+                            .reason = reason != SUBJECT_ABSENT};
     found_line(subject, found, &row, record);
     subject->memory_failed |= found->line.failed;
     return true;

@@ -35,8 +35,9 @@ struct held {
 struct found {
     uint64_t number;
     enum disclosure_kind kind;
-    bool similar; /* it has only the hash of a name that sounds like the one asked for */
-    bool details; /* the details of this ledger row have not been erased */
+    bool similar;  /* it has only the hash of a name that sounds like the one asked for */
+    bool recorded; /* it records a search for the value, its erasure, or its block */
+    bool reason;   /* a text that somebody typed into it has the value */
     struct buf line;
 };
 

@@ -20,6 +20,7 @@ bool subject_meanings_guess(struct subject_meanings *out, struct bytes value) {
     struct bytes words;
     uint32_t born;
     if (name_split_birth(value, &words, &born) && name_read(&name, words)) ledger_name_texts(&name, born, name_text_take, out);
+    person_wanted_of(&out->wanted, value);
     out->count = observable_guess(out->list, value, &out->arena);
     for (size_t i = 0; i < out->count; i++) {
         uint8_t room[ITEM_VALUE_BYTES_MAX];
@@ -53,6 +54,18 @@ enum subject_match subject_in_row(const struct subject_meanings *meanings, struc
     for (size_t i = 0; i < meanings->sound_count; i++)
         if (ledger_details_asked(details, salt, OBSERVABLE_TEXT, meanings->sounds[i])) return SUBJECT_SIMILAR_NAME;
     return SUBJECT_ABSENT;
+}
+
+enum subject_match subject_in_reason(const struct subject_meanings *meanings, struct bytes details) {
+    static const char *const keys[] = {"about", "reason"};
+    enum subject_match match = SUBJECT_ABSENT;
+    for (size_t i = 0; i < sizeof keys / sizeof *keys && match != SUBJECT_EXACT; i++) {
+        const struct bytes text = ledger_details_str(details, keys[i]);
+        const enum person_closeness closeness =
+            text.size > 0 ? person_find(&meanings->wanted, text, bytes_of(NULL, 0)).closeness : PERSON_ABSENT;
+        if (closeness != PERSON_ABSENT) match = closeness == PERSON_EXACT ? SUBJECT_EXACT : SUBJECT_SIMILAR_NAME;
+    }
+    return match;
 }
 
 bool subject_row_block(const struct disclosure_row *row, struct bytes details, uint8_t node_id[static NODE_ID_BYTES],

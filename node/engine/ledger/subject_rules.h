@@ -6,6 +6,7 @@
 
 #include "gossip/records/disclosure.h"
 #include "gossip/records/entry.h"
+#include "node/formats/text/person.h"
 #include "node/formats/values/observable.h"
 #include "node/engine/ledger/ledger_values.h"
 
@@ -17,6 +18,7 @@ struct subject_meanings {
     /* if the term is a name: the texts that ledger rows have hashes of, for that name and for those that sound like it */
     struct bytes names[LEDGER_NAME_FORMS], sounds[NAME_KEYS_MAX];
     size_t name_count, sound_count;
+    struct person_wanted wanted;
     struct arena arena; /* memory for these values; the caller frees it */
 };
 
@@ -31,6 +33,8 @@ enum subject_match subject_in_kept(const struct item *item, struct bytes value);
 /* Do the details of a ledger row record a request for the value, or its disclosure as personal data? */
 enum subject_match subject_in_row(const struct subject_meanings *meanings, struct bytes details,
                                   const uint8_t salt[static DISCLOSURE_SALT_BYTES]);
+/* Does a text that somebody typed into the row have the value: a reason, or what an act was about? Such a text is never erased. */
+enum subject_match subject_in_reason(const struct subject_meanings *meanings, struct bytes details);
 /* Extracts the node id and number of the block that a ledger row records as sent or received. False: the row is of another kind. */
 bool subject_row_block(const struct disclosure_row *row, struct bytes details, uint8_t node_id[static NODE_ID_BYTES],
                        uint64_t *seq);

@@ -74,6 +74,7 @@ static bool row_concerns(const struct subject_look *look, const struct disclosur
     uint8_t block[BLOCK_BYTES];
     uint64_t seq;
     if (salt.size == DISCLOSURE_SALT_BYTES && subject_in_row(&look->meanings, details, salt.data)) return true;
+    if (subject_in_reason(&look->meanings, details)) return true;
     if (!subject_row_block(row, details, block, &seq)) return false;
     put_be64(block + NODE_ID_BYTES, seq);
     return ids_have(bytes_of_buf(&look->blocks), block, sizeof block);
