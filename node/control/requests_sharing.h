@@ -50,8 +50,8 @@ REQUEST(122, ASK_SIGHTING, "sighting", TABLE(ask_sighting), BY_LOGIN | BY_ANALYS
 VERBS(162, ASK_CORRECT)
 /* Corrects an object of this agency (node/engine/passing/corrections.h). Reply, once it is on disk: {modified_ms, object, onward:
    [{agency, through}], recalled, recipients: [{agency, gets, note}], replaced: [{right, wrong}]}. */
-VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS, CHANGES | NAME | NEEDS(SHARE) | CORRECTS | DISCLOSES,
-     correction_ask_make)
+VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS,
+     CHANGES | NAME | NEEDS(SHARE) | CORRECTS | MAY_DESTROY | DISCLOSES, correction_ask_make)
 /* Shows an object's latest correction, which then counts as read. The note names the author, and may be empty. */
 VERB(ASK_CORRECT, "show", "correct show", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS, correction_ask_show)
 

@@ -180,6 +180,7 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
                                          .alone = (request->flags & REQUEST_MAY_DESTROY) && !confirmed &&
                                                   two_persons_in_force(engine, bytes_of_text("erase")),
                                          .exception = acting_client_of(client)->exception};
+    acting_client_of(client)->later = (struct acting){.request = request, .alone = acting_of(engine)->alone, .later = true};
     client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS,
                                          .changes = (request->flags & REQUEST_CHANGES) != 0};
     server_turn_begin(client, engine->store);
@@ -273,7 +274,9 @@ void server_progress(struct engine *engine) {
         publish_look(engine, client);
         if (client->go_on) {
             server_turn_begin(client, engine->store);
+            *acting_of(engine) = acting_client_of(client)->later;
             server_end(client, client->tag, client->go_on(engine, client));
+            *acting_of(engine) = (struct acting){0};
             server_turn_end(client);
         }
         if (!waiting(client)) frames_go_on(engine, client);

@@ -7,6 +7,13 @@
 #include "node/cmd/publish/correct_rest.h"
 #include "node/control/requests_sharing.h"
 
+static void waiting_words(void *out, struct bytes row) {
+    const struct bytes matter = document_string(row, "waits");
+    if (matter.size > 0)
+        buf_put_format(out, "A second person has to agree to the change of the own record: `comity matter confirm %.*s`.\n",
+                       (int)matter.size, (const char *)matter.data);
+}
+
 static enum err made_words(struct buf *out, struct bytes document) {
     print_facts(out, document, "corrected: object");
     if (print_table(out, document, "recipients", "recipient: agency, gets, note", NULL) == 0)
@@ -16,6 +23,7 @@ static enum err made_words(struct buf *out, struct bytes document) {
     if (print_table(out, document, "own_records", "own record: case, corrected", NULL) > 0)
         buf_put_text(out,
                      "An own record that differed from the published object is left as it was: `comity case add` replaces it.\n");
+    document_each(document, "own_records", waiting_words, out);
     if (document_flag(document, "recalled"))
         buf_put_text(out, "The wrong version is recalled as well: `comity recall status` shows who has removed it.\n");
     correct_rest_words(out, document);

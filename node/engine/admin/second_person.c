@@ -19,11 +19,6 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WAITING_MS (WAITING_ACT_DAYS * DAY_MS)
-#define ID_PREFIX  "signature-act-"
-
-SCHEMA(waiting_act, IS(1), CHARS(by), CHARS(name), CHARS(about), UINT(at_ms), UINT(type), BIN(body));
-
 /* The words of the policy file's setting `two_persons`, by the effects that they cover. */
 static const struct {
     const char *word;
@@ -41,49 +36,6 @@ static struct bytes acts_of(const struct engine *engine, const struct request *r
     for (size_t i = 0; i < sizeof ACTS / sizeof *ACTS; i++)
         if (request->flags & ACTS[i].effect) acts = bytes_of_text(ACTS[i].word);
     return acts.size > 0 && two_persons_in_force(engine, acts) ? acts : bytes_of(NULL, 0);
-}
-
-/* --- in the store --- */
-
-struct counting {
-    struct store_batch *batch; /* the batch that deletes expired acts; null: none */
-    uint64_t now_ms, count;
-};
-
-static bool over(const struct waiting_act *act, uint64_t now_ms) { return act->at_ms + WAITING_MS <= now_ms; }
-
-static bool count_one(void *context, const char *key, struct bytes value) {
-    struct counting *counting = context;
-    struct waiting_act act;
-    if (waiting_act_read(&act, value) && over(&act, counting->now_ms))
-        store_batch_meta_delete(counting->batch, key);
-    else
-        counting->count++;
-    return true;
-}
-
-/* Stores an act that waits for a second person's confirmation, and writes the new number that identifies the act to `number`. */
-static enum err act_keep(struct engine *engine, const struct waiting_act *act, char number[static 17]) {
-    uint8_t random[8];
-    char key[STORE_META_KEY_BYTES_MAX + 1];
-    struct buf value = {0};
-    struct counting counting = {.batch = store_batch_new(engine->store), .now_ms = act->at_ms};
-    if (!counting.batch) return ERR_MEMORY;
-    enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
-    if (err == OK && counting.count >= WAITING_ACTS_MAX) err = ERR_FULL;
-    if (err == OK) err = waiting_act_write(&value, act);
-    if (err == OK) {
-        random_bytes(&engine->random, random, sizeof random);
-        hex_encode(number, bytes_of(random, sizeof random));
-        snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
-        store_batch_meta(counting.batch, key, bytes_of_buf(&value));
-        store_commit(engine->store, counting.batch, 0);
-        store_wait(engine->store);
-    } else {
-        store_batch_free(counting.batch);
-    }
-    buf_free(&value);
-    return err;
 }
 
 /* --- erasures --- */
@@ -150,7 +102,7 @@ enum err second_person_hold(struct engine *engine, struct client *client, const 
     principal_text(act.by, &client->principal);
     snprintf(act.name, sizeof act.name, "%s", request->name);
     request_about(act.about, request, frame->body);
-    err = act_keep(engine, &act, number);
+    err = waiting_act_keep(engine, &act, number);
     if (err != OK)
         return server_refuse(client, err,
                              err == ERR_FULL
@@ -159,17 +111,16 @@ enum err second_person_hold(struct engine *engine, struct client *client, const 
                              WAITING_ACTS_MAX);
     snprintf(row, sizeof row, "%s %s", act.name, act.about);
     ledger_act_of(engine, NULL, client, "ask for a second person", row, cases_request_secrecy(engine, request, frame->body));
-    moment_text(until, act.at_ms + WAITING_MS);
+    moment_text(until, act.at_ms + WAITING_ACT_MS);
     return server_refuse(
         client, client->principal.role == BY_LOGIN ? ERR_DENIED : ERR_UNCONFIRMED,
         "nothing is done yet: the policy file (two_persons: [%.*s]) asks for a second person. Somebody else confirms it with "
-        "`comity matter confirm " ID_PREFIX "%s`, until %.10s",
+        "`comity matter confirm " WAITING_ACT_PREFIX "%s`, until %.10s",
         (int)acts.size, (const char *)acts.data, number, until);
 }
 
 enum err second_person_for_node(struct engine *engine, struct store_batch *batch, const struct ask_erase_for_node *asked) {
     struct waiting_act act = {.name = "erase for another node", .at_ms = engine_wall_ms(engine), .type = FRAME_ASK_ERASE_FOR_NODE};
-    struct counting counting = {.batch = batch, .now_ms = act.at_ms};
     char number[17], key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf body = {0}, value = {0};
     snprintf(act.by, sizeof act.by, "node %.*s", (int)asked->by.size, (const char *)asked->by.data);
@@ -177,8 +128,7 @@ enum err second_person_for_node(struct engine *engine, struct store_batch *batch
        stored only once */
     hex_encode(number, bytes_of(asked->id, 8));
     snprintf(key, sizeof key, META_PENDING_ACT "%s", number);
-    enum err err = store_meta_each(engine->store, META_PENDING_ACT, count_one, &counting);
-    if (err == OK && counting.count >= WAITING_ACTS_MAX) err = ERR_FULL;
+    enum err err = waiting_acts_room(engine, batch, act.at_ms);
     if (err == OK) err = ask_erase_for_node_write(&body, asked);
     act.body = bytes_of_buf(&body);
     if (err == OK) err = waiting_act_write(&value, &act);
@@ -340,12 +290,12 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const struct bytes id = ask->name;
     char key[STORE_META_KEY_BYTES_MAX + 1], row[REQUEST_ABOUT_BYTES + PRINCIPAL_TEXT_BYTES + 96];
     const bool refuses = bytes_equal_text(ask->verb, "refuse"), looks = bytes_equal_text(ask->verb, "act");
-    const size_t begin = strlen(ID_PREFIX);
-    const bool named = id.size == begin + 16 && memcmp(id.data, ID_PREFIX, begin) == 0;
+    const size_t begin = strlen(WAITING_ACT_PREFIX);
+    const bool named = id.size == begin + 16 && memcmp(id.data, WAITING_ACT_PREFIX, begin) == 0;
     snprintf(key, sizeof key, META_PENDING_ACT "%.*s", named ? 16 : 0, named ? (const char *)id.data + begin : "");
     bool found = named && store_meta(engine->store, key, kept) == OK && waiting_act_read(out, bytes_of_buf(kept));
     const struct secrecy secrecy = found ? act_secrecy(out) : secrecy_unknown();
-    if (!found || over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
+    if (!found || waiting_act_over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse(client, ERR_NOT_FOUND,
                              "no such action waits for a second person: `comity matter list` shows those that do. "
                              "A confirmation counts once: if the node stopped during it, ask for the action again");
@@ -409,12 +359,12 @@ static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiti
 static bool matter_tell(void *context, const char *key, struct bytes value) {
     const struct matter_visitor *visitor = context;
     struct waiting_act act;
-    if (!waiting_act_read(&act, value) || over(&act, visitor->now_ms)) return true;
+    if (!waiting_act_read(&act, value) || waiting_act_over(&act, visitor->now_ms)) return true;
     struct matter matter = {.source = act_secrecy(&act)};
     erase_words(act.about, &act);
     case_words(act.about, &act);
     matter.since_ms = act.at_ms;
-    matter.deadline_ms = act.at_ms + WAITING_MS;
+    matter.deadline_ms = act.at_ms + WAITING_ACT_MS;
     matter_id(&matter, MATTER_SIGNATURE, "act-%s", key + strlen(META_PENDING_ACT));
     matter_cause(&matter, "act.waits", "%s asks for \"%s%s%s\", which needs a second person", act.by, act.name,
                  act.about[0] ? " " : "", act.about);

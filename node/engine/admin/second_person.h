@@ -1,26 +1,10 @@
 /* second_person: acts that need two persons, as set by `two_persons` in the policy file. The first person's request waits, sealed
-   in the store, until another person confirms it. Until then it is an open matter. Meta: "secret/act/" and the number in the
-   matter's id. */
+   in the store, until another person confirms it. Until then it is an open matter. */
 #ifndef NODE_SECOND_PERSON_H
 #define NODE_SECOND_PERSON_H
 
-#include "gossip/codec/schema.h"
 #include "node/control/matter.h"
-#include "node/engine/runtime/request.h"
-
-#define WAITING_ACT_DAYS 7   /* days after which an act that no second person has confirmed expires */
-#define WAITING_ACTS_MAX 100 /* most acts that may wait for a second person at the same time */
-
-struct waiting_act {
-    char by[PRINCIPAL_TEXT_BYTES]; /* who asked for the act, such as "login 1000" */
-    char name[64];                 /* the request's name, such as "group close" */
-    char about[REQUEST_ABOUT_BYTES];
-    uint64_t at_ms;
-    /* the type (enum frame_type) of the request that waits for a second person's approval; `body` is its encoded body */
-    uint64_t type;
-    struct bytes body;
-};
-SCHEMA_FOR(waiting_act);
+#include "node/engine/runtime/waiting_act.h"
 
 /* Checks whether the request needs confirmation by a second person. ERR_DENIED, or ERR_UNCONFIRMED for a console user: it does;
    the request was stored to wait for that person, and the client is told how to proceed. */

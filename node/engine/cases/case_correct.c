@@ -1,13 +1,21 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/engine/cases/case_correct.h"
 
+#include "node/control/requests_cases.h"
+#include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/runtime/waiting_act.h"
 #include "node/formats/markings/stixmarks.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/formats/stix/restated.h"
 #include "node/formats/stix/roles.h"
+
+#include <stdio.h>
+
+#define MATTER_BYTES (sizeof WAITING_ACT_PREFIX + 16)
 
 static void extension_note(void *context, struct bytes name, struct bytes one, struct bytes other) {
     bool *differs = context;
@@ -82,6 +90,31 @@ enum err own_record_revise(struct engine *engine, struct store_batch *batch, str
     return err;
 }
 
+/* The correction itself has gone out, so it is not the running request that waits, but this write alone. */
+static enum err revision_hold(struct engine *engine, const struct client *client, const struct own_record *record,
+                              const struct item *right, char matter[static MATTER_BYTES]) {
+    struct waiting_act act = {.name = "case revise", .at_ms = engine_wall_ms(engine), .type = FRAME_ASK_CASE};
+    const struct secrecy secrecy = own_record_secrecy(engine, record);
+    struct buf encoded = {0}, items = {0}, body = {0};
+    char number[17], row[REQUEST_ABOUT_BYTES + 64];
+    acting_of(engine)->held = false;
+    enum err err = item_encode(&encoded, right);
+    pack_write_bin(&items, bytes_of_buf(&encoded));
+    const struct ask_case_add ask = {.name = record->file.name, .items = {1, bytes_of_buf(&items)}};
+    if (err == OK) err = items.failed ? ERR_MEMORY : schema_write(&body, ask_case_revise_schema(), &ask);
+    act.body = bytes_of_buf(&body);
+    principal_text(act.by, &client->principal);
+    snprintf(act.about, sizeof act.about, "%.*s", (int)ask.name.size, (const char *)ask.name.data);
+    snprintf(row, sizeof row, "%s %s", act.name, act.about);
+    if (err == OK) err = waiting_act_keep(engine, &act, number);
+    if (err == OK) snprintf(matter, MATTER_BYTES, WAITING_ACT_PREFIX "%s", number);
+    if (err == OK) ledger_act_of(engine, NULL, client, "ask for a second person", row, secrecy);
+    buf_free(&encoded);
+    buf_free(&items);
+    buf_free(&body);
+    return err;
+}
+
 enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
                              struct document_rows *rows) {
     struct store_batch *batch = NULL;
@@ -97,9 +130,13 @@ enum err own_records_correct(struct engine *engine, const struct client *client,
         const struct secrecy secrecy = own_record_secrecy(engine, &record);
         if (!secrecy_shown(engine, &client->principal, &secrecy)) continue;
         const bool same = says_the_same(record.item.text, wrong);
-        document_row(rows, KEY("case", record.file.name), KEY("corrected", same));
-        if (same && !batch) batch = store_batch_new(engine->store);
-        if (same) err = batch ? own_record_revise(engine, batch, row, *right) : ERR_MEMORY;
+        char matter[MATTER_BYTES] = "";
+        err = same ? acting_destroys(engine) : OK;
+        if (err == ERR_UNCONFIRMED) err = revision_hold(engine, client, &record, right, matter);
+        const bool now = same && err == OK && !matter[0];
+        document_row(rows, KEY("case", record.file.name), KEY("corrected", now), KEY_IF(matter[0], KEY("waits", matter)));
+        if (now && !batch) batch = store_batch_new(engine->store);
+        if (now) err = batch ? own_record_revise(engine, batch, row, *right) : ERR_MEMORY;
     }
     if (batch) store_commit(engine->store, batch, 0);
     engine_settle(engine);

@@ -6,7 +6,8 @@
 #include "node/formats/json/document_map.h"
 
 /* Corrects each own record with the object's id that says the same as the text `wrong`. One that says something else may hold more
-   than was published, and stays. So does one that the client may not see. Adds a row for each record that it may see. */
+   than was published, and stays. So does one that the client may not see. Adds a row for each record that it may see. Under
+   `two_persons` the record waits for a second person as a `case revise`, and its row names the matter. */
 enum err own_records_correct(struct engine *engine, const struct client *client, struct bytes wrong, const struct item *right,
                              struct document_rows *rows) MUST_USE;
 /* Replaces the record of this row by a corrected one, which keeps its label and marks. The notes on data that it no longer has are

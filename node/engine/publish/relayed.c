@@ -6,8 +6,6 @@
 
 #include <string.h>
 
-#define COUNT(array) (sizeof(array) / sizeof *(array))
-
 static bool begins(struct bytes text, const char *start) {
     return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
@@ -41,7 +39,7 @@ static bool gives_context(struct bytes type) {
                                         "language-content",
                                         "marking-definition",
                                         "extension-definition"};
-    return among(type, types, COUNT(types)) || stixid_observable(type) || (begins(type, "x-") && !begins(type, "x-comity"));
+    return among(type, types, sizeof types / sizeof *types) || stixid_observable(type) || (begins(type, "x-") && !begins(type, "x-comity"));
 }
 
 /* Comity's own properties tie an object to others of its author, or to a person. These few speak only of the object itself. */
@@ -49,7 +47,7 @@ static void property_note(void *context, struct bytes name, struct bytes before,
     static const char *const harmless[] = {"x_comity_correction", "x_comity_corrected", "x_comity_changed", "x_comity_roles"};
     (void)before;
     (void)after;
-    *(bool *)context |= begins(name, "x_comity_") && !among(name, harmless, COUNT(harmless));
+    *(bool *)context |= begins(name, "x_comity_") && !among(name, harmless, sizeof harmless / sizeof *harmless);
 }
 
 const char *relayed_left_out(const struct item *item, bool own_author) {

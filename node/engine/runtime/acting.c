@@ -6,7 +6,7 @@
 
 const struct request *acting_without(const struct engine *engine, enum request_flags effect) {
     const struct request *request = acting_of(engine)->request;
-    return request && (request->flags & effect) == 0 ? request : NULL;
+    return request && !acting_of(engine)->later && (request->flags & effect) == 0 ? request : NULL;
 }
 
 void acting_undeclared(struct engine *engine, const struct request *request) {
@@ -18,8 +18,8 @@ void acting_undeclared(struct engine *engine, const struct request *request) {
 
 enum err acting_destroys(struct engine *engine) {
     struct acting *acting = acting_of(engine);
-    if (!acting_without(engine, REQUEST_DESTROYS | REQUEST_CORRECTS)) return OK;
-    if (acting_without(engine, REQUEST_MAY_DESTROY)) {
+    if (!acting->request || (acting->request->flags & REQUEST_DESTROYS)) return OK;
+    if (!(acting->request->flags & REQUEST_MAY_DESTROY)) {
         acting_undeclared(engine, acting->request);
         return ERR_DENIED;
     }

@@ -1,6 +1,7 @@
 /* acting: the request whose function is running, so that code which brings about an effect can check it against what the request
    declares (enum request_flags). An undeclared effect is a fault of the program: it is counted, fails the tests, and destroys
-   nothing. What the node does by itself, and what a function does in later rounds, belongs to no request. */
+   nothing. What the node does by itself belongs to no request. Of what a function does in later rounds, only destruction is
+   checked. */
 #ifndef NODE_ACTING_H
 #define NODE_ACTING_H
 
@@ -10,6 +11,7 @@
 struct acting {
     const struct request *request; /* null: none */
     bool alone;                    /* `two_persons` covers destruction, and no second person has confirmed this request */
+    bool later;                    /* its function goes on in a later round */
     bool held;                     /* it was about to destroy something, and has to wait for a second person */
     bool exception;                /* its client has given grounds for sending personal data without an agreement */
 };
@@ -21,6 +23,7 @@ struct undeclared_effects {
 MODULE_STATE(undeclared_effects);
 
 struct acting_client {
+    struct acting later; /* for the later rounds of its last request */
     bool exception;
 };
 CLIENT_STATE(acting_client);

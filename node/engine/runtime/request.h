@@ -26,7 +26,7 @@ enum request_flags {
     /* Effects (acting.h). */
     REQUEST_DESTROYS = 1 << 4,    /* erases stored objects, own records or evidence */
     REQUEST_MAY_DESTROY = 1 << 5, /* depending on its body, overwrites own records or brings their erasure forward */
-    REQUEST_CORRECTS = 1 << 6,    /* takes back or replaces what was published, and so never waits for a second person */
+    REQUEST_CORRECTS = 1 << 6,    /* takes back or replaces what was published, which never waits for a second person */
     REQUEST_WIDENS = 1 << 7,      /* gives somebody access, or lifts a limit */
     REQUEST_DISCLOSES = 1 << 8,   /* sends content to another agency */
     REQUEST_SIGNS = 1 << 9,       /* binds the agency by an agreement */

@@ -1,0 +1,122 @@
+/* Whose word is it? A partner's rule, an agency's own name, a correction and a thief's decision get no right that is not theirs. */
+#include "node/base/dir.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+#include "tests/world/helpers/police.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define RULE(action, to, options) action " ip any any -> " to " any (" options ")\n"
+
+static void rules_send(struct world *world, const char *rules) {
+    world_must(world, B, "publish %s --tlp green --to a", world_file(world, "their.rules", rules));
+    world_run(world, 5 * SECOND);
+}
+
+static bool exported(struct world *world, size_t node, const char *sid) {
+    return police_says(world, node, "export suricata-rules", sid);
+}
+
+static void test_trust_covers_alerts(void **state) {
+    struct world *world = *state = world_open(2, 1);
+    const struct bytes never = bytes_of_text("198.51.100.53\nministry.example\n");
+    assert_int_equal(dir_write(world_dir(world, A), "never-block.txt", never, 0600), OK);
+    police_policy(world, A, "trust_rules: [b]\n");
+    world_must(world, A, "reload");
+    rules_send(world, RULE("alert", "198.51.100.53", "flowbits:set,x; sid:1;") RULE("DROP", "[192.0.2.1,198.51.100.0/24]", "sid:2;")
+                          RULE("rejectboth", "any", "content:\"|08|ministry|07|example|00|\"; sid:3;")
+                              RULE("alert", "any", "FlowBits: unset,x; sid:4;")
+                                  RULE("alert", "any", "xbits:toggle,x,track ip_src; sid:5;"));
+    assert_true(exported(world, A, "sid:1;"));
+    for (char sid[] = "sid:2;"; sid[4] <= '5'; sid[4]++) assert_false(exported(world, A, sid));
+    assert_true(police_says(world, A, "rule list --waiting", "198.51.100.0/24"));
+    assert_true(police_says(world, A, "rule show sid:3", "never-block") && strstr(world_said(world), "ministry.example"));
+    assert_null(police_offer(world, A, "held"));
+
+    /* As a store of an earlier release, which has exported all five. */
+    struct store *store = world->nodes[A].engine->store;
+    struct store_batch *batch = store_batch_new(store);
+    store_batch_meta_delete(batch, META_RULES_HELD_BACK);
+    store_commit(store, batch, 0);
+    for (int start = 0; start < 2; start++) {
+        police_policy(world, A, "trust_rules: [b]\n");
+        assert_true(police_says(world, A, "matter list", "Some that were exported now wait"));
+    }
+    world_must(world, A, "rule release --waiting --from b");
+    assert_non_null(strstr(world_blamed(world), "names never-block values: ministry.example"));
+    world_run(world, SECOND);
+    assert_true(exported(world, A, "sid:3;"));
+    assert_null(police_offer(world, A, "held"));
+    world_close(world);
+}
+
+static bool through_a(size_t by, size_t whom) { return by == A || whom == A; }
+
+static void test_a_name_of_the_policy_waits(void **state) {
+    struct world *world = *state = world_open_where(5, 2, through_a);
+    police_policy(world, B, "introductions: {accept: 1 of [a]} # not e\ntrust_rules: [c]\nagencies: {d: {police: yes}}\n");
+    world_must(world, A, "introduce c --to b");
+    world_must(world, A, "introduce e --to b");
+    world_run(world, 5 * SECOND);
+    /* The policy in force has d, though the file no longer does. */
+    const struct bytes edited = bytes_of_text("version: 1\ntrust_rules: [c]\n");
+    assert_int_equal(dir_write(world_dir(world, B), "policy.yaml", edited, 0600), OK);
+    world_must(world, A, "introduce d --to b");
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, B, "trust list --json", "\"name\":\"e\""));
+    assert_false(strstr(world_said(world), "\"name\":\"c\"") || strstr(world_said(world), "\"name\":\"d\""));
+    assert_true(police_says(world, B, "matter list", "would be pinned as c, but the policy file mentions"));
+    world_must(world, B, "trust accept --named");
+    assert_true(police_says(world, B, "trust list --json", "\"name\":\"c\"") && strstr(world_said(world), "\"name\":\"d\""));
+    assert_false(police_says(world, B, "matter list", "would be pinned"));
+    world_close(world);
+}
+
+static void test_a_correction_waits_at_the_own_record(void **state) {
+    struct world *world = *state = world_open(2, 3);
+    police_policy(world, A, "two_persons: [erase]\n");
+    world_user(world, 1000);
+    const char *person = police_person(world, PERSON_ID(1), "Anna Example", "1980-03-04", "");
+    world_must(world, A, "case open K-1 " GROUNDS);
+    world_must(world, A, "case add K-1 %s", person);
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, person);
+    world_must(world, A, "correct " PERSON_ID(1) " --set 'name=Nora Nobody' --reason 'a typing error'");
+    assert_non_null(strstr(world_said(world), "A second person has to agree"));
+    world_run(world, 5 * SECOND);
+    assert_true(police_says(world, B, "get " PERSON_ID(1), "Nora Nobody"));
+    assert_true(police_says(world, A, "case show K-1", "Anna Example"));
+    const char *confirm = police_offer(world, A, "signature");
+    assert_int_not_equal(world_ask(world, A, "%s", confirm), 0);
+    world_user(world, 1001);
+    world_must(world, A, "%s", confirm);
+    assert_true(police_says(world, A, "case show K-1", "Nora Nobody"));
+    world_close(world);
+}
+
+static void test_a_name_in_a_reason(void **state) {
+    struct world *world = *state = world_open(1, 4);
+    const size_t sibling = police_sibling(world, A);
+    world_ask(world, A, "search 198.51.100.7 --reason 'complaint against Zora Beispiel'");
+    world_ask(world, sibling, "search 198.51.100.8 --reason 'call from BEISPIEL, Zora'");
+    world_ask(world, A, "search 198.51.100.9 --reason 'routine'");
+    assert_true(
+        police_says(world, A, "ledger erase 'Zora Beispiel' --reason request", "1 rows of this ledger have it in a reason"));
+    assert_true(police_says(world, A, "ledger subject 'Zora Beispiel'", "stays on record"));
+    assert_true(strstr(world_said(world), "complaint against") && strstr(world_said(world), "call from"));
+    assert_null(strstr(world_said(world), "routine"));
+    world_must(world, A, "ledger verify");
+    world_close(world);
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {world_test(test_trust_covers_alerts), world_test(test_a_name_of_the_policy_waits),
+                                       world_test(test_a_correction_waits_at_the_own_record), world_test(test_a_name_in_a_reason)};
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
