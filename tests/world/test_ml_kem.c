@@ -172,7 +172,7 @@ static void test_copies_wait_for_the_key(void **state) {
     world_run(world, MINUTE);
     struct store_batch *batch = store_batch_new(engine->store);
     const struct span all = {1, store_cursor_next(engine->store)};
-    owed_add(engine, batch, world->nodes[B].engine->agency_id, OWED_NAMED, bytes_of(NULL, 0), &all, 1);
+    owed_add(engine, batch, world->nodes[B].engine->agency_id, (struct owed_terms){.named = true}, &all, 1);
     store_commit(engine->store, batch, 0);
     owed_of(engine)->look_ms = 0;
     owed_pump(engine);

@@ -14,9 +14,9 @@ struct delivery {
     /* objects still to be sent to the agency are listed in numbered rows of the store; the rows numbered below this get no further
        additions, so their objects can be sent */
     uint64_t limit;
-    /* the objects of one stored row are being sent to the agency; `flags`, `number`, `row` and `runs` describe that row */
+    /* the objects of one stored row are being sent to the agency; `reason`, `number`, `row` and `runs` describe that row */
     bool open;
-    unsigned flags;
+    enum owed_reason reason;
     uint64_t number;
     struct buf row; /* the stored row (struct owed_row) that lists the objects being sent, as read from the store */
     struct span *runs;

@@ -1,4 +1,4 @@
-/* Finds the objects that a reader may lack, and queues them for it. The queue may hold too much: owed/owed.h compares each object
+/* Finds the objects that a reader may lack, and queues them for it. The queue may hold too much: owed_send.c compares each object
    with what each node was sent, and asks the policy. */
 #include "node/engine/delivery/makeup.h"
 
@@ -35,6 +35,8 @@ static uint64_t online_ms(const struct engine *engine, const struct agency *agen
 
 /* --- a group's history. PROTOCOL.md 5.7 --- */
 
+static const struct owed_terms AS_HISTORY = {.reason = OWED_GROUP_HISTORY, .named = true};
+
 struct history_queue {
     struct engine *engine;
     struct store_batch *batch;
@@ -46,10 +48,10 @@ static enum err history_row(void *context, const char *key, struct bytes value) 
     struct owed_row row;
     (void)key;
     if (!owed_row_read(&row, value)) return OK; /* reported at the start */
-    while (row.runs.left > 0 && exclusion_lets(row.word, queue->agency_id)) {
+    while (row.runs.left > 0 && exclusion_lets(row.terms.withheld, queue->agency_id)) {
         struct span run = {.from = cursor_u64(&row.runs)};
         run.until = cursor_u64(&row.runs);
-        owed_add(queue->engine, queue->batch, queue->agency_id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
+        owed_add(queue->engine, queue->batch, queue->agency_id, AS_HISTORY, &run, 1);
     }
     return OK;
 }
@@ -172,7 +174,8 @@ static void waiting_adopt(struct engine *engine, struct store_batch *batch, cons
         if (!queued_refused(engine, &first, agency_id, 0) && spans_add(&waiting, cursor, cursor + 1) != OK)
             engine_fail(engine, "out of memory for the objects owed to an agency");
     }
-    owed_add(engine, batch, agency_id, address->everybody ? 0 : OWED_NAMED, address->withheld, waiting.list, waiting.count);
+    const struct owed_terms terms = {.reason = OWED_UNSENT, .named = !address->everybody, .withheld = address->withheld};
+    owed_add(engine, batch, agency_id, terms, waiting.list, waiting.count);
     spans_free(&waiting);
 }
 
@@ -180,7 +183,7 @@ void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const s
                        const struct address *address) {
     const struct span run = {head->cursor, head->cursor + head->item_count};
     if (address->everybody && !owed_has(engine, OWED_EVERYBODY, run.from))
-        owed_add(engine, batch, OWED_EVERYBODY, 0, bytes_of(NULL, 0), &run, 1);
+        owed_file(engine, batch, OWED_EVERYBODY, bytes_of(NULL, 0), &run, 1);
     /* The retired node has served the agencies that are back, unless its log ends too early for that. */
     for (size_t at = 0; at + 8 <= address->away.size; at += 8)
         for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
@@ -204,8 +207,7 @@ void makeup_history_adopt(struct engine *engine, struct store_batch *batch, cons
         if (engine_agency(engine, id) && !can_be_served(engine, known, id)) continue;
         if (!exclusion_lets(withheld, id) || address_refused(&address_of(engine, head->node_id, first)->address, member)) continue;
         const struct addressed *block = address_of(engine, head->node_id, head->seq);
-        if (block->has_readers && !sent_to_agency(engine, &block->readers, id))
-            owed_add(engine, batch, id, OWED_NAMED | OWED_HISTORY, bytes_of(NULL, 0), &run, 1);
+        if (block->has_readers && !sent_to_agency(engine, &block->readers, id)) owed_add(engine, batch, id, AS_HISTORY, &run, 1);
     }
 }
 
@@ -238,7 +240,7 @@ static void queued_adopt(void *context, const struct queued *queued) {
     if (memcmp(queued->node_id, adopting->node_id, NODE_ID_BYTES) != 0) return;
     for (uint32_t i = 0; i < 8 * queued->map.size; i++)
         if (queued_has(queued, i) && !has_left_queue(engine, queued, i)) recall_mark(&waiting, i);
-    (void)lost_items_owe(engine, adopting->batch, queued->node_id, &waiting, queued->agency_id, 0);
+    (void)lost_items_owe(engine, adopting->batch, queued->node_id, &waiting, queued->agency_id, OWED_UNSENT);
 }
 
 enum err makeup_queue_adopt(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
@@ -290,9 +292,9 @@ void makeup_recalled(struct engine *engine, struct store_batch *batch, const uin
     for (size_t i = 0; here && i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (gained_node(&replaced, agency))
-            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, 0);
+            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_UNSENT);
         else if (missed(&replaced, agency, online_ms(engine, agency)) && recipients_unreachable(engine, agency->id))
-            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_ANEW);
+            recall_remains_owe(engine, batch, &replaced.place, recall, agency->id, OWED_UNFETCHED);
     }
     buf_free(&replaced.before);
     buf_free(&replaced.after);
@@ -379,7 +381,7 @@ static void missed_owe(void *context, const struct entry *entry, const struct bl
     if (own && !sealed && copy) return;
     /* A node that was left out of a replacement or a copy may be a reader of the first block, which is gone. */
     const bool anew = sealed || copy || !returned->place.own;
-    recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_ANEW : 0);
+    recall_remains_owe(engine, returned->batch, &returned->place, NULL, returned->agency_id, anew ? OWED_UNFETCHED : OWED_UNSENT);
     const enum err err = own ? OK : reshare_again(engine, returned->batch, &returned->place, returned->agency_id, NULL);
     returned->failed |= err != OK && err != ERR_DENIED;
 }

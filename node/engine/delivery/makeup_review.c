@@ -155,7 +155,7 @@ static void run_file(struct reviewing *reviewing) {
     struct engine *engine = reviewing->engine;
     const struct bytes withheld = bytes_of_buf(&reviewing->withheld);
     if (reviewing->run.from == reviewing->run.until) return;
-    owed_add(engine, reviewing->batch, reviewing->group_id, OWED_SET, withheld, &reviewing->run, 1);
+    owed_file(engine, reviewing->batch, reviewing->group_id, withheld, &reviewing->run, 1);
     if (memcmp(reviewing->head.node_id, engine->node_id, NODE_ID_BYTES) != 0)
         makeup_history_adopt(engine, reviewing->batch, reviewing->group_id, &reviewing->head, withheld, reviewing->run);
     reviewing->run = (struct span){0};

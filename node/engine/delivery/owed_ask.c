@@ -25,14 +25,14 @@
    is not allowed to have, are skipped later, when the queue is sent. */
 static uint64_t everybody_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id) {
     const struct owed_list *list = owed_list_of(engine, OWED_EVERYBODY);
-    struct bytes none = {0};
+    const struct owed_terms terms = {.reason = OWED_EARLIER, .named = true};
     struct buf runs = {0}; /* a copy of the ranges of store positions, because owed_add may reallocate the list that holds them */
     uint64_t total = list ? list->spans.total : 0;
     if (list) buf_put_raw(&runs, list->spans.list, list->spans.count * sizeof(struct span));
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
     size_t count = runs.size / sizeof(struct span);
     for (size_t at = 0; at < count; at += ROW_RUNS_MAX)
-        owed_add(engine, batch, agency_id, OWED_NAMED | OWED_EARLIER, none, (const struct span *)(const void *)runs.data + at,
+        owed_add(engine, batch, agency_id, terms, (const struct span *)(const void *)runs.data + at,
                  count - at < ROW_RUNS_MAX ? count - at : ROW_RUNS_MAX);
     buf_free(&runs);
     return total;

@@ -1,6 +1,7 @@
 #include "node/engine/delivery/delivery.h"
 
 #include "node/base/ids.h"
+#include "node/engine/delivery/decision.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/object.h"
@@ -114,21 +115,21 @@ void owed_again(struct engine *engine) {
 /* --- sending one batch of a row's objects --- */
 
 /* Begins the next batch of owed objects for the current agency. The objects go to those of the agency's nodes that lack them. */
-static bool batch_begin(struct engine *engine, unsigned flags, struct bytes word) {
+static bool batch_begin(struct engine *engine, struct owed_terms terms) {
     struct delivery *sending = delivery_of(engine);
     struct publication *publication = &sending->publication;
     publisher_drop(engine, publication);
     if (!readers_resolve(engine, sending)) return false;
     spans_free(&sending->barred);
-    sending->flags = flags;
-    publication->named = flags & OWED_NAMED;
-    publication->exception = flags & OWED_EXCEPTION;
+    sending->reason = terms.reason;
+    publication->named = terms.named;
+    publication->exception = terms.exception;
     publication->copy = true;
     publication->recipients = memcmp(sending->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    publication->for_siblings =
-        !publication->recipients || ((flags & OWED_HISTORY) && memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET, NULL) > 0);
+    publication->for_siblings = !publication->recipients || (terms.reason == OWED_GROUP_HISTORY &&
+                                                             memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET, NULL) > 0);
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
-    buf_put(&publication->withheld, word);
+    buf_put(&publication->withheld, terms.withheld);
     if (publication->agencies.failed || publication->withheld.failed)
         engine_fail(engine, "out of memory for the list of objects owed to an agency");
     sending->last = publisher_of(engine)->count > 0 ? publisher_of(engine)->head : publisher_of(engine)->durable;
@@ -187,7 +188,7 @@ static bool row_open(struct engine *engine) {
         readable = row_read(sending, &row);
     }
     sending->at = sending->runs->from;
-    sending->open = batch_begin(engine, row.flags, row.word);
+    sending->open = batch_begin(engine, row.terms);
     return sending->open;
 }
 
@@ -212,8 +213,8 @@ static void self_add(struct engine *engine, struct audience *audience) {
 static bool is_doubted(struct engine *engine, uint64_t cursor) {
     const struct delivery *sending = delivery_of(engine);
     struct page_head head;
-    if (sending->flags & OWED_ANEW) return true;
-    if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
+    if (sending->reason == OWED_UNFETCHED) return true;
+    if (sending->reason != OWED_GROUP_HISTORY || store_page_head(engine->store, cursor, &head) != OK) return false;
     const struct item_place first = recall_first_place(engine, item_place_of(&head, cursor));
     return queued_refused(engine, &first, sending->agency_id, 0);
 }
@@ -294,7 +295,6 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     const struct read_mark reads = store_read_mark(engine->store);
     enum err err = store_page_at(engine->store, cursor, &page);
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
-    if (object_ended(engine, &page.head, cursor, item)) return store_read_since(engine->store, reads);
     const struct item_place original = recall_first_place(engine, item_place_of(&page.head, cursor));
     sending->publication.rank = ranks_of_page(engine, &page.head);
     err = store_read_since(engine->store, reads);
@@ -318,17 +318,27 @@ static enum err copy_send(struct engine *engine, const struct item *item, struct
     return spans_add(&sending->barred, cursor, cursor + 1);
 }
 
+/* An end that cannot be read is an error, so that the version stays in the queue. */
+static enum err end_find(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item,
+                         bool *ended) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    *ended = object_ended(engine, head, cursor, item);
+    return store_read_since(engine->store, reads);
+}
+
 /* Sends the stored version at `cursor` to the nodes that lack it. */
 static enum err later_send(struct engine *engine, uint64_t cursor) {
     struct page_head head;
     struct item item;
     struct bytes encoded;
     struct buf copy = {0};
+    bool ended = false;
     enum err err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err == OK) buf_put(&copy, encoded); /* its page may leave the cache */
     if (err == OK) err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
-    if (err == OK) sent_find(engine, &item, cursor);
-    if (err == OK) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
+    if (err == OK) err = end_find(engine, &head, cursor, &item, &ended);
+    if (err == OK && !ended) sent_find(engine, &item, cursor);
+    if (err == OK && !ended) err = copy_send(engine, &item, bytes_of_buf(&copy), cursor);
     buf_free(&copy);
     return err;
 }
@@ -336,13 +346,13 @@ static enum err later_send(struct engine *engine, uint64_t cursor) {
 /* Is history being sent, and does the version at `cursor` belong to it as the item does? Then the node that published that version
    sends it, also if that node is off now. */
 static bool in_same_history(struct engine *engine, const struct item *item, uint64_t cursor) {
-    const unsigned flags = delivery_of(engine)->flags;
+    const enum owed_reason reason = delivery_of(engine)->reason;
     struct page_head head;
     struct item other;
     struct bytes encoded;
     struct marks ours, theirs;
-    if (!(flags & (OWED_HISTORY | OWED_EARLIER)) || store_item(engine->store, cursor, &head, &other, &encoded) != OK) return false;
-    if (flags & OWED_HISTORY)
+    if (!owed_is_history(reason) || store_item(engine->store, cursor, &head, &other, &encoded) != OK) return false;
+    if (reason == OWED_GROUP_HISTORY)
         return marks_decode(&ours, item->marks) == OK && marks_decode(&theirs, other.marks) == OK &&
                bytes_equal(ours.group, theirs.group);
     if (owed_has(engine, OWED_EVERYBODY, cursor)) return true;
@@ -357,7 +367,7 @@ static bool was_kept_from(struct engine *engine, const struct item *item, uint64
     const struct delivery *sending = delivery_of(engine);
     struct page_head head;
     struct marks marks;
-    if (!(sending->flags & OWED_HISTORY) || store_page_head(engine->store, cursor, &head) != OK) return false;
+    if (sending->reason != OWED_GROUP_HISTORY || store_page_head(engine->store, cursor, &head) != OK) return false;
     if (!address_retired(engine, head.node_id) || marks_decode(&marks, item->marks) != OK || marks.group.size != HASH_BYTES)
         return false;
     const struct group_known *known = groups_find(engine, marks.group.data);
@@ -368,7 +378,7 @@ static bool was_kept_from(struct engine *engine, const struct item *item, uint64
 
 static void withheld_count(struct engine *engine) {
     struct delivery *sending = delivery_of(engine);
-    if (!(sending->flags & OWED_HISTORY))
+    if (sending->reason != OWED_GROUP_HISTORY)
         refusal_count(sending, "a later version, which does not go there, is revoked, has other values, or has stricter markings");
     else
         refusal_count(sending, "new members do not get objects whose later versions, outside the group, are revoked, have other "
@@ -384,30 +394,33 @@ static bool is_queued(struct engine *engine, uint64_t cursor) {
     return ids_have(address_of(engine, head.node_id, head.seq)->address.away, agency_id, 8);
 }
 
-/* Sends one owed item. If a later version restricts it, it goes to no new agency, unless a user has just published it for that
-   agency. If the agency already has a later version, all its nodes get that version too. */
-static enum err item_send(struct engine *engine, struct bytes encoded, uint64_t cursor) {
+/* Gathers the facts about one owed item, and does what delivery_decide says. */
+static enum err item_send(struct engine *engine, const struct page_head *head, struct bytes encoded, uint64_t cursor) {
     struct item item;
     struct delivery *sending = delivery_of(engine);
     struct later_versions later = {0};
+    struct delivery_facts facts = {.reason = sending->reason};
     if (item_decode(&item, encoded) != OK || statement_is(item.type) || lifetime_over(&item, engine_wall_ms(engine))) return OK;
     enum err err = stored_rivals(engine, item.id).err; /* one of them may have replaced it */
-    if (err != OK || was_kept_from(engine, &item, cursor)) return err;
+    if (err == OK) err = end_find(engine, head, cursor, &item, &facts.ended);
+    if (err != OK) return err;
+    facts.kept_from = was_kept_from(engine, &item, cursor);
     sent_find(engine, &item, cursor);
     if (publisher_of(engine)->hit_count > 1) later = later_versions_of(engine, &item, engine_agency(engine, sending->agency_id));
-    const bool due =
-        later.restricts && later.read == 0 && ((sending->flags & OWED_ASKED) || publisher_agency_reads(engine, sending->agency_id));
-    /* Of two versions with one date, release 0.3.0 takes the copy that is sealed last. And a member that is removed while its
-       history is on the way might get the older one alone. */
-    const bool replaced = later.same_date && (!(sending->flags & OWED_ASKED) || later_stands_in(engine, &item, later));
-    const bool one_only = replaced || (later.newest != 0 && (sending->flags & (OWED_HISTORY | OWED_EARLIER)));
-    const bool outranked =
-        one_only && (later.read != 0 || is_queued(engine, later.newest) || in_same_history(engine, &item, later.newest));
-    if (!outranked && (due || !later.restricts))
-        err = copy_send(engine, &item, encoded, cursor);
-    else if (!outranked && later.read == 0 && !is_queued(engine, later.newest))
-        withheld_count(engine);
-    return err == OK && later.read != 0 ? later_send(engine, later.read) : err;
+    if (later.newest != 0) {
+        facts.sent = publisher_agency_reads(engine, sending->agency_id);
+        facts.later_sent = later.read != 0;
+        facts.later.exists = true;
+        facts.later.restricts = later.restricts;
+        facts.later.same_date = later.same_date;
+        facts.later.stands_in = later.same_date && later_stands_in(engine, &item, later);
+        facts.later.queued = is_queued(engine, later.newest);
+        facts.later.in_history = in_same_history(engine, &item, later.newest);
+    }
+    const struct delivery_decision decision = delivery_decide(&facts);
+    if (decision.owed == DELIVERY_SEND) err = copy_send(engine, &item, encoded, cursor);
+    if (decision.owed == DELIVERY_WITHHOLD) withheld_count(engine);
+    return err == OK && decision.later ? later_send(engine, later.read) : err;
 }
 
 /* Sends the owed objects in one store page to the current recipient agency, from the current position on. */
@@ -420,7 +433,7 @@ static enum err page_send(struct engine *engine, const struct page *page, uint64
     enum err err = buf_result(&sending->page);
     struct cursor walk = cursor_of(bytes_of_buf(&sending->page));
     for (; err == OK && cursor < until && block_frame_next(&walk, &encoded); cursor++) {
-        if (cursor >= sending->at && encoded.size > 0) err = item_send(engine, encoded, cursor);
+        if (cursor >= sending->at && encoded.size > 0) err = item_send(engine, &page->head, encoded, cursor);
         if (err == OK && cursor >= sending->at) sending->at = cursor + 1;
     }
     return err;
@@ -458,12 +471,15 @@ static enum err row_walk(struct engine *engine) {
    stored as new rows of the queue, so that the current attempt to send does not read them again. */
 static void awaiting_keep(struct engine *engine, struct store_batch *batch) {
     struct delivery *sending = delivery_of(engine);
-    const struct buf *notes = &sending->publication.owing;
+    const struct publication *publication = &sending->publication;
+    const struct owed_terms terms = {sending->reason, publication->named, publication->exception,
+                                     bytes_of_buf(&publication->withheld)};
+    const struct buf *notes = &publication->owing;
     const bool added = list_sent(engine)->added;
     struct owed_note note;
     for (size_t at = 0; at < notes->size; at += sizeof note) {
         memcpy(&note, notes->data + at, sizeof note);
-        owed_add(engine, batch, note.agency_id, sending->flags, bytes_of_buf(&sending->publication.withheld), &note.run, 1);
+        owed_add(engine, batch, note.agency_id, terms, &note.run, 1);
     }
     list_sent(engine)->added = added;
     buf_clear(&sending->publication.owing);
@@ -486,7 +502,7 @@ static void batch_end(struct engine *engine, bool over) {
                      engine_agency_name(engine, sending->agency_id));
     store_commit(engine->store, batch, 0);
     sending->rows += over;
-    sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && batch_begin(engine, row.flags, row.word);
+    sending->open = !over && owed_row_read(&row, bytes_of_buf(&sending->row)) && batch_begin(engine, row.terms);
     if (!over && !sending->open) session_end(engine);
 }
 

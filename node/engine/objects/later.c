@@ -114,8 +114,9 @@ void later_restate(struct engine *engine, struct store_batch *batch, const struc
         for (size_t index = 0; block != 0 && index < gossip_agency_count(engine->gossip); index++) {
             const struct agency *agency = gossip_agency(engine->gossip, index);
             if (!sealed_to(engine, own->node_id, block, agency) || !went_to(engine, stored, current, agency)) continue;
-            const unsigned named = address_of(engine, current->node_id, current->seq)->address.everybody ? 0 : OWED_NAMED;
-            owed_add(engine, batch, agency->id, named, bytes_of(NULL, 0), &(struct span){cursor, cursor + 1}, 1);
+            const struct owed_terms terms = {.reason = OWED_UNSENT,
+                                             .named = !address_of(engine, current->node_id, current->seq)->address.everybody};
+            owed_add(engine, batch, agency->id, terms, &(struct span){cursor, cursor + 1}, 1);
         }
     }
 }

@@ -154,7 +154,7 @@ struct item_place recall_first_place(const struct engine *engine, struct item_pl
 }
 
 void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                        const struct recall *recall, const uint8_t *agency_id, unsigned flags) {
+                        const struct recall *recall, const uint8_t *agency_id, enum owed_reason reason) {
     const uint32_t items = place->own ? place->items : place->map_count + 1;
     struct spans remains = {0};
     uint32_t held;
@@ -162,8 +162,8 @@ void recall_remains_owe(struct engine *engine, struct store_batch *batch, const 
         if (!(recall && recall_marked(recall, i)) && recall_place_of(place, i, &held) &&
             spans_add(&remains, place->cursor + held, place->cursor + held + 1) != OK)
             engine_fail(engine, "out of memory for the objects owed to an agency");
-    if (remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from)) flags |= OWED_NAMED;
-    owed_add(engine, batch, agency_id, flags, bytes_of(NULL, 0), remains.list, remains.count);
+    const bool named = remains.count > 0 && !owed_has(engine, OWED_EVERYBODY, remains.list->from);
+    owed_add(engine, batch, agency_id, (struct owed_terms){.reason = reason, .named = named}, remains.list, remains.count);
     owed_of(engine)->look_ms = 0;
     spans_free(&remains);
 }

@@ -5,6 +5,7 @@
 
 #include "gossip/records/recall.h"
 #include "node/engine/objects/recall_text.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"
@@ -71,7 +72,7 @@ bool recall_place_of(const struct recall_place *place, uint32_t index, uint32_t 
 /* Queues the items of one of the agency's blocks for a reader, without those that `recall` marks unless it is null. `flags` are
    those of owed/owed.h. */
 void recall_remains_owe(struct engine *engine, struct store_batch *batch, const struct recall_place *place,
-                        const struct recall *recall, const uint8_t *agency_id, unsigned flags);
+                        const struct recall *recall, const uint8_t *agency_id, enum owed_reason reason);
 /* Do the rules of the object's group allow the agency `via` to re-share this object? */
 bool reshare_admitted(const struct engine *engine, const uint8_t via[static AGENCY_ID_BYTES], const struct item *original);
 /* The block in which the items of this one were first published: itself, unless it is a replacement. `index` follows an

@@ -15,6 +15,9 @@
    searched for one that the object can extend. */
 #define NOTES_LOOKED 64
 
+/* The bits of a row's flags that are no enum owed_reason. */
+enum { NAMED = 1, GROUP_SET = 16, EXCEPTION = 64 };
+
 const uint8_t OWED_EVERYBODY[AGENCY_ID_BYTES] = {0};
 const uint8_t OWED_COPIES[AGENCY_ID_BYTES] = {1};
 
@@ -55,17 +58,16 @@ static struct owed_list *list_make(struct engine *engine, const uint8_t *agency_
     return list;
 }
 
-static bool is_reserved(const struct owed_list *list) {
-    return memcmp(list->agency_id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0 ||
-           memcmp(list->agency_id, OWED_COPIES, AGENCY_ID_BYTES) == 0;
+static bool is_reserved(const uint8_t *id) {
+    return memcmp(id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0 || memcmp(id, OWED_COPIES, AGENCY_ID_BYTES) == 0;
 }
 
-bool owed_is_set(const struct owed_list *list) { return list->set || is_reserved(list); }
+bool owed_is_set(const struct owed_list *list) { return list->set || is_reserved(list->agency_id); }
 
 static void row_count(struct owed_list *list, unsigned flags) {
     if (list->rows++ == 0) list->history = list->other = false;
-    list->set = flags & OWED_SET;
-    *(flags & OWED_HISTORY ? &list->history : &list->other) = true;
+    list->set = flags & GROUP_SET;
+    *(flags & OWED_GROUP_HISTORY ? &list->history : &list->other) = true;
 }
 
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor) {
@@ -85,7 +87,8 @@ LAYOUT_OF(owed_row, owed_row, IS8(1), U8(flags), U32(word_bytes), FIXED(agency_i
 bool owed_row_read(struct owed_row *out, struct bytes row) {
     struct pack_reader reader = pack_reader_of(row);
     if (!schema_next(out, owed_row_schema(), &reader)) return false;
-    out->word = cursor_take(&reader.cursor, out->word_bytes);
+    out->terms = (struct owed_terms){out->flags & ~(unsigned)(NAMED | GROUP_SET | EXCEPTION), out->flags & NAMED,
+                                     out->flags & EXCEPTION, cursor_take(&reader.cursor, out->word_bytes)};
     out->runs = reader.cursor;
     return !out->runs.failed && out->runs.left % 16 == 0;
 }
@@ -123,14 +126,14 @@ static bool row_grow(struct owed_list *list, unsigned flags, const struct span *
     return true;
 }
 
-void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
-              struct bytes word, const struct span *runs, size_t count) {
+static void runs_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, unsigned flags, struct bytes word,
+                     const struct span *runs, size_t count) {
     struct owed *owed = owed_of(engine);
     struct owed_list *list = list_make(engine, agency_id);
-    bool held = list != NULL;
+    bool kept = list != NULL;
     if (count == 0) return;
-    for (size_t i = 0; i < count && held; i++) held = spans_add(&list->spans, runs[i].from, runs[i].until) == OK;
-    if (!held) {
+    for (size_t i = 0; i < count && kept; i++) kept = spans_add(&list->spans, runs[i].from, runs[i].until) == OK;
+    if (!kept) {
         engine_fail(engine, "out of memory for the objects owed to an agency");
         return;
     }
@@ -149,6 +152,17 @@ void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t ag
     memcpy(list->runs, runs, count * sizeof *runs);
 }
 
+void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+              struct owed_terms terms, const struct span *runs, size_t count) {
+    const unsigned flags = terms.reason | (terms.named ? NAMED : 0) | (terms.exception ? EXCEPTION : 0);
+    runs_add(engine, batch, agency_id, flags, terms.withheld, runs, count);
+}
+
+void owed_file(struct engine *engine, struct store_batch *batch, const uint8_t set[static AGENCY_ID_BYTES], struct bytes withheld,
+               const struct span *runs, size_t count) {
+    runs_add(engine, batch, set, is_reserved(set) ? 0 : GROUP_SET, withheld, runs, count);
+}
+
 void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number, struct bytes row, const struct span *runs,
                size_t count) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
@@ -157,7 +171,7 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
     struct owed_list *list = list_find(owed_of(engine), owed.agency_id);
     if (!list) return;
     if (count > 0) {
-        row_keep(engine, batch, list, number, owed.flags, owed.word, runs, count);
+        row_keep(engine, batch, list, number, owed.flags, owed.terms.withheld, runs, count);
         return;
     }
     while (owed.runs.left > 0) {
@@ -180,16 +194,16 @@ static bool row_load(void *context, const char *key, struct bytes value) {
         return true;
     }
     struct owed_list *list = list_make(engine, row.agency_id);
-    bool held = list != NULL;
-    while (held && row.runs.left > 0) {
+    bool kept = list != NULL;
+    while (kept && row.runs.left > 0) {
         uint64_t from = cursor_u64(&row.runs), until = cursor_u64(&row.runs);
-        held = spans_add(&list->spans, from, until) == OK;
+        kept = spans_add(&list->spans, from, until) == OK;
     }
-    if (held)
+    if (kept)
         row_count(list, row.flags);
     else
         engine_fail(engine, "out of memory for the objects owed to agencies");
-    return held;
+    return kept;
 }
 
 enum err owed_load(struct engine *engine) {

@@ -1,16 +1,7 @@
-/* owed: the queue of this agency's objects that one agency may still lack. An object enters it because:
-     - The agency was "away" when it was published: nothing could be sealed to it (no usable prekey, expired certificates, or
-       frozen).
-     - A user asked for it: by publishing a file again for one more agency, or with --again-to.
-     - A comparison found that the agency should have it (delivery/makeup.h).
+/* owed: the queue of this agency's objects that another agency may still lack. delivery/delivery.h explains how it is filled and
+   worked off. It stands apart from that folder because publishing, recalls and queries below it ask who waits for an object.
 
-   owed.c records which objects are owed to which agency. owed_send.c compares each with what the agency's nodes were sent, and
-   seals it to those that lack it as soon as possible, under the policy in force at that time, in the order of publication.
-   owed_ask.c answers clients, and reports the agencies that are away.
-
-   Owed objects are recorded as cursors into this node's own pages. An object that is recalled or expires meanwhile is no longer
-   there, and is not sent. The objects are sealed as a *copy*: an ordinary block with its own pages. Local readers see only the
-   original.
+   Objects are recorded as cursors into this node's own pages. One that is recalled or expires meanwhile is no longer there.
 
    Meta key "secret/owed/AGENCY/NUMBER": a struct owed_row; AGENCY is 32 hex digits of the agency's id. A row is deleted when all
    its objects are sealed to the agency and on this node's disk. Other ids name *sets* of cursors, whose rows stay: the objects
@@ -23,22 +14,24 @@
 #include "node/engine/runtime/state.h"
 #include "node/store/store.h"
 
-/* flag on objects that an agency must still get: the publisher named the recipients instead of choosing "all" */
-#define OWED_NAMED 1
-/* flag on objects that an agency must still get: their block was encrypted for the agency before, but the agency may never have
-   fetched it */
-#define OWED_ANEW 2
-/* flag on objects that an agency must still get: a user has published them again for it, and their later versions were
-   considered then */
-#define OWED_ASKED 4
-/* flag on objects that an agency must still get: they were published with an exception for personal data */
-#define OWED_EXCEPTION 64
-/* flag on objects that an agency must still get: they are the history of a group that it has joined */
-#define OWED_HISTORY 8
-/* flag on objects that an agency must still get: they were published for everybody, and a user has asked for them as history */
-#define OWED_EARLIER 32
-/* flag on the rows of a group's history */
-#define OWED_SET 16
+/* Why an agency may lack an object. The numbers are stored. */
+enum owed_reason {
+    OWED_UNSENT = 0,          /* it was meant for the agency, and not sealed to all its nodes: they were away, or came later */
+    OWED_UNFETCHED = 2,       /* it was sealed to them, but they may never have fetched or opened that block */
+    OWED_PUBLISHED_AGAIN = 4, /* a user has published it again for the agency; its later versions were considered then */
+    OWED_GROUP_HISTORY = 8,   /* the agency has joined its group */
+    OWED_EARLIER = 32         /* it was published for everybody before the agency came, and a user has asked (--again-to) */
+};
+static inline bool owed_is_history(enum owed_reason reason) { return reason == OWED_GROUP_HISTORY || reason == OWED_EARLIER; }
+
+/* On what terms objects are owed. The policy is asked under these when they are sent. */
+struct owed_terms {
+    enum owed_reason reason;
+    bool named;            /* the publisher named the recipients instead of choosing "all" */
+    bool exception;        /* they were published with an exception for personal data */
+    struct bytes withheld; /* the members of their group that may not get them (ownlog/exclusion.h) */
+};
+
 /* a stored row of objects to send is extended with further ranges of store positions only until it has this many */
 #define OWED_RUNS_MAX    32
 #define OWED_FIGURES_MAX 256 /* most agencies with objects waiting to be sent that the metrics list by name */
@@ -60,7 +53,7 @@ struct owed_list {
     struct spans spans;
     size_t rows;
     bool set;
-    bool history, other; /* it has rows with OWED_HISTORY, and without */
+    bool history, other; /* it has rows with a group's history, and others */
     /* labels (bits of enum tlp) of the objects that the last attempt could not send to the agency, because they wait for its ML-KEM
        key */
     unsigned await_kem;
@@ -87,12 +80,12 @@ MODULE_STATE(owed);
 enum err owed_load(struct engine *engine) MUST_USE;
 void owed_free(struct engine *engine);
 
-/* Records in `batch` that the objects in these ranges of store positions must still be sent to the agency. Two reserved agency ids
-   record something else about the objects. OWED_EVERYBODY: they were published for everybody. OWED_COPIES: they are duplicates,
-   which were sealed for an agency that lacked the originals. `word`: the group members from which the objects are withheld; empty:
-   none. */
-void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags,
-              struct bytes word, const struct span *runs, size_t count);
+/* The one way into the queue: records in `batch` that the agency may lack the objects in these ranges of cursors. */
+void owed_add(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES],
+              struct owed_terms terms, const struct span *runs, size_t count);
+/* Adds objects to a set: OWED_EVERYBODY, OWED_COPIES, or a group's history under its id. */
+void owed_file(struct engine *engine, struct store_batch *batch, const uint8_t set[static AGENCY_ID_BYTES], struct bytes withheld,
+               const struct span *runs, size_t count);
 bool owed_has(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t cursor);
 /* True if this is not an agency's list of objects still to be sent, but a set of store positions. */
 bool owed_is_set(const struct owed_list *list);
@@ -108,10 +101,10 @@ void owed_left(struct engine *engine, struct store_batch *batch, uint64_t number
                size_t count);
 /* The stored record of some objects that must still be sent to one agency. */
 struct owed_row {
-    unsigned flags;
-    uint32_t word_bytes;
+    unsigned flags;      /* the stored form of `terms` */
+    uint32_t word_bytes; /* of terms.withheld */
     uint8_t agency_id[AGENCY_ID_BYTES];
-    struct bytes word;  /* the list of group members from which these objects are withheld (node/engine/ownlog/exclusion.h) */
+    struct owed_terms terms;
     struct cursor runs; /* ranges of store positions: for each, the first position (8 bytes) and the one after the last (8) */
 };
 /* Parses a stored record of objects that must still be sent to an agency; false: it is not valid. */

@@ -25,12 +25,15 @@ static void notes_take(struct engine *engine, struct store_batch *batch, struct 
     }
     notes->size = kept * sizeof *all;
     bool set = memcmp(agency_id, OWED_EVERYBODY, AGENCY_ID_BYTES) == 0;
-    struct bytes word = set ? bytes_of(NULL, 0) : bytes_of_buf(&publication->withheld);
-    const unsigned flags = OWED_ASKED | (publication->named ? OWED_NAMED : 0) | (publication->exception ? OWED_EXCEPTION : 0);
+    const struct owed_terms terms = {OWED_PUBLISHED_AGAIN, publication->named, publication->exception,
+                                     bytes_of_buf(&publication->withheld)};
     const struct span *list = (const struct span *)(void *)runs.data;
     const size_t count = runs.size / sizeof *list;
     if (runs.failed) engine_fail(engine, "out of memory for the list of objects owed to an agency");
-    owed_add(engine, batch, agency_id, set ? 0 : flags, word, list, count);
+    if (set)
+        owed_file(engine, batch, agency_id, bytes_of(NULL, 0), list, count);
+    else
+        owed_add(engine, batch, agency_id, terms, list, count);
     const enum err err = set ? OK : queued_keep(engine, batch, agency_id, list, count);
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "the agency's other nodes will not know which objects wait here for %s: %s",

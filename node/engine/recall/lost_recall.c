@@ -191,14 +191,14 @@ void lost_recall_make(struct engine *engine, struct buf *noted, enum recall_caus
 }
 
 enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags) {
+                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], enum owed_reason reason) {
     struct recall_place place;
     struct recall others = {0};
     if (!withdraw_today(engine, node_id, items)) return LOST_ITEMS_ENDED;
     if (!recall_place_find(engine, node_id, items->block, &place)) return LOST_ITEMS_ELSEWHERE;
     for (uint32_t i = 0; i < BLOCK_ITEMS_MAX; i++)
         if (!recall_marked(items, i)) recall_mark(&others, i);
-    recall_remains_owe(engine, batch, &place, &others, agency_id, flags);
+    recall_remains_owe(engine, batch, &place, &others, agency_id, reason);
     return LOST_ITEMS_OWED;
 }
 
@@ -220,7 +220,7 @@ static void originals_owe(void *context, const struct copied_run *run) {
     const struct copies_owing *owing = context;
     if (!spans_has(owing->copies, run->copy)) return;
     struct recall items = lost_originals(run);
-    (void)lost_items_owe(owing->engine, owing->batch, run->node_id, &items, owing->agency_id, OWED_ANEW);
+    (void)lost_items_owe(owing->engine, owing->batch, run->node_id, &items, owing->agency_id, OWED_UNFETCHED);
 }
 
 enum err lost_copies_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
@@ -236,7 +236,7 @@ void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct
     if (!sent_to_node(&address_of(engine, block.node_id, block.seq)->readers, reader)) return;
     if (!gossip_log_find(engine->gossip, reader, &log)) return;
     if (recall_place_find(engine, block.node_id, block.seq, &place)) {
-        recall_remains_owe(engine, batch, &place, NULL, log.agency_id, OWED_ANEW);
+        recall_remains_owe(engine, batch, &place, NULL, log.agency_id, OWED_UNFETCHED);
         return;
     }
     const uint64_t first = recall_first_block(engine, block.node_id, block.seq, NULL);

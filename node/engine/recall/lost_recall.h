@@ -12,6 +12,7 @@
 #include "gossip/records/recall.h"
 #include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/recall/recalled.h"
 
@@ -45,7 +46,7 @@ enum err lost_recall_repeat(struct engine *engine, struct store_batch *batch, co
    replacements. `flags` are those of owed/owed.h. */
 enum lost_items { LOST_ITEMS_OWED, LOST_ITEMS_ENDED, LOST_ITEMS_ELSEWHERE };
 enum lost_items lost_items_owe(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
-                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], unsigned flags);
+                               struct recall *items, const uint8_t agency_id[static AGENCY_ID_BYTES], enum owed_reason reason);
 struct copied_run;
 struct recall lost_originals(const struct copied_run *run); /* marks them in their block */
 /* No sibling stores a node's copies for a partner. Queues their originals for it anew; `copies` has the blocks' numbers. */

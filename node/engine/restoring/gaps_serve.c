@@ -81,7 +81,7 @@ static void block_serve(void *context, const struct entry *entry, const struct b
     if (content == CONTENT_NOTHING || (content == CONTENT_UNREAD && over)) return;
     if (!known) serving->gap = GAP_UNKNOWN;
     if (reads && content == CONTENT_OBJECTS)
-        recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, 0);
+        recall_remains_owe(engine, serving->batch, &serving->place, NULL, serving->agency->id, OWED_UNSENT);
     if (!reads || content != CONTENT_SHARES) return;
     const enum err err = reshare_again(engine, serving->batch, &serving->place, serving->agency->id, serving->heir);
     if (err != OK && serving->uncopied == 0) serving->uncopied = seq;
@@ -93,7 +93,7 @@ static void originals_serve(void *context, const struct copied_run *run) {
     struct engine *engine = serving->engine;
     if (!spans_has(&serving->unread, run->copy)) return;
     struct recall items = lost_originals(run);
-    const enum lost_items found = lost_items_owe(engine, serving->batch, run->node_id, &items, serving->agency->id, 0);
+    const enum lost_items found = lost_items_owe(engine, serving->batch, run->node_id, &items, serving->agency->id, OWED_UNSENT);
     if (found == LOST_ITEMS_ELSEWHERE && !gossip_recalled(engine->gossip, run->node_id, items.block) &&
         copied_block(engine, serving->retired->id, run->copy))
         serving->gap = GAP_UNKNOWN;
