@@ -29,6 +29,7 @@
 /* flag in the `cause` of an ASK_RECALL request: the objects are recalled because they are gone from their MISP source, and may be
    published again if they return there */
 #define CONTROL_RECALL_BY_SOURCE  16
+#define CONTROL_RECALL_SINGLE     32   /* with cause 1 and cursors: older versions may count again; the engine words the reason */
 #define CONTROL_RECALL_COPIES_MAX 4096 /* the most cursors (stored copies) that one ASK_RECALL may name */
 
 #define CONTROL_KEPT_MAX       4096

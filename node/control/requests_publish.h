@@ -92,8 +92,9 @@ struct told_item {
 };
 SCHEMA_FOR(told_item);
 
-/* A recall. cause: 1 for a recall or 3 for an erasure (enum recall_cause), optionally plus CONTROL_RECALL_BY_SOURCE. If `cursors`
-   is not empty, only those stored items are recalled; otherwise every version of `ids`. */
+/* A recall. cause: 1 for a recall or 3 for an erasure (enum recall_cause), optionally plus CONTROL_RECALL_BY_SOURCE or
+   CONTROL_RECALL_SINGLE. If `cursors` is not empty, only those stored items are recalled; otherwise every version of
+   `ids`. */
 struct ask_recall {
     unsigned cause;
     struct bytes reason;

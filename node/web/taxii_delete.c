@@ -81,8 +81,8 @@ static enum err recall(struct web_request *request, const char *id, struct delet
     struct link_end end = {0};
     pack_write_str(&ids, asked_text(id));
     for (size_t i = 0; i < deletion->cursor_count; i++) pack_write_uint(&cursors, deletion->cursors[i]);
-    const struct ask_recall ask = {.cause = 1,
-                                   .reason = bytes_of_text(RECALL_REASON_ALONE),
+    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE,
+                                   .reason = bytes_of_text("DELETE"),
                                    .ids = {1, bytes_of_buf(&ids)},
                                    .cursors = {(uint32_t)deletion->cursor_count, bytes_of_buf(&cursors)}};
     const struct link_question *question = QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document);

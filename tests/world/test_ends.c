@@ -6,6 +6,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/recall/notices.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
 #include "node/store/store_private.h"
@@ -203,8 +204,8 @@ static enum err newest_delete(struct world *world, size_t node) {
     struct link_end end = {0};
     pack_write_str(&ids, bytes_of_text(ID));
     pack_write_uint(&cursors, stored.list[stored.count - 1].cursor);
-    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR,
-                                   .reason = bytes_of_text(RECALL_REASON_ALONE),
+    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE,
+                                   .reason = bytes_of_text("DELETE"),
                                    .ids = {1, bytes_of_buf(&ids)},
                                    .cursors = {1, bytes_of_buf(&cursors)}};
     const enum err err = link_once(world_dir(world, node), QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document), &end);
@@ -227,6 +228,27 @@ static void test_the_newest_is_deleted_alone(void **state) {
     assert_true(fed(world, B, "one.example"));
     publish(world, A, 2, "two.example", "--tlp green --to b");
     assert_false(world_holds(world, B, "two.example"));
+    world_close(world);
+}
+
+static void test_a_typed_reason_changes_nothing(void **state) {
+    static const char *const reserved[] = {"deleted over TAXII", "it has left its list", "its author recalled it",
+                                           "the group x is over"};
+    char value[40], quoted[60];
+    (void)state;
+    struct world *world = world_open(2, 13);
+    for (unsigned i = 0; i < 4; i++) {
+        (void)snprintf(value, sizeof value, "typed%u.example", i);
+        (void)snprintf(quoted, sizeof quoted, "\"%s\"", reserved[i]);
+        publish(world, A, i + 1, value, "--tlp green --to b");
+        assert_true(world_finds(world, B, value));
+        world_must(world, A, "recall " ID " --reason '%s'", reserved[i]);
+        world_run(world, 5 * SECOND);
+        assert_false(world_finds(world, B, value));
+        struct object_notice notice;
+        assert_true(notices_find(world->nodes[B].engine, bytes_of_text(ID), &notice));
+        assert_true(bytes_equal_text(notice.reason, quoted));
+    }
     world_close(world);
 }
 
@@ -501,6 +523,7 @@ int main(void) {
         world_test(test_an_erasure_covers_older_versions_for_good),
         world_test(test_a_follower_loses_what_was_narrowed),
         world_test(test_the_newest_is_deleted_alone),
+        world_test(test_a_typed_reason_changes_nothing),
         world_test(test_a_deletion_spares_what_it_does_not_name),
         world_test(test_a_partner_cannot_keep_resetting_followers),
         world_test(test_a_user_spares_a_stricter_copy),

@@ -418,8 +418,8 @@ static void version_delete(struct world *world, const char *id, size_t version) 
     struct asker tool;
     pack_write_str(&ids, bytes_of_text(id));
     pack_write_uint(&cursors, stored_versions(world->nodes[A].engine, bytes_of_text(id)).list[version].cursor);
-    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR,
-                                   .reason = bytes_of_text(RECALL_REASON_ALONE),
+    const struct ask_recall ask = {.cause = RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE,
+                                   .reason = bytes_of_text("DELETE"),
                                    .ids = {1, bytes_of_buf(&ids)},
                                    .cursors = {1, bytes_of_buf(&cursors)}};
     asker_of_token(&tool, world, A, "tool");

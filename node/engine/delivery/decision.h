@@ -6,7 +6,7 @@
 #ifndef NODE_DECISION_H
 #define NODE_DECISION_H
 
-#include "node/engine/owed/owed.h"
+#include "node/engine/owed/owed_terms.h"
 
 struct delivery_facts {
     enum owed_reason reason;

@@ -1,5 +1,6 @@
 #include "node/engine/editions/edition.h"
 
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/owed/owed.h"
@@ -150,7 +151,7 @@ static bool is_shared(struct engine *engine, struct list_id list, struct object_
    in the outbox, which needs its end as well: a backup may have it. False: it is in the edition. */
 static bool object_leave(struct engine *engine, struct edition *edition, struct store_batch *batch, struct object_name name,
                          uint64_t cursor) {
-    const struct ending_reason reason = {.text = bytes_of_text(RECALL_REASON_LEFT)};
+    const struct ending_reason reason = {.text = recall_ground_text(GROUND_LEFT_LIST)};
     const uint64_t mark = inflight_mark_of(&edition->seen, name.id);
     if (inflight_has(&edition->seen, mark)) return false;
     const bool first = inflight_add(&edition->gone, mark);

@@ -1,3 +1,4 @@
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/holders.h"
 #include "node/formats/table/generate.h"
@@ -30,9 +31,7 @@ static void block_marks(struct engine *engine, const struct recall_place *place,
     }
 }
 
-static void reason_put(struct buf *out, const struct group_known *known) {
-    buf_put_format(out, RECALL_REASON_GROUP "%s" RECALL_REASON_OVER, group_name(known));
-}
+static void reason_put(struct buf *out, const struct group_known *known) { recall_ground_group_put(out, group_name(known)); }
 
 /* A sibling recalls its items itself, unless it is lost first. A former member hears of the end in no other way. */
 static void sibling_await(struct engine *engine, struct store_batch *batch, const struct group_known *known,

@@ -5,7 +5,7 @@
 
 #include "gossip/records/recall.h"
 #include "node/engine/objects/recall_text.h"
-#include "node/engine/owed/owed.h"
+#include "node/engine/owed/owed_terms.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/state.h"

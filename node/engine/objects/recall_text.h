@@ -10,15 +10,6 @@
 #define RECALL_RECEIPT_TYPE     "comity-receipt"
 #define RECALL_RECEIPT_ASK_TYPE "comity-receipt-ask"
 #define RECALL_REASON_BYTES_MAX 1024
-/* The reason with which every release recalls single versions, so that an older one may count again. */
-#define RECALL_REASON_ALONE "deleted over TAXII"
-/* The reason with which an agency recalls what it has passed on. */
-#define RECALL_REASON_PASSED "its author recalled it"
-/* The reason for items that have left their list. Their object's other versions stay, and nobody waits for receipts. */
-#define RECALL_REASON_LEFT "it has left its list"
-/* The reason for the objects of a closed group: its name stands between the two. */
-#define RECALL_REASON_GROUP "the group "
-#define RECALL_REASON_OVER  " is over"
 
 enum recall_cause { RECALL_BY_AUTHOR = 1, RECALL_BY_EXPIRY = 2, RECALL_BY_ERASURE = 3 };
 

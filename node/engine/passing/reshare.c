@@ -1,5 +1,6 @@
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
@@ -174,7 +175,7 @@ static enum err lost_carrier_end(struct engine *engine, const struct share_row *
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
     ending_one(engine, batch, (struct object_name){row->author, row->object_id}, cursor, RECALL_BY_AUTHOR,
-               (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
+               (struct ending_reason){.text = recall_ground_text(GROUND_PASSED_ON)});
     store_commit(engine->store, batch, 0);
     return OK;
 }
@@ -246,7 +247,7 @@ static bool tombstone_begin(struct engine *engine) {
     if (exchanges->withdrawn_rows.size == 0 && !awaited) passed_on_recalled(engine);
     if (exchanges->withdrawn_rows.size == 0) return false;
     exchanges->withdrawn.cause = RECALL_BY_AUTHOR;
-    buf_put_text(&exchanges->withdrawn.reason, RECALL_REASON_PASSED);
+    buf_put(&exchanges->withdrawn.reason, recall_ground_text(GROUND_PASSED_ON));
     exchanges->withdrawn.active = true;
     return true;
 }

@@ -4,6 +4,7 @@
 #include "node/base/ids.h"
 #include "node/control/requests_publications.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/exclusion.h"
@@ -331,7 +332,9 @@ static enum err job_begin(struct engine *engine, struct client *client, const st
     }
     memory_work(engine); /* the register is on disk before the job that reads it */
     engine_settle(engine);
-    const struct whole_job job = {asking->id, 0, store_cursor_end(engine->store), ask->erasure, ask->reason, false};
+    uint8_t room[RECALL_REASON_BYTES_MAX];
+    const struct whole_job job = {
+        asking->id, 0, store_cursor_end(engine->store), ask->erasure, recall_reason_typed(ask->reason, room), false};
     struct step step = {.engine = engine, .job = &job, .head = head, .batch = store_batch_new(engine->store)};
     if (!step.batch) return ERR_MEMORY;
     if (!recalls->due && ending_done(engine, recalls->wait) != ERR_BUSY)

@@ -2,6 +2,7 @@
 
 #include "gossip/statements/inquiry.h"
 #include "node/control/requests_publish.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/ownlog/publisher.h"
@@ -50,6 +51,7 @@ struct recalling {
     struct store_batch *batch; /* null in a dry run */
     struct buf targets;        /* struct target */
     struct buf blocks;
+    bool single;           /* CONTROL_RECALL_SINGLE */
     struct secrecy source; /* of all that is recalled: the reason may mention any of it */
     struct name {
         uint64_t mark;
@@ -205,7 +207,7 @@ static struct versions_found author_add(struct recalling *recalling, struct stor
     struct engine *engine = recalling->engine;
     struct target upto = {0};
     const uint64_t stays_ms = staying_ms(recalling, stored, author);
-    const bool keeps_older = bytes_equal_text(recalling->ask->reason, RECALL_REASON_ALONE);
+    const bool keeps_older = recalling->single;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count && found.err == OK; each++) {
         struct page_head head;
         struct item item;
@@ -461,14 +463,20 @@ static void act_record(struct engine *engine, struct client *client, const struc
 }
 
 enum err recall_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_recall *ask = frame->record;
+    const struct ask_recall *sent = frame->record;
+    struct ask_recall plain = *sent, *ask = &plain;
+    const bool single = sent->cause == (RECALL_BY_AUTHOR | CONTROL_RECALL_SINGLE) && by_cursors(sent);
+    uint8_t room[RECALL_REASON_BYTES_MAX];
+    if (single) plain.cause = RECALL_BY_AUTHOR;
     if (!permitted(&client->principal, ask))
         return server_refuse(client, ERR_DENIED, "this %s may recall only objects that it can see; nothing was recalled",
                              principal_role_name(client->principal.role));
     if (!well_formed(ask)) return server_refuse(client, ERR_FORMAT, "the recall is not well formed");
     engine_settle(engine);
     struct ask_recall whole = *ask;
-    struct recalling recalling = {.engine = engine, .client = client, .ask = &whole, .asked_count = ask->ids.count};
+    whole.reason = single ? recall_ground_text(GROUND_SINGLE) : recall_reason_typed(ask->reason, room);
+    struct recalling recalling = {
+        .engine = engine, .client = client, .ask = &whole, .asked_count = ask->ids.count, .single = single};
     if (!ask->dry_run && !(recalling.batch = store_batch_new(engine->store))) return ERR_MEMORY;
     enum err err = targets_find(&recalling);
     while (err == OK && parts_name(&recalling))

@@ -3,6 +3,7 @@
 #include "gossip/codec/schema_table.h"
 #include "gossip/records/features.h"
 #include "node/engine/objects/holders.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
@@ -83,7 +84,7 @@ enum err awaited_copies(struct engine *engine, struct store_batch *batch, struct
             recalled_item_ended(engine, batch, &place, &item);
             awaited_add(engine, batch, &place, &item, end.cause, end.reason);
         } else if (!sibling_linked(engine, place.node_id)) {
-            item_add(engine, batch, &place, &item, RECALL_BY_EXPIRY, bytes_of_text(RECALL_REASON_LEFT), UNTIL_LINKED);
+            item_add(engine, batch, &place, &item, RECALL_BY_EXPIRY, recall_ground_text(GROUND_LEFT_LIST), UNTIL_LINKED);
         }
     }
     buf_free(&places);

@@ -3,6 +3,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/recall/lost_recall.h"
@@ -260,9 +261,8 @@ static bool has_implied(struct ends ends) {
 void ending_notice(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                    const struct recall_notice *notice) {
     struct pack_reader ids = pack_reader_of(notice->ids.values);
-    const bool single =
-        bytes_equal_text(notice->reason, RECALL_REASON_ALONE) || bytes_equal_text(notice->reason, RECALL_REASON_LEFT);
-    if (notice->cause != RECALL_BY_AUTHOR || !single) return;
+    const enum recall_ground ground = recall_ground_of(notice->reason);
+    if (notice->cause != RECALL_BY_AUTHOR || (ground != GROUND_SINGLE && ground != GROUND_LEFT_LIST)) return;
     const struct end alone = {.kind = END_ALONE, .at_ms = object_written_ms(engine, head->node_id, head->seq, head->arrived_ms)};
     for (uint32_t i = 0; i < notice->ids.count; i++) {
         const struct object_name name = {head->agency_id, pack_read_str(&ids)};

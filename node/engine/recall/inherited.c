@@ -3,6 +3,7 @@
 #include "gossip/records/features.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/receipts.h"
@@ -35,11 +36,8 @@ static bool has_witness(const struct engine *engine, const uint8_t *lost) {
 }
 
 static bool is_by_person(const struct recall_notice *notice) {
-    const struct bytes reason = notice->reason;
-    const size_t head = strlen(RECALL_REASON_GROUP), tail = strlen(RECALL_REASON_OVER);
-    const bool closed = reason.size > head + tail && memcmp(reason.data, RECALL_REASON_GROUP, head) == 0 &&
-                        memcmp(reason.data + reason.size - tail, RECALL_REASON_OVER, tail) == 0;
-    return notice->cause != RECALL_BY_EXPIRY && !bytes_equal_text(reason, RECALL_REASON_LEFT) && !closed;
+    const enum recall_ground ground = recall_ground_of(notice->reason);
+    return notice->cause != RECALL_BY_EXPIRY && ground != GROUND_LEFT_LIST && ground != GROUND_GROUP_OVER;
 }
 
 void inherited_end(struct engine *engine, struct store_batch *batch, const uint8_t lost[static NODE_ID_BYTES], struct bytes id,

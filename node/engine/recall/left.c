@@ -7,6 +7,7 @@
 #include "node/engine/memory/sent.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/kept.h"
@@ -237,7 +238,7 @@ static enum err row_again(void *context, const char *key, struct bytes value) {
         if (!recall_marked(&hidden, i) || store_item(engine->store, place.cursor + i, &head, &item, &encoded) != OK) continue;
         kept_author(author, engine, &item);
         ending_again(engine, retiring->batch, (struct object_name){author, item.id}, END_LEFT,
-                     (struct ending_reason){.text = bytes_of_text(RECALL_REASON_LEFT)});
+                     (struct ending_reason){.text = recall_ground_text(GROUND_LEFT_LIST)});
     }
     return OK;
 }
@@ -264,7 +265,7 @@ void left_take(struct engine *engine, struct store_batch *batch, const struct st
         const struct object_name name = {seen->agency_id, pack_read_str(&ids)};
         const bool stored = store_find_id(engine->store, name.id, &cursor, 1) > 0;
         if (stored || left_of(engine)->unknown++ < UNKNOWN_MAX)
-            ending_put(engine, batch, name, &end, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_LEFT)});
+            ending_put(engine, batch, name, &end, (struct ending_reason){.text = recall_ground_text(GROUND_LEFT_LIST)});
     }
 }
 
@@ -302,7 +303,7 @@ static void rows_look(struct engine *engine) {
     left->recipients_changes = engine->recipients_changes;
     left->task.active = left->task.item_count > 0;
     left->task.cause = RECALL_BY_EXPIRY;
-    if (left->task.active) buf_put_text(&left->task.reason, RECALL_REASON_LEFT);
+    if (left->task.active) buf_put(&left->task.reason, recall_ground_text(GROUND_LEFT_LIST));
 }
 
 void left_work(struct engine *engine) {

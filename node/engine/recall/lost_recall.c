@@ -1,6 +1,7 @@
 #include "node/engine/recall/lost_recall.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
@@ -93,7 +94,7 @@ struct repeating {
 
 /* Leaving a list is told as an expiry, because it ends no version that another list has. */
 static enum recall_cause cause_told(enum recall_cause cause, struct bytes reason) {
-    return cause == RECALL_BY_AUTHOR && bytes_equal_text(reason, RECALL_REASON_LEFT) ? RECALL_BY_EXPIRY : cause;
+    return cause == RECALL_BY_AUTHOR && recall_ground_of(reason) == GROUND_LEFT_LIST ? RECALL_BY_EXPIRY : cause;
 }
 
 static enum recall_cause cause_again(struct engine *engine, const uint8_t *node_id, uint64_t seq) {

@@ -12,7 +12,7 @@
 #include "gossip/records/recall.h"
 #include "gossip/codec/schema.h"
 #include "node/engine/objects/recall_text.h"
-#include "node/engine/owed/owed.h"
+#include "node/engine/owed/owed_terms.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/recall/recalled.h"
 

@@ -1,3 +1,4 @@
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
@@ -19,7 +20,7 @@
 
 static void due_append(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
     struct recalls *recalls = recalls_of(engine);
-    if (bytes_equal_text(recalled->reason, RECALL_REASON_LEFT)) return;
+    if (recall_ground_of(recalled->reason) == GROUND_LEFT_LIST) return;
     if (recalls->due_count == recalls->due_capacity) {
         size_t capacity = recalls->due_capacity ? 2 * recalls->due_capacity : 64;
         struct recall_due *grown = capacity <= RECALL_DUE_MAX ? realloc(recalls->due, capacity * sizeof *grown) : NULL;
@@ -31,7 +32,7 @@ static void due_append(struct engine *engine, struct own_block block, const stru
                                                              .noted_ms = recalled->time_ms,
                                                              .waiting = !before,
                                                              .look_ms = 1,
-                                                             .passed_on = bytes_equal_text(recalled->reason, RECALL_REASON_PASSED),
+                                                             .passed_on = recall_ground_of(recalled->reason) == GROUND_PASSED_ON,
                                                              .ask_ms = engine_monotonic_ms(engine) + ASK_MS,
                                                              .pause_ms = ASK_MS,
                                                              .before = before};

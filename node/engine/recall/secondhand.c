@@ -1,5 +1,6 @@
 #include "node/engine/recall/secondhand.h"
 
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/lost_recall.h"
@@ -104,7 +105,7 @@ static void share_end(struct engine *engine, struct store_batch *batch, const ch
     if (original.modified_ms != 0 && !generate_made(last.author, &original)) ending_follows_share(engine, batch, name.id, &last);
     shares_tell(engine, batch, name, last.version.modified_ms, key, leaves ? cursor : 0);
     if (lost_recall_node(engine_agency(engine, view.head.agency_id), view.head.node_id))
-        ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = bytes_of_text(RECALL_REASON_PASSED)});
+        ending_again(engine, batch, name, END_RECALLED, (struct ending_reason){.text = recall_ground_text(GROUND_PASSED_ON)});
 }
 
 void secondhand_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
