@@ -2,6 +2,7 @@
    the arguments `--shard 3/12` choose every twelfth, from the third on.
 
        HISTORY_SEEDS=FIRST:COUNT  a campaign: a line for each fault of each wrong seed, then totals. Commas join several ranges
+       HISTORY_PROFILE=week       the seeds give ordinary weeks (histories/week.h)
        HISTORY='STEP; STEP ...'   one history; or the name of a file with its steps
        HISTORY_EACH=FILE          a history on each line of the file
        HISTORY_SHRINK=1           prints each wrong history cut down to the steps that matter; or =FAULT, for that kind alone
@@ -62,10 +63,15 @@ static void tell(struct totals *totals, const char *name, const struct history *
     shrink_as_asked(history, &outcome);
 }
 
+static void generate(struct history *history, uint64_t seed) {
+    const char *profile = getenv("HISTORY_PROFILE");
+    (profile && strcmp(profile, "week") == 0 ? week_generate : history_generate)(history, seed);
+}
+
 static void tell_seed(struct totals *totals, unsigned long seed, bool twice) {
     struct history history;
     char name[32];
-    history_generate(&history, seed);
+    generate(&history, seed);
     (void)snprintf(name, sizeof name, "seed %lu", seed);
     tell(totals, name, &history, twice);
 }
@@ -86,7 +92,7 @@ static void tell_seeds(struct totals *totals, const char *seeds, bool twice) {
         const unsigned long count = *rest == ':' ? strtoul(rest + 1, &rest, 10) : 1;
         for (unsigned long seed = first; totals && seed < first + count; seed++) tell_seed(totals, seed, twice);
         for (unsigned long seed = first; !totals && seed < first + count; seed++) {
-            history_generate(&history, seed);
+            generate(&history, seed);
             history_print(stdout, &history);
         }
     }
@@ -142,7 +148,7 @@ static void test_steps_as_text(void **state) {
     for (uint64_t seed = 1; seed <= 50; seed++) {
         struct history history, parsed;
         char texts[2][8192];
-        history_generate(&history, seed);
+        (seed % 5 ? history_generate : week_generate)(&history, seed);
         for (int i = 0; i < 2; i++) {
             FILE *out = fmemopen(texts[i], sizeof texts[i], "w");
             history_print(out, i == 0 ? &history : &parsed);

@@ -85,7 +85,8 @@ static bool step_time(struct run *run, const struct step *step) {
 
 static bool step_poll(struct run *run, const struct step *step) {
     (void)step;
-    for (unsigned slot = 0; slot < SLOTS; slot++) {
+    if (run->week.begun) week_poll(run);
+    for (unsigned slot = 0; slot < SLOTS && !run->week.begun; slot++) {
         if (HAS(mesh_running(run), slot)) exits_poll(run, slot);
         if (run->settled && mesh_links(run, slot)) exits_followed(run, slot);
     }
@@ -142,6 +143,15 @@ static step_function *const functions[STEP_KIND_COUNT] = {
     [STEP_MEND] = step_mend,
     [STEP_EDITION] = step_edition,
     [STEP_UNLIST] = step_unlist,
+    [STEP_ISSUE] = step_issue,
+    [STEP_RETITLE] = step_change,
+    [STEP_EDIT] = step_change,
+    [STEP_TOGGLE] = step_change,
+    [STEP_AMEND] = step_amend,
+    [STEP_RETRACT] = step_retract,
+    [STEP_ASK] = step_ask,
+    [STEP_PASS] = step_pass,
+    [STEP_ATTEND] = step_attend,
     [STEP_FILE] = step_file,
     [STEP_RECALL_FILE] = step_recall_file,
     [STEP_ERASE_FILE] = step_erase_file,
@@ -197,7 +207,7 @@ bool run_step(struct run *run, struct step step) {
     announce(run, &step);
     const bool done = functions[step.kind](run, &step);
     if (!done && run->trace) printf("      skipped\n");
-    if (done) check_changed(run);
+    if (done) (run->week.begun ? week_compare : check_changed)(run);
     if (done) run->settled = step.kind == STEP_SETTLE;
     return done;
 }
@@ -206,6 +216,10 @@ void run_history(struct run *run, const struct history *history) {
     mesh_open(run);
     for (size_t i = 0; i < history->count; i++)
         run->outcome->skipped[i] = !(run->twin ? twin_step : run_step)(run, history->steps[i]);
+    if (run->week.begun) {
+        week_end(run);
+        return;
+    }
     run_calm(run);
     for (unsigned slot = 0; slot < SLOTS; slot++)
         if (step_replace(run, &(struct step){.slot = slot})) run_calm(run);

@@ -72,11 +72,16 @@ static const char *page_of(struct run *run, unsigned slot, unsigned level, const
     return get(run, slot, level, path, (struct site_query){0}, NULL);
 }
 
+const char *exits_added(struct run *run, unsigned slot, char date[static 64]) {
+    const struct site_query query = {.added_after = date[0] ? date : NULL};
+    return get(run, slot, FOLLOWERS - 1, "/taxii2/api/collections/all/objects/", query, date);
+}
+
 /* Fetches changes once, and again after a reset. So what it has fetched last is not confirmed. */
 static void changes_take(struct run *run, unsigned slot, unsigned level, const char *subscription, struct view *view,
                          char position[64]) {
     for (int page = 0; page < 3; page++) {
-        const struct site_query query = {position[0] ? position : subscription ? NULL : "0.0", subscription};
+        const struct site_query query = {position[0] ? position : subscription ? NULL : "0.0", subscription, NULL};
         const char *lines = get(run, slot, level, "/feed.jsonl", query, position);
         feed_apply(run, slot, view, lines);
         if (!strstr(lines, "\"reset\"")) break;

@@ -6,7 +6,7 @@
 
 #define FAULTS(X)                                                                                                                  \
     X(DIED, "died")   /* an assertion, a signal, an engine that ended by itself, or no end */                                      \
-    X(STUCK, "stuck") /* a procedure of the manual failed */                                                                       \
+    X(STUCK, "stuck") /* a procedure of the manual, or a matter's command, failed */                                               \
     X(UNSENT, "shows-unsent")                                                                                                      \
     X(LABEL, "wrong-label")                                                                                                        \
     X(RECALLED, "shows-recalled")                                                                                                  \
@@ -33,11 +33,14 @@
     X(EVIDENCE, "evidence-lost")                                                                                                   \
     X(ALONE, "one-person") /* did what needs two */                                                                                \
     X(LOOT, "thief-admitted")                                                                                                      \
+    X(UNPROVED, "unproved") /* a partner's object that is shown */                                                                 \
+    X(WHY, "why-differs")   /* from what `share` does */                                                                           \
     X(DERIVED, "rebuild-differs")                                                                                                  \
     X(RESTLESS, "restless")
 
 #define X(name, text) FAULT_##name,
 enum fault { FAULTS(X) FAULT_COUNT };
+_Static_assert(FAULT_COUNT <= 32, "sets of faults have 32 bits");
 #undef X
 
 struct outcome {

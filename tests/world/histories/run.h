@@ -3,6 +3,7 @@
 #define TESTS_HISTORIES_RUN_H
 
 #include "tests/world/histories/outcome.h"
+#include "tests/world/histories/week.h"
 #include "tests/world/parts.h"
 
 #define NOTHING     (-1)
@@ -94,6 +95,7 @@ struct run {
     struct world *world;
     struct model model;
     struct lists_model lists;
+    struct week week;
     struct filed files[FILES];
     struct place places[SLOTS];
     char ids[OBJECTS][ID_TEXT];   /* that of a list's value is empty until a node has shown it */
@@ -166,6 +168,12 @@ step_function step_edition, step_unlist;
 void lists_check(struct run *run);                   /* at rest; it publishes */
 void lists_restored(struct run *run, unsigned slot); /* call when an agency's only node is */
 
+/* --- week_sources.c, week_checks.c --- */
+step_function step_issue, step_change, step_amend, step_retract, step_ask, step_pass, step_attend;
+void week_compare(struct run *run); /* lets the mesh settle, and compares each node with the model */
+void week_poll(struct run *run);
+void week_end(struct run *run);
+
 /* --- files.c --- */
 step_function step_file, step_recall_file, step_erase_file, step_share_file;
 void files_restoring(struct run *run, unsigned slot); /* call before a lost node is restored */
@@ -200,6 +208,8 @@ void exits_make(struct run *run, unsigned slot); /* the agency's tokens */
 void exits_poll(struct run *run, unsigned slot); /* its followers fetch what is new */
 bool exits_admit(struct run *run, unsigned slot, const char *token_file);
 void exits_check(struct run *run, unsigned slot); /* at the end */
+/* TAXII's objects that were added after `date`, which moves on; empty: all. Valid until the next call. */
+const char *exits_added(struct run *run, unsigned slot, char date[static 64]);
 /* On the way, while other nodes may be off. These compare the node with itself, so they need no model. */
 void exits_agree(struct run *run, unsigned slot);    /* after it has settled */
 void exits_followed(struct run *run, unsigned slot); /* after its followers have then polled */

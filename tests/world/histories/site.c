@@ -49,6 +49,7 @@ void MHD_stop_daemon(struct MHD_Daemon *stopped) { stopped->handle = NULL; }
 
 const char *MHD_lookup_connection_value(struct MHD_Connection *connection, enum MHD_ValueKind kind, const char *key) {
     if (kind == MHD_GET_ARGUMENT_KIND && strcmp(key, "after") == 0) return connection->query.after;
+    if (kind == MHD_GET_ARGUMENT_KIND && strcmp(key, "added_after") == 0) return connection->query.added_after;
     if (kind == MHD_GET_ARGUMENT_KIND) return strcmp(key, "subscription") == 0 ? connection->query.subscription : NULL;
     return strcmp(key, "Authorization") == 0 ? connection->authorization : strcmp(key, "Accept") == 0 ? "*/*" : NULL;
 }
@@ -58,7 +59,8 @@ int MHD_get_connection_values(struct MHD_Connection *connection, enum MHD_ValueK
     const struct site_query query = kind == MHD_GET_ARGUMENT_KIND ? connection->query : (struct site_query){0};
     if (query.after) (void)visit(context, kind, "after", query.after);
     if (query.subscription) (void)visit(context, kind, "subscription", query.subscription);
-    return (query.after != NULL) + (query.subscription != NULL);
+    if (query.added_after) (void)visit(context, kind, "added_after", query.added_after);
+    return (query.after != NULL) + (query.subscription != NULL) + (query.added_after != NULL);
 }
 
 const union MHD_ConnectionInfo *MHD_get_connection_info(struct MHD_Connection *connection, enum MHD_ConnectionInfoType type, ...) {
@@ -93,7 +95,7 @@ static void body_read(struct MHD_Response *response) {
 }
 
 enum MHD_Result MHD_add_response_header(struct MHD_Response *response, const char *name, const char *value) {
-    if (strcmp(name, "X-Comity-Position") == 0)
+    if (strcmp(name, "X-Comity-Position") == 0 || strcmp(name, "X-TAXII-Date-Added-Last") == 0)
         (void)snprintf(response->answer.position, sizeof response->answer.position, "%s", value);
     return MHD_YES;
 }

@@ -8,12 +8,12 @@
 struct site_answer {
     unsigned status;
     struct buf body;   /* with a zero behind it */
-    char position[64]; /* X-Comity-Position */
+    char position[64]; /* X-Comity-Position, or X-TAXII-Date-Added-Last */
 };
 
 /* The arguments of a request; null: it has none of this name. */
 struct site_query {
-    const char *after, *subscription;
+    const char *after, *subscription, *added_after;
 };
 
 /* GET of a path. Streams are not supported. */

@@ -44,6 +44,15 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(RECALL_FILE, "recall-file", "noh")                                                                                           \
     X(ERASE_FILE, "erase-file", "no")                                                                                              \
     X(SHARE_FILE, "share-file", "now")                                                                                             \
+    X(ISSUE, "issue", "nlth")   /* a source of week.h as it stands; its entries are numbered like objects */                       \
+    X(RETITLE, "retitle", "nh") /* this and the next two change a source, and publish it as before */                              \
+    X(EDIT, "edit", "noh")                                                                                                         \
+    X(TOGGLE, "toggle", "noh") /* an entry leaves its source, or returns */                                                        \
+    X(AMEND, "amend", "noh")   /* `comity correct` of an entry */                                                                  \
+    X(RETRACT, "retract", "noh")                                                                                                   \
+    X(ASK, "ask", "nowh") /* for permission to pass an entry on */                                                                 \
+    X(PASS, "pass", "nowh")                                                                                                        \
+    X(ATTEND, "attend", "n") /* runs the commands that the node's matters offer */                                                 \
     X(GROUP, "group", "nh")                                                                                                        \
     X(ADMIT, "admit", "nw")                                                                                                        \
     X(REMOVE, "remove", "nw")                                                                                                      \
@@ -104,7 +113,11 @@ enum { TO_ALL = 1 << AGENCIES, TO_GROUP = 2 << AGENCIES };
     X(INDEX, "index")                                                                                                              \
     X(EMPTY, "empty")                                                                                                              \
     X(COPY, "copy")                                                                                                                \
-    X(PARTS, "parts") /* a file with several */
+    X(PARTS, "parts") /* a file with several */                                                                                    \
+    X(EVENT, "event") /* the sources of week.h, with "list" */                                                                     \
+    X(FEED, "feed")                                                                                                                \
+    X(BUNDLE, "bundle")                                                                                                            \
+    X(TABLE, "table")
 
 #define X(name, ...) STEP_##name,
 enum step_kind { STEP_KINDS(X) STEP_KIND_COUNT };
@@ -136,5 +149,7 @@ void history_print(FILE *out, const struct history *history); /* in one line */
 bool history_parse(struct history *history, const char *text);
 /* The history of a seed (generator.c). */
 void history_generate(struct history *history, uint64_t seed);
+/* The same for the profile "week" (week_generator.c). */
+void week_generate(struct history *history, uint64_t seed);
 
 #endif
