@@ -9,14 +9,20 @@ enum err store_page_head(struct store *store, uint64_t cursor, struct page_head 
 uint64_t store_cursor_end(const struct store *store) { return store_cursor_uncompleted(store); }
 
 enum err store_newest(struct store *store, uint64_t *cursor, uint64_t *added_us) {
-    uint64_t end = store_cursor_uncompleted(store);
-    struct page_head head;
+    const uint64_t end = store_cursor_uncompleted(store);
     *cursor = *added_us = 0;
-    if (end <= 1) return OK;
-    enum err error = pages_head_from(store->pages, end - 1, &head);
-    if (error != OK || head.cursor >= end) return error == ERR_NOT_FOUND ? OK : error;
-    *cursor = head.cursor + head.item_count - 1;
-    *added_us = head.added_us + head.item_count - 1;
+    /* No page has an item from `high` on. The last pages may have been removed; mostly they have not, and the first look finds one. */
+    for (uint64_t high = end, look = end - 1; *cursor + 1 < high; look = *cursor + (high - *cursor) / 2) {
+        struct page_head head;
+        const enum err error = pages_head_from(store->pages, look, &head);
+        if (error != OK && error != ERR_NOT_FOUND) return error;
+        if (error != OK || head.cursor >= end) {
+            high = look;
+            continue;
+        }
+        *cursor = head.cursor + head.item_count - 1;
+        *added_us = head.added_us + head.item_count - 1;
+    }
     return OK;
 }
 

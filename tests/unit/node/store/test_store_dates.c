@@ -49,7 +49,28 @@ static void moments(void **state) {
     expect_all(fixture);
 }
 
+/* As the last pages go, one after the other, the newest item is the last of those that stay. */
+static void last_pages_gone(void **state) {
+    struct fixture *fixture = *state;
+    uint64_t cursor, newest;
+    fixture_fill(fixture, 9, 3);
+    for (uint64_t gone = 0; gone < 9; gone++) {
+        const uint64_t last = store_cursor_end(fixture->store) - 1 - 3 * gone;
+        struct page_head head;
+        assert_int_equal(store_newest(fixture->store, &cursor, &newest), OK);
+        assert_int_equal(cursor, last);
+        assert_int_equal(newest, added_us(fixture, last));
+        assert_int_equal(store_page_head(fixture->store, last, &head), OK);
+        struct store_batch *batch = store_batch_new(fixture->store);
+        assert_int_equal(store_batch_page_change(batch, &head, bytes_of(NULL, 0), head.item_count), OK);
+        fixture_commit(fixture, batch);
+    }
+    assert_int_equal(store_newest(fixture->store, &cursor, &newest), OK);
+    assert_true(cursor == 0 && newest == 0);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(moments, fixture_test_setup, fixture_test_teardown)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test_setup_teardown(moments, fixture_test_setup, fixture_test_teardown),
+                                       cmocka_unit_test_setup_teardown(last_pages_gone, fixture_test_setup, fixture_test_teardown)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
