@@ -5,13 +5,15 @@
 #include "node/engine/objects/recall_rows.h"
 #include "node/store/keys.h"
 #include "node/engine/objects/ends.h"
+#include "node/engine/objects/stored.h"
+#include "node/engine/runtime/list_rows.h"
 
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
 
 /* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
-   its first item 32 (a replacement's notice, which no page holds). After an erasure the key is zeros, and a row follows for each
+   its first item 32 (a replacement's notice, which no page holds). Once this node has removed an item by itself, the key is zeros, and a row follows for each
    item: 0 and its salt, or 1 and the leaf of an item that is gone. */
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
 #define ROW_BYTES         (1 + HASH_BYTES)
@@ -50,13 +52,24 @@ void prove_keep(struct store_batch *batch, const struct page_head *head, const s
     record_put(batch, head, head->seq, block, bytes_of(NULL, 0));
 }
 
-static bool is_erased(struct engine *engine, const struct page_head *head, struct bytes encoded) {
+/* Has this node removed an item that the replacement still has? It may have erased it, or been told that it has left its list. */
+static bool is_removed(struct engine *engine, const struct page_head *head, uint64_t holder, struct bytes encoded) {
     struct item item;
-    return item_decode(&item, encoded) == OK && ends_erased(engine, head->agency_id, &item);
+    if (item_decode(&item, encoded) != OK || author_is_ours(engine, head->agency_id)) return false;
+    if (ends_erased(engine, head->agency_id, &item)) return true;
+    const struct version first = {.modified_ms = item.modified_ms};
+    if (!standing_removal(ends_of(engine, (struct object_name){head->agency_id, item.id}), &first, false)) return false;
+    const struct stored_versions stored = stored_versions(engine, item.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
+        if (each->shown && each->seq == holder && each->version.modified_ms == item.modified_ms &&
+            memcmp(each->node_id, head->node_id, NODE_ID_BYTES) == 0)
+            return false; /* it has returned since that end */
+    return true;
 }
 
-/* Writes a row for each item of the block. Returns whether one of them was erased here. */
-static bool rows_write(struct engine *engine, struct buf *out, const struct page_head *head, const struct block *block) {
+/* Writes a row for each item of the block. Returns whether one of them was removed here. */
+static bool rows_write(struct engine *engine, struct buf *out, const struct page_head *head, uint64_t holder,
+                       const struct block *block) {
     uint8_t key[HASH_BYTES], salt[HASH_BYTES], leaf[HASH_BYTES];
     struct bytes encoded;
     uint32_t index = 0;
@@ -64,7 +77,7 @@ static bool rows_write(struct engine *engine, struct buf *out, const struct page
     block_leaf_key(key, block);
     for (size_t i = 0; i < block_frame_count(block); i++)
         for (struct cursor walk = cursor_of(block_frame_plain(block, i)); block_frame_next(&walk, &encoded); index++) {
-            const bool gone = is_erased(engine, head, encoded);
+            const bool gone = is_removed(engine, head, holder, encoded);
             block_leaf_salt(salt, key, index);
             if (gone) block_leaf_salted(leaf, salt, encoded);
             buf_put_u8(out, gone);
@@ -82,7 +95,7 @@ void prove_replace(struct engine *engine, struct store_batch *batch, const struc
     leaf_name(name, head->node_id, holder);
     store_batch_erase_meta(batch, name); /* the old key must not remain in any file */
     struct buf rows = {0};
-    const bool erased = end_table_of(engine)->count > 0 && rows_write(engine, &rows, head, block);
+    const bool erased = end_table_of(engine)->count > 0 && rows_write(engine, &rows, head, holder, block);
     if (!rows.failed) record_put(batch, head, holder, block, bytes_of(rows.data, erased ? rows.size : 0));
     buf_free(&rows);
 }
@@ -287,4 +300,10 @@ enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, str
     if (err == OK) err = proof_put(&making, out, facts);
     making_free(&making);
     return err;
+}
+
+const char *prove_failure(enum err err) {
+    return err != ERR_NOT_FOUND ? err_text(err)
+                                : "other objects of its block have ended, and its proof with them. The proof returns when the "
+                                  "author's node has replaced the block, for a list within 40 days";
 }

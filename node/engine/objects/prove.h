@@ -28,5 +28,7 @@ void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t 
    `out`. ERR_NOT_FOUND: part of the item's block is no longer stored, or the block arrived before salt keys were kept.
    ERR_UNKNOWN_AUTHOR: the author is not pinned. ERR_SIGNATURE, ERR_REVOKED: errors of the entry. ERR_CORRUPT, ERR_MEMORY. */
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) MUST_USE;
+/* An error of prove_item, for people. */
+const char *prove_failure(enum err err);
 
 #endif

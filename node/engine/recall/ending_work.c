@@ -196,10 +196,7 @@ static void leaving_withdraw(struct step *step, const struct leaving *first, con
                              const struct recall *marked) {
     static const enum tombstone_cause CAUSES[] = {
         [RECALL_BY_AUTHOR] = TOMBSTONE_RECALL, [RECALL_BY_EXPIRY] = TOMBSTONE_EXPIRY, [RECALL_BY_ERASURE] = TOMBSTONE_ERASURE};
-    if (step->cause == RECALL_BY_EXPIRY)
-        prove_withdraw(step->engine, step->batch, first->node_id, first->seq, 0);
-    else
-        prove_rest(step->engine, step->batch, first->node_id, first->seq, marked);
+    prove_rest(step->engine, step->batch, first->node_id, first->seq, marked);
     withdraw_items(step->engine, step->batch, place, marked, CAUSES[step->cause]);
     /* An erasure cannot wait for the author's recall to take the payload. */
     if (step->cause == RECALL_BY_ERASURE)

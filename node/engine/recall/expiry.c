@@ -17,7 +17,7 @@
 
 /* The first cursors of the pages that a batch changes, so that no page is changed twice from the same state. */
 struct touched {
-    uint64_t pages[EXPIRY_PAGES_MAX];
+    uint64_t pages[EXPIRY_PAGES_MAX], blocks[EXPIRY_PAGES_MAX];
     size_t count;
 };
 
@@ -75,22 +75,25 @@ static bool page_expire(struct engine *engine, struct store_batch *batch, struct
     const enum err err = store_page_at(engine->store, cursor, &page);
     if (err != OK && err != ERR_NOT_FOUND) store_batch_due_page(batch, now_ms + EXPIRY_DAMAGE_MS, cursor);
     if (err != OK) return true;
-    for (size_t i = 0; i < touched->count; i++)
-        if (touched->pages[i] == page.head.cursor) return false;
     const struct page_head head = page.head;
     uint64_t next = page_marks(engine, &page, now_ms, &over);
+    for (size_t i = 0; i < touched->count; i++) /* prove_rest reads the whole block as it is stored */
+        if (touched->pages[i] == head.cursor || (over.early && touched->blocks[i] == head.cursor - head.item_first)) return false;
     if (next != 0) store_batch_due_page(batch, next, head.cursor);
     if (marked->map_bytes == 0) return true;
     const struct meter meter = meter_start(head.node_id);
+    touched->blocks[touched->count] = head.cursor - head.item_first;
     touched->pages[touched->count++] = head.cursor;
     /* One item of the page is enough: the replacement of its block leaves out all expired items. */
     size_t before = recalls_of(engine)->expired.item_count;
     for (uint32_t i = 0; i < head.item_count && recalls_of(engine)->expired.item_count == before; i++)
         if (recall_marked(marked, head.item_first + i)) own_recall(engine, &head, i);
     place = (struct recall_place){.holder = head.seq, .cursor = head.cursor, .items = head.item_count, .own = true};
+    /* The author replaces a block whose items have expired, but knows nothing of this agency's shorter retention. */
+    if (over.early) prove_rest(engine, batch, head.node_id, head.seq, marked);
+    if (!over.early) prove_withdraw(engine, batch, head.node_id, head.seq, 0);
     recalls_of(engine)->items_expired +=
         withdraw_items(engine, batch, &place, marked, over.early ? TOMBSTONE_RETENTION : TOMBSTONE_EXPIRY);
-    prove_withdraw(engine, batch, head.node_id, head.seq, 0);
     if (over.early) withdraw_bar(engine, batch, head.node_id, head.agency_id, head.seq, marked);
     meter_stop(engine, &meter, 0);
     return true;

@@ -57,7 +57,7 @@ enum err evidence_copy_make(struct engine *engine, uint64_t cursor, struct buf *
             copy.proof = bytes_of_buf(&proof);
         else {
             copy.item = bytes_of_buf(&kept);
-            copy.problem = bytes_of_text(err_text(proved));
+            copy.problem = bytes_of_text(prove_failure(proved));
         }
     }
     if (err == OK) err = evidence_copy_write(out, &copy);
