@@ -18,6 +18,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/sources/renewals.h"
 #include "node/control/requests_publish.h"
+#include "node/engine/publish/outdated.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -260,6 +261,19 @@ static enum err part_take(struct engine *engine, struct client *client, struct b
     return err;
 }
 
+/* Takes an entry of the client's input. If it is passed over for its correction, that takes its place under the entry's terms. */
+static enum err entry_take(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                           struct item_verdict *verdict) {
+    struct item item;
+    struct buf carried = {0};
+    enum err err = part_take(engine, client, encoded, flags, verdict);
+    if (err != OK || verdict->err != ERR_EXISTS || strcmp(verdict->rule, ITEMS_KNOWN.rule) == 0) return err;
+    if (item_decode(&item, encoded) == OK && outdated_carry(engine, &item, flags, &carried))
+        err = part_take(engine, client, bytes_of_buf(&carried), flags, verdict);
+    buf_free(&carried);
+    return err;
+}
+
 static enum err items_go_on(struct engine *engine, struct client *client);
 
 static enum err items_pause(struct client *client) {
@@ -291,7 +305,7 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
                                                                   : groups_mark(engine, group_id, row.encoded, marked);
         if (row.flags & CONTROL_ITEM_FIRST) parts_close(engine, client);
         bool barred = item_barred(engine, client, encoded, &verdict);
-        enum err err = barred ? OK : part_take(engine, client, encoded, row.flags, &verdict);
+        enum err err = barred ? OK : entry_take(engine, client, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY && !publication->lint ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;

@@ -70,7 +70,7 @@ static void test_a_list_undoes_no_correction(void **state) {
     assert_false(has(world, B, id, "\"confidence\":5"));
     doubt(world, A, id);
     publish(world, A, "--tlp amber --to b", "unsure.example\n");
-    assert_true(has(world, B, id, "TLP:AMBER"));
+    assert_true(has(world, B, id, "TLP:AMBER") && has(world, B, id, "\"confidence\":5"));
     world_close(world);
 }
 

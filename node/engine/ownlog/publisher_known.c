@@ -1,7 +1,7 @@
 #include "node/base/ids.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/stix/restated.h"
+#include "node/engine/objects/novelty.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
@@ -83,28 +83,17 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     const bool serves =
         held->valid_until_ms < item->valid_until_ms && held->valid_until_ms > engine_wall_ms(engine) + valid_for_ms / 2;
     if (other_end && !serves) return false;
-    if (other_end && (comparing->flags & CONTROL_ITEM_GENERATED)) return restated_same_but_end(held->text, item->text);
-    if (comparing->flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(held->text, item->text, true);
-    if (held->modified_ms != item->modified_ms) return false;
-    bool same = restated_same(held->text, item->text, false);
-    if (!same && item->modified_ms != 0) publisher_of(engine)->unmarked_change = true;
+    const bool same = novelty_of(held, item, comparing->flags, other_end) == NOVELTY_NONE;
+    const bool dated = !(comparing->flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms != 0;
+    if (!same && dated && held->modified_ms == item->modified_ms) publisher_of(engine)->unmarked_change = true;
     return same;
 }
 
-/* Compares two items' markings, but ignores the selector that names the object's most strictly marked part. The selector may differ
-   between equal objects: once the whole object has that part's label, no part is stricter than the rest. */
-static bool same_marks(struct bytes a, struct bytes b) {
-    struct marks marks_a, marks_b;
-    struct buf plain_a = {0}, plain_b = {0};
-    if (bytes_equal(a, b)) return true;
-    if (marks_decode(&marks_a, a) != OK || marks_decode(&marks_b, b) != OK) return false;
-    marks_a.selector = marks_b.selector = bytes_of(NULL, 0);
-    bool same = (marks_empty(&marks_a) || marks_write(&plain_a, &marks_a) == OK) &&
-                (marks_empty(&marks_b) || marks_write(&plain_b, &marks_b) == OK) &&
-                bytes_equal(bytes_of_buf(&plain_a), bytes_of_buf(&plain_b));
-    buf_free(&plain_a);
-    buf_free(&plain_b);
-    return same;
+/* Has the item's source changed since this version under other terms? Then no older version stands for it, as when an event's label
+   is raised and lowered again. The same event under two labels, for two audiences, is no change. */
+static bool source_moved_on(const struct item *held, const struct comparing *comparing) {
+    return (comparing->flags & CONTROL_ITEM_CONVERTED) && comparing->item->modified_ms > held->modified_ms &&
+           novelty_of(held, comparing->item, comparing->flags, false) > NOVELTY_TERMS;
 }
 
 void publisher_find(struct engine *engine, const struct item *item) {
@@ -133,8 +122,10 @@ static bool same_next(struct engine *engine, struct comparing *comparing) {
         uint64_t cursor = publisher->hits[--comparing->left];
         if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
-        if (held.tlp != item->tlp || !same_marks(held.marks, item->marks)) continue;
+        const bool other_terms = !novelty_same_terms(&held, item);
+        if (other_terms && !source_moved_on(&held, comparing)) continue;
         if (comparing->counts && !comparing->counts(engine, comparing->publication, &head, cursor, &held)) continue;
+        if (other_terms) break;
         if (!same_version(engine, &held, comparing)) {
             /* If the stored version is older and differs, the item is an update, so stop searching. An even older version may have
                the same content (when a correction is undone), but it is superseded and must not make the item a duplicate. */

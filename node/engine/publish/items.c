@@ -20,6 +20,7 @@
 #include "node/engine/publish/outdated.h"
 #include "node/store/read_failures.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/objects/novelty.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -61,7 +62,7 @@ static bool restates(struct engine *engine, const struct item *item, unsigned fl
     struct item held;
     struct bytes encoded;
     return (flags & CONTROL_ITEM_CONVERTED) && store_item(engine->store, cursor, &head, &held, &encoded) == OK &&
-           restated_same(held.text, item->text, true);
+           novelty_of(&held, item, flags, false) != NOVELTY_CONTENT;
 }
 
 /* Do all partners that lack the item have a later form with its date? Then nothing would be sent (owed_send.c). */
@@ -234,8 +235,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         *verdict = ENDS;
         return;
     }
-    const bool generated = flags & CONTROL_ITEM_GENERATED;
-    const bool ended = ends_bar(engine, item, generated) || relatives_barred(engine, publication->list, item, generated);
+    const bool ended = outdated_ended(engine, publication, item, flags);
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
     if (is_new) publisher_known_none(engine);

@@ -8,9 +8,12 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
-#include "node/formats/stix/restated.h"
+#include "node/engine/objects/novelty.h"
+#include "node/engine/objects/later.h"
+#include "node/engine/recall/relatives.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 static bool item_at(struct engine *engine, uint64_t cursor, struct item *out) {
     struct page_head head;
@@ -34,21 +37,23 @@ static bool is_namesake(const struct item *row, const struct item *correction) {
            changed;
 }
 
-/* Finds the last version before `current` that is no correction. */
+/* Finds the last version before `current` that has no correction. */
 static bool uncorrected_find(struct engine *engine, struct stored_versions stored, const struct stored_version *current,
                              struct item *out) {
     for (size_t i = (size_t)(current - stored.list); i-- > 0;)
-        if (holders_own(engine, &stored.list[i]) && item_at(engine, stored.list[i].cursor, out) && !correction_is(out->text))
+        if (holders_own(engine, &stored.list[i]) && item_at(engine, stored.list[i].cursor, out) &&
+            correction_made_ms(out->text) == 0)
             return true;
     return false;
 }
 
-/* A row that has changed, or has stricter terms, is a new version. If the wrong version was recalled, its end bars the row. */
+/* A row that has changed is a new version. If the wrong version was recalled, its end bars the row. */
 static void row_judge(struct engine *engine, const struct publication *publication, const struct item *row,
                       struct stored_versions held, const struct stored_version *current, bool on_purpose,
                       struct item_verdict *verdict) {
     struct item stored;
-    if (!item_at(engine, current->cursor, &stored) || !correction_is(stored.text)) return;
+    if (!item_at(engine, current->cursor, &stored) || correction_made_ms(stored.text) == 0 || correction_made_ms(row->text) != 0)
+        return;
     if (is_namesake(row, &stored)) {
         *verdict = (struct item_verdict){
             .err = ERR_DENIED,
@@ -57,10 +62,10 @@ static void row_judge(struct engine *engine, const struct publication *publicati
                       "the row; publish a namesake as STIX, with an id of its own"};
         return;
     }
-    if (on_purpose || row->tlp > stored.tlp || !bytes_equal(row->marks, stored.marks)) return;
-    const bool unchanged = !uncorrected_find(engine, held, current, &stored) ? overruled(engine, row, true, true)
-                           : publication->valid_for_ms                       ? restated_same_but_end(stored.text, row->text)
-                                                                             : restated_same(stored.text, row->text, true);
+    if (on_purpose) return;
+    const bool unchanged = uncorrected_find(engine, held, current, &stored)
+                               ? novelty_of(&stored, row, CONTROL_ITEM_GENERATED, publication->valid_for_ms != 0) != NOVELTY_CONTENT
+                               : overruled(engine, row, CONTROL_ITEM_GENERATED, true);
     if (unchanged) *verdict = ITEMS_REPLACED;
 }
 
@@ -108,14 +113,88 @@ void outdated_judge(struct engine *engine, const struct publication *publication
     const bool on_purpose = (flags & CONTROL_ITEM_AGAIN) || publication->lint; /* a lint ignores what was published */
     const bool row = flags & CONTROL_ITEM_GENERATED;
     struct stored_versions stored;
+    struct item corrected;
     const struct stored_version *current = current_find(engine, item, &stored);
     if (current && row) {
         row_judge(engine, publication, item, stored, current, on_purpose, verdict);
         return;
     }
+    if (on_purpose) return;
+    if (current && (flags & CONTROL_ITEM_CONVERTED) && item_at(engine, current->cursor, &corrected) &&
+        novelty_predates(item, flags, &corrected) && correction_made_ms(item->text) == 0) {
+        *verdict = ITEMS_REPLACED;
+        return;
+    }
     /* What this node has published in this form is known, and later_judge decides about further recipients. */
-    if (on_purpose || (!row && (publisher_of(engine)->same.size > 0 || list_set(publication->list)))) return;
-    if (current ? label_was_raised(engine, item, stored, current) : overruled(engine, item, row, false)) *verdict = ITEMS_REPLACED;
+    if (!row && (publisher_of(engine)->same.size > 0 || (current && list_set(publication->list)))) return;
+    if (current ? label_was_raised(engine, item, stored, current) : overruled(engine, item, flags, false))
+        *verdict = ITEMS_REPLACED;
+}
+
+/* --- the entry that was recalled --- */
+
+/* An end that names no content was not made for the entry's sake: it belongs to a narrowing, a correction or a group's end. And
+   earlier releases have brought recalled entries back, whose later versions must not be held up. */
+static bool entry_ended(struct engine *engine, const struct item *item, unsigned flags) {
+    uint8_t author[AGENCY_ID_BYTES];
+    uint64_t entry_ms;
+    bool ended = false;
+    if (!(flags & CONTROL_ITEM_CONVERTED)) return false;
+    kept_author(author, engine, item);
+    const struct ends ends = ends_of(engine, (struct object_name){author, item->id});
+    if (ends.count == 0 || !novelty_entry_ms(item, flags, &entry_ms)) return false;
+    for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
+        ended |= end->said > END_SAID_NOTHING && end->modified_ms >= MAX(entry_ms, 1) && standing_in_force(ends, end);
+    return ended && !stored_current(stored_versions(engine, item->id), author);
+}
+
+bool outdated_ended(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
+    const bool row = flags & CONTROL_ITEM_GENERATED;
+    if (!ends_bar(engine, item, row) && !relatives_barred(engine, publication->list, item, row))
+        return entry_ended(engine, item, flags);
+    /* The recall of a wrong row bars that row, and not its correction. */
+    return !row || correction_made_ms(item->text) == 0 || ends_bar(engine, item, false);
+}
+
+/* --- a correction in a new setting --- */
+
+/* The date under which the corrected version follows the input; 0: the input is older, or has nothing new for it. A row has no
+   date of its own. An event with the old timestamp has only been given another label, which keeps the date as with STIX. */
+static uint64_t carried_ms(const struct item *corrected, const struct item *input, unsigned flags) {
+    const uint64_t next_ms = MAX(input->modified_ms, corrected->modified_ms + 1);
+    if (flags & CONTROL_ITEM_GENERATED)
+        return input->tlp >= corrected->tlp || !bytes_equal(input->marks, corrected->marks) ? next_ms : 0;
+    if (!novelty_predates(input, flags, corrected)) return 0;
+    const uint64_t event_ms = novelty_event_ms(corrected);
+    if (input->modified_ms > event_ms) return next_ms;
+    struct item relabelled = *corrected;
+    relabelled.tlp = input->tlp;
+    relabelled.marks = input->marks;
+    const bool same_event = input->modified_ms == event_ms && !correction_is(corrected->text);
+    return same_event || later_restricts(corrected, &relabelled) ? corrected->modified_ms : 0;
+}
+
+bool outdated_carry(struct engine *engine, const struct item *input, unsigned flags, struct buf *out) {
+    uint8_t author[AGENCY_ID_BYTES];
+    struct item corrected;
+    struct buf text = {0};
+    if (!(flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED))) return false;
+    kept_author(author, engine, input);
+    const struct stored_version *current = stored_current(stored_versions(engine, input->id), author);
+    if (!current || !item_at(engine, current->cursor, &corrected) || correction_made_ms(corrected.text) == 0) return false;
+    struct item carried = corrected;
+    carried.modified_ms = carried_ms(&corrected, input, flags);
+    if (carried.modified_ms == 0) return false;
+    const bool written = correction_carry(&text, corrected.text, input->text, carried.modified_ms);
+    carried.text = bytes_of_buf(&text);
+    carried.tlp = flags & CONTROL_ITEM_GENERATED ? tlp_stricter(input->tlp, corrected.tlp) : input->tlp;
+    carried.marks = input->marks;
+    /* A correction itself, with its reason, goes only to those who had the wrong version. */
+    const bool news = written && (novelty_of(&corrected, &carried, flags, false) != NOVELTY_NONE || !correction_is(corrected.text));
+    const bool made = news && item_encode(out, &carried) == OK;
+    if (text.failed || out->failed) engine_fail(engine, "out of memory for a publication");
+    buf_free(&text);
+    return made;
 }
 
 /* --- a revocation that a correction has overtaken --- */

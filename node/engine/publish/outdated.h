@@ -1,5 +1,8 @@
-/* outdated: inputs that are older than an act of the agency, although their date does not show it. A list or table has the date of
-   its reading, a correction that of its making, and a new label may keep the date. The source knows of neither act. */
+/* outdated: a source does not know what the agency has done to its objects since. A CERT publishes a table every hour, and corrects
+   one row with `comity correct`. An hour later the wrong row comes again, with a later date than the correction, and would replace
+   it. So it is with a recalled attribute of a MISP event, and with the file from before a stricter label.
+
+   This file finds the act that an input would undo. objects/novelty.h says whether the input has changed since. */
 #ifndef NODE_OUTDATED_H
 #define NODE_OUTDATED_H
 
@@ -9,6 +12,13 @@
    leaves the verdict as it is. `flags`: CONTROL_ITEM_ bits. Views end. */
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict);
+
+/* Must the item stay out, because it was recalled or erased and has not changed since? Views end. */
+bool outdated_ended(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
+
+/* For an input that was passed over: if its object is corrected, appends the item that takes its place. That is the corrected
+   version with the input's label, marks, tags and event. False: there is none. Views end. */
+bool outdated_carry(struct engine *engine, const struct item *input, unsigned flags, struct buf *out);
 
 /* Call for an accepted item, after its judging: records for later nodes what it overrules (overruled.h). Views end. */
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags);

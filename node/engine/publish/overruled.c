@@ -10,6 +10,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/read_failures.h"
+#include "node/engine/objects/novelty.h"
 
 #include <sys/param.h>
 
@@ -21,17 +22,26 @@ struct overruling {
 SCHEMA_FOR(overruling);
 LAYOUT(overruling, U64(at_ms), U64(modified_ms), U64(over_ms), U8(labels));
 
-/* A row has the date of its reading, so its form is what it says. Any other form is its date. */
-static void form_hash(struct engine *engine, uint8_t out[static HASH_BYTES], const struct item *item, bool row) {
+/* How an input is known again: by its date; a row by what it says; a part of a MISP event by its own date, under any terms. */
+enum form { FORM_DATED, FORM_ROW, FORM_ENTRY };
+
+/* False: the item has no such form. */
+static bool form_hash(struct engine *engine, uint8_t out[static HASH_BYTES], const struct item *item, enum form kind) {
+    uint64_t date_ms = item->modified_ms;
     struct buf form = {0};
+    if (kind == FORM_ENTRY && !novelty_entry_ms(item, CONTROL_ITEM_CONVERTED, &date_ms)) return false;
     buf_put(&form, item->id);
-    if (row)
+    if (kind == FORM_ROW)
         restated_plain_but_end(&form, item->text);
     else
-        buf_put_u64(&form, item->modified_ms);
+        buf_put_u64(&form, date_ms);
     if (form.failed) engine_fail(engine, "out of memory for a publication");
-    hash_of(out, "comity-overruled", bytes_of_buf(&form), item->marks);
+    if (kind == FORM_ENTRY)
+        hash_of(out, "comity-overruled-entry", bytes_of_buf(&form), bytes_of(NULL, 0));
+    else
+        hash_of(out, "comity-overruled", bytes_of_buf(&form), item->marks);
     buf_free(&form);
+    return true;
 }
 
 static struct bytes key_of(uint8_t out[static END_HASH_BYTES], const struct engine *engine, size_t key,
@@ -56,13 +66,14 @@ static struct overruling form_get(struct engine *engine, const uint8_t form[stat
 }
 
 /* Records that `later` has overruled the item's form. Without `later` the form counts again. */
-static void form_put(struct engine *engine, const struct item *item, bool row, const struct item *later) {
+static void form_put(struct engine *engine, const struct item *item, enum form kind, const struct item *later) {
     uint8_t form[HASH_BYTES], hash[END_HASH_BYTES];
-    form_hash(engine, form, item, row);
+    if (!form_hash(engine, form, item, kind)) return;
+    const enum tlp most = kind == FORM_ENTRY ? TLP_RED : item->tlp;
     const struct overruling before = form_get(engine, form);
     struct overruling now = before;
     now.at_ms = MAX(engine_wall_ms(engine), before.at_ms + 1);
-    if (later) now = (struct overruling){now.at_ms, later->modified_ms, lifetime_end_ms(later), (uint8_t)(item->tlp + 1)};
+    if (later) now = (struct overruling){now.at_ms, later->modified_ms, lifetime_end_ms(later), (uint8_t)(most + 1)};
     if (!later && item->tlp >= before.labels) return;
     if (!later) now.labels = (uint8_t)item->tlp;
     const struct bytes key = key_of(hash, engine, ends_key(engine, NULL), form);
@@ -73,12 +84,13 @@ static void form_put(struct engine *engine, const struct item *item, bool row, c
 void overruled_note(struct engine *engine, const struct item *before, const struct item *item, bool row) {
     const bool corrects = correction_is(item->text) && !correction_is(before->text);
     const bool restricts = (row || item->modified_ms == before->modified_ms) && later_restricts(before, item);
-    if (corrects || (restricts && !row)) form_put(engine, before, false, item);
-    if (corrects || (restricts && row)) form_put(engine, before, true, item);
+    if (corrects || (restricts && !row)) form_put(engine, before, FORM_DATED, item);
+    if (corrects || (restricts && row)) form_put(engine, before, FORM_ROW, item);
+    if (corrects) form_put(engine, before, FORM_ENTRY, item);
 }
 
 void overruled_lift(struct engine *engine, const struct item *item, bool row) {
-    if (memory_count(engine, FACT_OVERRULED) > 0) form_put(engine, item, row, NULL);
+    if (memory_count(engine, FACT_OVERRULED) > 0) form_put(engine, item, row ? FORM_ROW : FORM_DATED, NULL);
 }
 
 /* For a version that this node does not have: is that because it came before this node? Otherwise it has ended, and its source may
@@ -93,10 +105,15 @@ static bool was_missed(struct engine *engine, const struct item *input, const st
     return !standing_ended(ends_of(engine, (struct object_name){author, input->id}), &version);
 }
 
-bool overruled(struct engine *engine, const struct item *input, bool row, bool held) {
+static bool form_overruled(struct engine *engine, const struct item *input, enum form kind, bool held) {
     uint8_t form[HASH_BYTES];
-    if (memory_count(engine, FACT_OVERRULED) == 0 || gossip_agency(engine->gossip, 0)->node_count == 1) return false;
-    form_hash(engine, form, input, row);
+    if (!form_hash(engine, form, input, kind)) return false;
     const struct overruling later = form_get(engine, form);
     return input->tlp < later.labels && (held || was_missed(engine, input, &later));
+}
+
+bool overruled(struct engine *engine, const struct item *input, unsigned flags, bool held) {
+    if (memory_count(engine, FACT_OVERRULED) == 0 || gossip_agency(engine->gossip, 0)->node_count == 1) return false;
+    return form_overruled(engine, input, flags & CONTROL_ITEM_GENERATED ? FORM_ROW : FORM_DATED, held) ||
+           ((flags & CONTROL_ITEM_CONVERTED) && form_overruled(engine, input, FORM_ENTRY, held));
 }

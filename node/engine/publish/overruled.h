@@ -17,6 +17,6 @@ void overruled_lift(struct engine *engine, const struct item *item, bool row);
 
 /* Has the agency overruled the input's form? `held`: this node has the version that counts. A failure counts as a failed read of
    the store. */
-bool overruled(struct engine *engine, const struct item *input, bool row, bool held);
+bool overruled(struct engine *engine, const struct item *input, unsigned flags, bool held);
 
 #endif

@@ -4,9 +4,12 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/stix/restated.h"
+#include "node/engine/objects/novelty.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
+#include "node/engine/objects/later.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/owed/owed.h"
 
 #include <string.h>
 
@@ -42,6 +45,19 @@ enum err narrow_load(struct engine *engine) {
     return err;
 }
 
+/* Has the list published the object before, and nothing else has? A list decides about its own readers only. */
+static bool is_lists_own(struct engine *engine, struct list_id list, struct bytes id) {
+    if (list_kept(list) || publisher_of(engine)->hit_count == 0) return false;
+    const struct stored_versions stored = stored_versions(engine, id);
+    bool any = false;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
+        if (!holders_own(engine, each) || owed_is_copy(engine, each->cursor)) continue;
+        if (!list_same(list_of_block(engine, each->node_id, each->seq), list)) return false;
+        any = true;
+    }
+    return any && stored.err == OK;
+}
+
 enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
                                   unsigned flags) {
     const struct publisher *publisher = publisher_of(engine);
@@ -50,7 +66,7 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
     struct bytes encoded;
     /* Its date is that of reading the list, so the same list for another partner makes no real newer version. */
     if (flags & CONTROL_ITEM_GENERATED) return EFFECT_NONE;
-    if (list_set(publication->list)) return EFFECT_NONE; /* a list decides about its own readers only */
+    if (list_set(publication->list) && !is_lists_own(engine, publication->list, item->id)) return EFFECT_NONE;
     for (size_t i = 0; sender_limited(&publication->user) && i < publisher->hit_count; i++)
         if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(&publication->user, &held))
@@ -88,24 +104,26 @@ static bool leaves_out(const struct engine *engine, struct stored_versions store
     return older->stranger || (older->everybody && !later->everybody);
 }
 
-static bool say_the_same(struct engine *engine, uint64_t cursor, uint64_t other) {
+/* A converted version gets a new date whenever its source does. It is news only if it says something else, or takes something back. */
+static bool is_news(struct engine *engine, uint64_t older_cursor, uint64_t later_cursor) {
     struct page_head head;
-    struct item item;
+    struct item older, later;
     struct bytes encoded;
-    struct buf text = {0};
-    if (store_item(engine->store, cursor, &head, &item, &encoded) != OK) return false;
-    buf_put(&text, item.text); /* its page may leave the cache */
-    const bool same =
-        store_item(engine->store, other, &head, &item, &encoded) == OK && restated_same(bytes_of_buf(&text), item.text, true);
-    buf_free(&text);
-    return same;
+    struct buf copy = {0};
+    if (store_item(engine->store, older_cursor, &head, &older, &encoded) != OK) return true;
+    buf_put(&copy, encoded); /* its page may leave the cache */
+    const bool news =
+        item_decode(&older, bytes_of_buf(&copy)) != OK || store_item(engine->store, later_cursor, &head, &later, &encoded) != OK ||
+        novelty_of(&older, &later, CONTROL_ITEM_CONVERTED, false) == NOVELTY_CONTENT || later_restricts(&older, &later);
+    buf_free(&copy);
+    return news;
 }
 
 static bool replaces(struct engine *engine, const struct holders *older, const struct holders *later) {
     const bool afterwards = came_afterwards(older, later);
     if (afterwards && older->effect == EFFECT_AGAIN) return false;
     const bool converted = later->effect == EFFECT_CONVERTED || (afterwards && older->effect == EFFECT_CONVERTED);
-    return !converted || !say_the_same(engine, older->shown->cursor, later->shown->cursor);
+    return !converted || is_news(engine, older->shown->cursor, later->shown->cursor);
 }
 
 /* Has the version been compared with all older ones? Then a later version that covers its readers covers theirs. */

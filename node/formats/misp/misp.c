@@ -433,7 +433,9 @@ static enum err attributes_take(struct misp *misp, const struct misp_event *even
     if (!named || err != OK) return err;
     place_set(misp, first);
     record.count = 0;
+    if (put.object) put.edited = put.object->timestamp;
     for (const struct misp_attribute *each = first; each < end; each++) {
+        if (seconds(each->timestamp) > seconds(put.edited)) put.edited = each->timestamp;
         if (misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each)) continue;
         const char *why = person_record_add(&record, misp_person_part(each), each->value, DATE_ORDER_UNKNOWN, &misp->arena);
         if (why) value_refuse(misp, each, why);

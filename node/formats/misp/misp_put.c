@@ -224,6 +224,7 @@ void misp_put_person(struct buf *out, const struct misp_put *put, const struct p
     json_out_object(&json);
     json_out_keys(&json, KEY("extension_type", "property-extension"));
     extension_event(&json, put->event, tags);
+    text_out(&json, "timestamp", put->edited);
     json_out_object_end(&json);
     json_out_object_end(&json);
     json_out_object_end(&json);

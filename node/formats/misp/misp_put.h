@@ -34,6 +34,7 @@ struct misp_put {
     uint64_t created_ms, seen_first_ms, seen_last_ms; /* seen: 0 when not said */
     uint64_t until_ms;                                /* expires then; 0: never */
     int confidence;                                   /* -1: not said */
+    struct bytes edited;                              /* of a person: the latest timestamp of its object and attributes */
 };
 
 void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_form form);

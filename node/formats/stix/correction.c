@@ -5,17 +5,22 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/stix/person_record.h"
 #include "node/formats/text/input.h"
+#include "node/base/moment.h"
+#include "node/formats/json/document_map.h"
 
 #define REASON_KEY  "x_comity_correction"
 #define TIME_KEY    "x_comity_corrected"
 #define FIELDS_KEY  "x_comity_changed"
+#define EARLIER_KEY "x_comity_changed_earlier"
 #define TIME_BYTES  40
 #define CHANGES_MAX 64
 
 /* The properties that a correction takes from the earlier version, and those that it sets by itself. */
 static const char *const KEPT[] = {
     "type", "spec_version", "id", "created", "created_by_ref", "object_marking_refs", "granular_markings", NULL};
-static const char *const SET[] = {"modified", REASON_KEY, TIME_KEY, FIELDS_KEY, NULL};
+static const char *const SET[] = {"modified", REASON_KEY, TIME_KEY, FIELDS_KEY, EARLIER_KEY, NULL};
+/* What an object has from the MISP event or table in which it stands. */
+static const char *const SETTING[] = {"labels", "confidence", "object_marking_refs", MISP_EXTENSION, NULL};
 
 static bool among(const char *const *keys, struct bytes key) {
     while (*keys && !bytes_equal_text(key, *keys)) keys++;
@@ -289,6 +294,23 @@ static const char *fields_put(struct buf *out, size_t start, struct bytes before
     return !compared ? "the corrected object is nested too deeply" : differs ? NULL : "nothing differs from the published version";
 }
 
+bool correction_changed(struct bytes text, const char *field) {
+    return jsonpick_has(text, FIELDS_KEY, field) || jsonpick_has(text, EARLIER_KEY, field);
+}
+
+/* Names the fields of SETTING that earlier corrections have changed, so that correction_carry keeps them too. */
+static void earlier_put(struct json_out *json, struct bytes before) {
+    bool any = false;
+    for (const char *const *field = SETTING; *field && correction_made_ms(before) != 0; field++) {
+        if (!correction_changed(before, *field)) continue;
+        if (!any) json_out_key(json, EARLIER_KEY);
+        if (!any) json_out_array(json);
+        json_out_text(json, *field);
+        any = true;
+    }
+    if (any) json_out_array_end(json);
+}
+
 const char *correction_write(struct buf *out, const struct correction *correction) {
     const size_t start = out->size;
     struct jsontree tree;
@@ -305,6 +327,7 @@ const char *correction_write(struct buf *out, const struct correction *correctio
     json_out_time(&json, correction->modified_ms);
     json_out_key(&json, REASON_KEY);
     json_out_string(&json, correction->reason);
+    earlier_put(&json, correction->before);
     buf_put_u8(out, '}');
     if (why || out->failed) return why ? why : err_text(ERR_MEMORY);
     return fields_put(out, start, correction->before);
@@ -330,7 +353,64 @@ bool correction_member_set(struct buf *out, struct bytes text, const char *key, 
     return !out->failed;
 }
 
+/* --- a correction in a new setting --- */
+
+static bool follows_setting(struct bytes corrected, struct bytes key) {
+    const char *const *field = SETTING;
+    while (*field && !bytes_equal_text(key, *field)) field++;
+    return *field && !correction_changed(corrected, *field);
+}
+
+/* Appends the members of the object `own` of the corrected version, each with a comma, and those of the setting from `input`. */
+/* NOLINTNEXTLINE(misc-no-recursion): once, for the extensions */
+static void carried_put(struct buf *out, const struct jsontree *tree, struct bytes corrected, uint32_t own, uint32_t input,
+                        bool top) {
+    for (uint32_t at = jsontree_at(tree, own)->child; at; at = jsontree_at(tree, at)->next) {
+        const struct bytes key = jsontree_at(tree, at)->key;
+        const uint32_t other = jsontree_member(tree, input, key);
+        const bool nested = top && bytes_equal_text(key, "extensions") && other && jsontree_at(tree, at)->child;
+        if (top && (bytes_equal_text(key, "modified") || bytes_equal_text(key, REASON_KEY))) continue;
+        if (nested) {
+            key_put(out, key);
+            buf_put_u8(out, '{');
+            carried_put(out, tree, corrected, at, other, false);
+            out->size -= !out->failed && out->data[out->size - 1] == ',';
+            buf_put_text(out, "},");
+        } else if (!follows_setting(corrected, key)) {
+            member_put(out, tree, at);
+        } else if (other) {
+            member_put(out, tree, other);
+        }
+    }
+    for (uint32_t at = jsontree_at(tree, input)->child; at; at = jsontree_at(tree, at)->next) {
+        const struct bytes key = jsontree_at(tree, at)->key;
+        if (follows_setting(corrected, key) && !jsontree_member(tree, own, key)) member_put(out, tree, at);
+    }
+}
+
+bool correction_carry(struct buf *out, struct bytes corrected, struct bytes input, uint64_t modified_ms) {
+    struct jsontree tree;
+    uint32_t own, other;
+    if (jsontree_init(&tree) != OK) return false;
+    const bool good = object_add(&tree, corrected, &own) && object_add(&tree, input, &other);
+    buf_put_u8(out, '{');
+    if (good) carried_put(out, &tree, corrected, own, other, true);
+    const uint32_t reason = good ? jsontree_member(&tree, own, bytes_of_text(REASON_KEY)) : 0;
+    if (reason && modified_ms == correction_made_ms(corrected)) member_put(out, &tree, reason);
+    jsontree_free(&tree);
+    struct json_out json = json_out_of(out);
+    json_out_keys(&json, KEY_MOMENT("modified", modified_ms));
+    buf_put_u8(out, '}');
+    return good && !out->failed;
+}
+
 /* --- reading corrections --- */
+
+uint64_t correction_made_ms(struct bytes text) {
+    uint8_t room[TIME_BYTES];
+    uint64_t made_ms;
+    return moment_parse(&made_ms, jsonpick_string(text, TIME_KEY, room, sizeof room)) ? made_ms : 0;
+}
 
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]) {
     uint8_t times[2][TIME_BYTES];

@@ -23,6 +23,15 @@ const char *correction_write(struct buf *out, const struct correction *correctio
 /* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);
 bool correction_is(struct bytes text);
+/* When the correction was made that the text is, or that was carried into it; 0: there is none. */
+uint64_t correction_made_ms(struct bytes text);
+/* Has that correction changed this property or extension? Of earlier corrections it knows only what correction_carry needs. */
+bool correction_changed(struct bytes text, const char *field);
+
+/* Appends the corrected object with the tags, confidence, label and event that `input` has from its MISP event or table, unless
+   these were corrected. Under a later date the result is an ordinary version, without the reason. False: a text is no JSON object,
+   or memory ran out. */
+bool correction_carry(struct buf *out, struct bytes corrected, struct bytes input, uint64_t modified_ms) MUST_USE;
 
 /* Visits each property that differs between two versions, with its values as JSON; an absent one is empty. False: a text is not a
    JSON object, or memory ran out. */

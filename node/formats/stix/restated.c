@@ -13,13 +13,13 @@ static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\
 #define MOMENTS (sizeof moments / sizeof *moments)
 
 /* JSON members that are ignored when two texts converted from a MISP event are compared: those that a MISP export writes for every
-   event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else. */
+   event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else. A correction's reason is not carried into later versions. */
 static const struct {
     /* the key and the value, as JSON, of a member that is ignored when two objects are compared; a null value matches any value */
     const char *key, *value;
 } passing[] = {
     {"\"modified\"", NULL}, {"\"timestamp\"", NULL},          {"\"orgc\"", NULL},        {"\"orgc_uuid\"", NULL},
-    {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""},
+    {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""}, {"\"x_comity_correction\"", NULL},
 };
 
 /* Returns the offset after the string that begins at `at`. */
@@ -179,6 +179,18 @@ bool restated_same(struct bytes a, struct bytes b, bool converted) {
     buf_free(&plain_b);
     return same;
 }
+
+/* The strings in the list `labels`; empty: there is none. */
+static struct bytes labels_of(struct bytes text) {
+    static const char key[] = "\"labels\":[";
+    const uint8_t *at = text.size > 0 ? memmem(text.data, text.size, key, sizeof key - 1) : NULL;
+    const size_t from = at ? (size_t)(at - text.data) + sizeof key - 1 : text.size;
+    size_t end = from;
+    while (end < text.size && text.data[end] != ']') end = text.data[end] == '"' ? string_end(text, end) : end + 1;
+    return bytes_of(text.data + from, end - from);
+}
+
+bool restated_same_tags(struct bytes a, struct bytes b) { return bytes_equal(labels_of(a), labels_of(b)); }
 
 /* Appends the text without the value of `valid_until`. */
 static void endless_put(struct buf *out, struct bytes text) {

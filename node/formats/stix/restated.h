@@ -14,7 +14,10 @@ void restated_begin(uint8_t *text, size_t size, struct bytes before);
    False if memory runs out. */
 bool restated_same(struct bytes a, struct bytes b, bool converted);
 
-/* The same for two texts that were made from a value of a list, whatever time their `valid_until` has. */
+/* Do two texts that were made from MISP have the same tags? Those that are markings count here. */
+bool restated_same_tags(struct bytes a, struct bytes b);
+
+/* Like restated_same, for two texts that were made from a value of a list, whatever time their `valid_until` has. */
 bool restated_same_but_end(struct bytes a, struct bytes b);
 
 /* Appends an object's text without label references, timestamps and other parts that tools add by themselves. The result is the
