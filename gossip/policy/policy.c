@@ -163,8 +163,15 @@ static void allow(struct verdict *out, const struct policy_object *object, const
     }
 }
 
-void policy_decide_without(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
-                           const struct policy_context *context, size_t rule) {
+/* Does the rule decide alike at every agency that would pass the object on, whatever its policy file says? */
+static bool binds_all(const struct policy_rule *rule) {
+    return rule->denies == rule_group_member || rule->denies == rule_group_removed || rule->denies == rule_group_end ||
+           rule->denies == rule_iep_attribution_must_not || rule->denies == rule_iep_resale ||
+           rule->denies == rule_agreement_reshare;
+}
+
+static void decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
+                   const struct policy_context *context, size_t rule, bool common_only) {
     static const struct marks no_marks;
     static const struct policy_agency no_agency;
     static const struct policy_exit_limits shut = {.closed = true};
@@ -184,7 +191,7 @@ void policy_decide_without(struct verdict *out, const struct policy_object *obje
     out->clause = 0;
     out->carriage = CARRIAGE_DIRECT;
     for (size_t i = 0; i < policy_rule_count; i++) {
-        if (i == rule || (policy_rules[i].marked && !object->marks)) continue;
+        if (i == rule || (policy_rules[i].marked && !object->marks) || (common_only && !binds_all(&policy_rules[i]))) continue;
         out->looked |= policy_rules[i].looks;
         if (!policy_rules[i].denies(&question)) continue;
         out->rule = policy_rules[i].name;
@@ -199,7 +206,17 @@ void policy_decide_without(struct verdict *out, const struct policy_object *obje
         allowed(out, POLICY_RULE_EXCEPTION, out->carriage, "personal data without an agreement, as a recorded single exception");
 }
 
+void policy_decide_without(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
+                           const struct policy_context *context, size_t rule) {
+    decide(out, object, reader, context, rule, false);
+}
+
+void policy_decide_for_grantee(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
+                               const struct policy_context *context) {
+    decide(out, object, reader, context, SIZE_MAX, true);
+}
+
 void policy_decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
                    const struct policy_context *context) {
-    policy_decide_without(out, object, reader, context, SIZE_MAX);
+    decide(out, object, reader, context, SIZE_MAX, false);
 }

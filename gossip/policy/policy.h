@@ -74,6 +74,10 @@ enum carriage policy_carriage(enum tlp tlp);
 /* Decides. Nothing of `out` need be set before. */
 void policy_decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
                    const struct policy_context *context);
+/* For an author who is asked for a permission: decides by those rules alone that do not depend on the asker's policy file. It
+   allows no disclosure. */
+void policy_decide_for_grantee(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
+                               const struct policy_context *context);
 
 /* The inputs that a decision looked at, by name. */
 #define POLICY_INPUTS_MAX 24

@@ -219,8 +219,8 @@ static size_t shard_keep(struct CMUnitTest *tests, size_t count, const char *sha
 }
 
 int main(int argc, char **argv) {
-    static struct known rows[4 * KNOWN_MAX];
-    static struct CMUnitTest tests[4 * KNOWN_MAX + 3] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds),
+    static struct known rows[5 * KNOWN_MAX];
+    static struct CMUnitTest tests[5 * KNOWN_MAX + 3] = {cmocka_unit_test(test_steps_as_text), cmocka_unit_test(test_seeds),
                                                          cmocka_unit_test(test_twins)};
     const char *seeds = getenv("HISTORY_SEEDS"), *steps = getenv("HISTORY"), *lines = getenv("HISTORY_EACH");
     if (seeds || steps || lines) return campaign(seeds, steps, lines);
@@ -228,6 +228,7 @@ int main(int argc, char **argv) {
     for (size_t i = 0; i < known_count; i++) rows[count++] = known_histories[i];
     for (size_t i = 0; i < lost_count; i++) rows[count++] = lost_histories[i];
     for (size_t i = 0; i < file_count; i++) rows[count++] = file_histories[i];
+    for (size_t i = 0; i < week_count; i++) rows[count++] = week_histories[i];
     for (size_t i = 0; i < allowed_count; i++) rows[count++] = allowed_histories[i];
     for (size_t i = 0; i < count; i++)
         tests[3 + i] = (struct CMUnitTest){.name = rows[i].name, .test_func = test_known, .initial_state = &rows[i]};

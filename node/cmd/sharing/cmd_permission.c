@@ -23,12 +23,19 @@ static void codes_cell(struct buf *out, struct bytes row, struct bytes document)
         if (codes >> code & 1) buf_put_format(out, "%sH%u", codes & ((1u << code) - 1) ? "," : "", code);
 }
 
-static const struct print_own cells[] = {{"consents to", codes_cell}, {0}};
+static void state_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes lapsed = document_string(row, "lapsed");
+    (void)document;
+    buf_put(out, document_string(row, "state"));
+    if (lapsed.size > 0) buf_put_format(out, ", lapsed (%.*s)", (int)lapsed.size, (const char *)lapsed.data);
+}
+
+static const struct print_own cells[] = {{"consents to", codes_cell}, {"state", state_cell}, {0}};
 
 static void open_count(void *context, struct bytes row) {
     size_t *open = context;
     *open += bytes_equal_text(document_string(row, "direction"), "asked of us") &&
-             bytes_equal_text(document_string(row, "state"), "asked");
+             bytes_equal_text(document_string(row, "state"), "asked") && document_string(row, "lapsed").size == 0;
 }
 
 static enum err list_words(struct buf *out, struct bytes document) {

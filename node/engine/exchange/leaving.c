@@ -21,14 +21,20 @@ bool leaving_allowed(struct engine *engine, const struct leaving_question *leavi
         object.foreign = true;
         object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->arrived_ms);
         policy_context_author(&facts, engine, leaving->author);
+        if (leaving->permitted) permission.handling = MARKS_H1 | MARKS_H2;
         memcpy(permission.to, reader, AGENCY_ID_BYTES);
         facts.context.permissions = &permission;
-        facts.context.permission_count =
-            leaving->for_group ? 1 : permission_facts(engine, &permission, 1, leaving->leaf, leaving->author, reader);
+        facts.context.permission_count = leaving->for_group || leaving->permitted
+                                             ? 1
+                                             : permission_facts(engine, &permission, 1, leaving->leaf, leaving->author, reader);
     }
     policy_decide(verdict, &object, &facts.reader, &facts.context);
     if (!verdict->allow) return false;
     ledger_basis_add(cause, NULL, verdict->rule);
     ledger_clause_add(cause->clauses, verdict);
     return true;
+}
+
+bool leaving_may_pass(const struct verdict *refusal) {
+    return strncmp(refusal->rule, "keys.", strlen("keys.")) == 0 || strcmp(refusal->rule, "group.unknown") == 0;
 }

@@ -15,11 +15,14 @@ struct leaving_question {
     uint64_t arrived_ms; /* of the object, at this node */
     const uint8_t *leaf; /* the version for which the author's permission counts */
     bool for_group;      /* an admin passes it on in a hidden group, so the author's group mark is the permission */
+    bool permitted;      /* suppose that the author permits it, and consents to all handling codes */
 };
 
 /* Asks today's policy, agreements, rosters and permissions. If they allow it, their grounds are added to `cause`. */
 bool leaving_allowed(struct engine *engine, const struct leaving_question *leaving, const uint8_t reader[static AGENCY_ID_BYTES],
                      struct verdict *verdict, struct ledger_basis *cause);
+/* May the refusal end by itself? Keys and rosters come without anybody asking. */
+bool leaving_may_pass(const struct verdict *refusal);
 statement_judge leaving_judge;
 
 #endif

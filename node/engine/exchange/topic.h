@@ -135,7 +135,7 @@ struct topic {
     /* Applies the messages that wait to be sent to a copy of a stored row, for the list's count of overdue ones; may be null. */
     void (*foreseen)(const struct engine *engine, void *row);
     /* writes one row into the answer to a client's list request */
-    void (*put)(const struct engine *engine, struct buf *out, const void *row);
+    void (*put)(struct engine *engine, struct buf *out, const void *row);
     /* who may see a row; null: only a login. May read pages. */
     struct secrecy (*secrecy)(struct engine *engine, const void *row);
 };

@@ -39,7 +39,7 @@ static bool take(struct topic_heard *heard, void *row) {
     return true;
 }
 
-static void put(const struct engine *engine, struct buf *out, const void *from) {
+static void put(struct engine *engine, struct buf *out, const void *from) {
     const struct alert_row *row = from;
     document_map(out, KEY("agency", AGENCY(engine, row->agency_id)), KEY("alert", row->receipt.id),
                  KEY("received_ms", row->receipt.received_ms), KEY("seen_ms", row->receipt.seen_ms));

@@ -165,7 +165,7 @@ static bool copied(struct engine *engine, struct store_batch *batch, const void 
     return plain(row);
 }
 
-static void put(const struct engine *engine, struct buf *out, const void *from) {
+static void put(struct engine *engine, struct buf *out, const void *from) {
     struct inquiry_row shown = *(const struct inquiry_row *)from, *row = &shown;
     const enum err unsent = unsent_apply(engine, row);
     const struct inquiry *inquiry = &row->inquiry;

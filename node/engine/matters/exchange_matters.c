@@ -9,6 +9,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/sharing_matters.h"
 #include "node/engine/inquiries/unsent.h"
+#include "node/engine/passing/permission_use.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -146,7 +147,7 @@ void exchange_matters(struct engine *engine, const struct matter_visitor *visito
     struct inquiry_row row;
     ended_agreements_matters(engine, visitor);
     for (size_t i = 0; (i = topic_next(engine, permissions, i, NULL, 0, &asked)) != SIZE_MAX; i++)
-        if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms))
+        if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms) && !permission_request_useless(engine, &asked))
             permission_tell(engine, visitor, topic_records(engine, permissions)->rows[i].number, &asked);
     for (size_t i = 0; (i = topic_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         unsent_apply(engine, &row);

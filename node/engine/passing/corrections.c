@@ -220,9 +220,10 @@ static bool onward_look(struct engine *engine, struct store_batch *batch, struct
     if (passed.exists && passed.modified_ms >= modified_ms) return true;
     const bool follows = !changed && follows_to(engine, row, &view);
     const bool early = now_ms < row->since_ms;
-    const enum err err = reshare_to(engine, follows && !early ? batch : NULL, &view, row->reader);
+    struct sharing sharing = {0};
+    const enum err err = sharing_once(&sharing, engine, follows && !early ? batch : NULL, &view, row->reader);
     if (err == ERR_EXISTS || (err == OK && follows && !early)) return true;
-    row->permitted = err != ERR_NOT_FOUND && err != ERR_EXPIRED;
+    row->permitted = !sharing.askable;
     if (!row->corrected) return !passed.exists;
     if (row->taken_back) return false;
     if (now_ms < until_ms) {
@@ -330,7 +331,7 @@ void corrections_left_behind(struct engine *engine, const struct item *before, c
 
 /* --- matters --- */
 
-/* False: the object has been corrected since. */
+/* False: the object has been corrected or has ended since. */
 static bool left_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     struct object_view view;
     matter->urgent = true;
@@ -338,11 +339,19 @@ static bool left_words(struct engine *engine, struct matter *matter, const struc
                  "an alert or task of this agency is still about data that were corrected in the person's record: correct it too, "
                  "or recall it");
     matter_command(matter, "comity get %.*s", (int)row->id.size, (const char *)row->id.data);
-    return object_view_at(engine, &view, row->cursor) != OK || !versions_superseded(engine, &view);
+    const enum err err = object_view_at(engine, &view, row->cursor);
+    return err == OK ? !versions_superseded(engine, &view) : err != ERR_REVOKED && err != ERR_NOT_FOUND;
 }
 
-static void onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
+/* False: the object has ended, and with it what was passed on. */
+static bool onward_words(struct engine *engine, struct matter *matter, const struct correction_row *row) {
     const char *author = AGENCY(engine, row->author), *reader = AGENCY(engine, row->reader);
+    struct object_view view;
+    struct sharing sharing = {0};
+    const enum err err = object_view_newest(engine, &view, row->id, row->author);
+    const bool can_go = err == OK && sharing_begin(&sharing, engine, &view) == OK && engine_agency(engine, row->reader) &&
+                        sharing_permissible(&sharing, engine, row->reader, &sharing.verdict);
+    sharing_free(&sharing);
     if (row->taken_back && reshare_taking_back(engine, row->author, row->id))
         matter_cause(matter, "correction.waits",
                      "%s has corrected an object that this agency passed on to %s. The correction could not follow, and the wrong "
@@ -359,6 +368,19 @@ static void onward_words(struct engine *engine, struct matter *matter, const str
                      reader);
     matter_command(matter, "comity %s %.*s --to %s --from %s", row->permitted ? "share" : "permission ask", (int)row->id.size,
                    (const char *)row->id.data, reader, author);
+    if (!can_go) matter_command(matter, "comity matter acknowledge %s", matter->id);
+    return err != ERR_NOT_FOUND;
+}
+
+/* What was copied from wrong personal data stays wrong when the correction has been recalled or replaced. */
+static bool can_be_shown(struct engine *engine, const struct correction_row *row) {
+    const struct stored_versions stored = stored_versions(engine, row->id);
+    struct object_view view;
+    for (size_t i = stored.count; i-- > 0;)
+        if (memcmp(stored.list[i].author, row->author, AGENCY_ID_BYTES) == 0 &&
+            object_view_at(engine, &view, stored.list[i].cursor) == OK && correction_is(view.item.text))
+            return true;
+    return false;
 }
 
 void corrections_matters(struct engine *engine, const struct matter_visitor *visitor) {
@@ -374,9 +396,10 @@ void corrections_matters(struct engine *engine, const struct matter_visitor *vis
                      "%s has corrected personal data: correct whatever this agency has copied or concluded from it",
                      AGENCY(engine, row.author));
         matter_command(&matter, "comity correct show %.*s", (int)row.id.size, (const char *)row.id.data);
-        if (row.kind == CORRECTION_ONWARD) onward_words(engine, &matter, &row);
+        if (row.kind == CORRECTION_ONWARD && !onward_words(engine, &matter, &row)) continue;
         if (row.kind == CORRECTION_LEFT && !left_words(engine, &matter, &row)) continue;
-        if (!matter_word_good(row.id) || strlen(matter.command) + 1 == sizeof matter.command)
+        if (!matter_word_good(row.id) || (row.kind == CORRECTION_UNREAD && !can_be_shown(engine, &row)) ||
+            strlen(matter.command) + 1 == sizeof matter.command)
             matter_command(&matter, "comity matter acknowledge %s", matter.id);
         visitor->visit(visitor->context, &matter);
     }

@@ -16,11 +16,6 @@ static bool was_excepted(const struct ledger_basis *cause) {
     return false;
 }
 
-/* Keys and rosters come by themselves. */
-static bool may_pass(const struct verdict *refusal) {
-    return strncmp(refusal->rule, "keys.", strlen("keys.")) == 0 || strcmp(refusal->rule, "group.unknown") == 0;
-}
-
 /* A reader that does not get a correction, or a group's new version, loses the earlier ones. */
 static enum err older_take_back(struct engine *engine, const struct leaving_question *leaving, const uint8_t *reader) {
     const struct item *item = leaving->item;
@@ -69,6 +64,6 @@ enum err leaving_judge(struct engine *engine, const struct item *statement, cons
     if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");
     const enum err err = bytes_equal_text(statement->type, SHARE_TYPE) ? share_open(engine, &leaving, &share, &object) : OK;
     if (err != OK || leaving_allowed(engine, &leaving, reader, &verdict, cause)) return err;
-    if (may_pass(&verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
+    if (leaving_may_pass(&verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
     return drop(engine, statement, reader, verdict.rule);
 }

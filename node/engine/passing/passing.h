@@ -24,9 +24,5 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
 void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
 /* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
 bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
-/* Gets the proof that a visible object's author signed it; the proof is built from the object's block, or was received with the
-   object. *index receives the object's position in that block. */
-enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
-                              uint32_t *index) MUST_USE;
 
 #endif

@@ -9,6 +9,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
+#include "node/engine/passing/permission_use.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -67,12 +68,24 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
 #define AT(member) TOPIC_KEY(permission_row, member)
 static const struct topic_key keys[] = {AT(permit.leaf), AT(head.other), AT(permit.reader), AT(head.of_us), {0}};
 
-static void put(const struct engine *engine, struct buf *out, const void *from) {
+/* Why an open request needs no answer any more; null: it does. */
+static const char *lapse_of(struct engine *engine, const struct permission_row *row) {
+    struct object_view view;
+    if (row->head.state != PERMISSION_ASKED) return NULL;
+    if (row->head.of_us) return permission_request_useless(engine, row);
+    const uint64_t cursor = permission_asked_cursor(engine, &row->permit);
+    const enum err err = object_view_newest(engine, &view, row->permit.object_id, row->head.other);
+    if (err != OK) return err == ERR_NOT_FOUND ? "the object has ended" : NULL;
+    return view.via || view.cursor == cursor ? NULL : "the object has a later version: ask again";
+}
+
+static void put(struct engine *engine, struct buf *out, const void *from) {
     const struct permission_row *row = from;
     const struct permit *permit = &row->permit;
+    const char *lapsed = lapse_of(engine, row);
     document_map(out, KEY("agency", AGENCY(engine, row->head.other)), KEY("at_ms", row->head.at_ms), KEY("codes", permit->codes),
-                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY("object", permit->object_id),
-                 KEY("reader", AGENCY(engine, permit->reader)), KEY("reason", permit->reason),
+                 KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY_IF(lapsed, KEY("lapsed", lapsed)),
+                 KEY("object", permit->object_id), KEY("reader", AGENCY(engine, permit->reader)), KEY("reason", permit->reason),
                  KEY("state", topic_permissions.states[row->head.state].name), KEY("until_ms", permit->until_ms));
 }
 

@@ -9,6 +9,9 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/passing/permission_use.h"
+#include "node/engine/passing/reshare.h"
 
 #include <string.h>
 
@@ -28,6 +31,7 @@ struct asking {
     /* the agency to send to: the object's author when asking for a permission, or the agency that asked when answering */
     uint8_t other[AGENCY_ID_BYTES];
     struct store_batch *batch;
+    const char *useless;       /* why a permission would be of no use */
     unsigned codes_lacking;    /* handling codes of the object that a grant does not lift */
     struct document_rows rows; /* the rows of the reply to the client's request about permissions */
 };
@@ -64,31 +68,49 @@ static enum err finish(struct asking *asking, enum err err, const char *why) {
     return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
 }
 
+/* Does something stand in the way that no permission removes? Pins and keys may still come before the answer does. */
+static bool is_in_vain(struct engine *engine, struct sharing *sharing, const uint8_t *reader) {
+    if (!engine_agency(engine, reader)) return false;
+    const enum err err = sharing_to(sharing, engine, NULL, reader);
+    return (err == ERR_DENIED || err == ERR_TOO_BIG) && !sharing->askable && !leaving_may_pass(&sharing->verdict);
+}
+
+static enum err readers_ask(struct asking *asking, struct sharing *sharing) {
+    struct permit permit = {
+        .object_id = asking->ask->object, .reason = asking->ask->reason, .seq = sharing->facts.entry.seq, .index = sharing->index};
+    enum err err = OK;
+    for (size_t i = 0; i < asking->reader_count; i++)
+        if (is_in_vain(asking->engine, sharing, asking->readers[i]))
+            return server_refuse(asking->client, ERR_DENIED, "to %s: %s [%s]. No permission changes that; nothing was asked",
+                                 engine_agency_name(asking->engine, asking->readers[i]), sharing->verdict.reason,
+                                 sharing->verdict.rule);
+    if (sharing->proof.size == 0)
+        return server_refuse(asking->client, ERR_DENIED, "the object is kept here, and has no author to ask");
+    memcpy(permit.node_id, sharing->facts.entry.node_id, NODE_ID_BYTES);
+    memcpy(permit.leaf, sharing->facts.leaf, HASH_BYTES);
+    memcpy(asking->other, sharing->author, AGENCY_ID_BYTES);
+    for (size_t i = 0; i < asking->reader_count && err == OK; i++) {
+        memcpy(permit.reader, asking->readers[i], AGENCY_ID_BYTES);
+        err = say(asking, SIZE_MAX, PERMISSION_ASKED, &permit, sharing->item.tlp);
+    }
+    return finish(asking, err, NULL);
+}
+
 enum err permission_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct object_view view;
     const struct ask_permission *ask = frame->record;
-    struct permit permit = {.object_id = ask->object, .reason = ask->reason};
+    struct object_view view;
     struct asking asking;
-    struct proof_facts facts;
-    struct buf proof = {0};
+    struct sharing sharing = {0};
     enum err err = begin(&asking, engine, client, frame);
     if (err == OK && asking.reader_count == 0) return server_refuse(client, ERR_FORMAT, "name the recipients of the object");
     if (err == OK) err = exchange_object(engine, client, ask->object, ask->other, &view);
     if (err != OK) return err;
     if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it; no permission is needed");
-    err = reshare_object_proof(engine, &view, &proof, &facts, &permit.index);
-    buf_free(&proof);
-    if (err != OK) return server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));
-    permit.seq = facts.entry.seq;
-    memcpy(permit.node_id, facts.entry.node_id, NODE_ID_BYTES);
-    memcpy(permit.leaf, facts.leaf, HASH_BYTES);
-    memcpy(asking.other, facts.entry.agency_id, AGENCY_ID_BYTES);
-    for (size_t i = 0; i < asking.reader_count && err == OK; i++) {
-        memcpy(permit.reader, asking.readers[i], AGENCY_ID_BYTES);
-        err = say(&asking, SIZE_MAX, PERMISSION_ASKED, &permit, view.item.tlp);
-    }
-    return finish(&asking, err, NULL);
+    err = sharing_open(&sharing, engine, &view);
+    err = err == OK ? readers_ask(&asking, &sharing) : server_refuse(client, err, "%s; nothing was asked", sharing.verdict.reason);
+    sharing_free(&sharing);
+    return err;
 }
 
 /* --- the author's side --- */
@@ -101,6 +123,12 @@ static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t
             (!grantee || memcmp(row->head.other, grantee, AGENCY_ID_BYTES) == 0))
             return true;
     return false;
+}
+
+static enum err refuse_useless(struct asking *asking) {
+    return server_refuse(asking->client, ERR_DENIED,
+                         "%s. A permission would be of no use, and none was given; `comity permission deny` answers a request",
+                         asking->useless);
 }
 
 /* Finds the agency whose request for a permission is to be answered: the one that the client names, or else the only one that asked
@@ -116,6 +144,11 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
     for (size_t i = 0; err == OK && row_next(asking, name.size > 0 ? asking->other : NULL, &i, &row); i++) {
         bool named = exchange_among(asking->readers, asking->reader_count, row.permit.reader);
         if (row.head.state != from || (!all && !named)) continue;
+        const char *useless = asking->ask->verb == VERB_PERMISSION_GRANT ? permission_request_useless(asking->engine, &row) : NULL;
+        if (useless) {
+            asking->useless = useless;
+            continue;
+        }
         if (found && memcmp(asking->other, row.head.other, AGENCY_ID_BYTES) != 0)
             return server_refuse(asking->client, ERR_DENIED,
                                  "several agencies asked about this object: choose one with --for NAME");
@@ -124,41 +157,79 @@ static enum err grantee_find(struct asking *asking, enum permission_state from) 
         if (!named && asking->reader_count < READERS_MAX)
             memcpy(asking->readers[asking->reader_count++], row.permit.reader, AGENCY_ID_BYTES);
     }
+    if (err == OK && asking->useless && (!found || asking->reader_count == 0)) return refuse_useless(asking);
     if (found) return err;
     return server_refuse(asking->client, ERR_NOT_FOUND,
                          "nobody asked for that; for an unrequested permission, name its holder: --for NAME --to NAME");
 }
 
-/* Selects the version of the object that a permission will cover: the version that the grantee asked to pass on to this reader, or
-   else the newest version that the grantee received. */
-static enum err version_find(const struct asking *asking, struct permit *grant, enum tlp *tlp) {
-    struct item item;
+/* The newest version that the grantee was sent and could pass on; 0: there is none. */
+static uint64_t sent_cursor(struct asking *asking, const struct permit *grant) {
     struct engine *engine = asking->engine;
-    uint64_t cursors[256];
-    struct buf proof = {0};
-    struct permission_row row;
-    enum err result = ERR_NOT_FOUND;
-    bool asked = false;
-    for (size_t i = 0; row_next(asking, grant->grantee, &i, &row); i++)
-        if (row.permit.seq != 0 && memcmp(row.permit.reader, grant->reader, AGENCY_ID_BYTES) == 0) {
-            memcpy(grant->leaf, row.permit.leaf, HASH_BYTES);
-            asked = true;
-        }
-    for (size_t i = store_find_id(engine->store, grant->object_id, cursors, 256); i-- > 0 && result != OK;) {
-        struct page_head head;
-        struct bytes encoded;
-        struct proof_facts facts;
-        if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK || !bytes_equal(item.id, grant->object_id) ||
-            memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0)
+    for (size_t i = stored_versions(engine, grant->object_id).count; i-- > 0;) {
+        const struct stored_versions stored = stored_versions(engine, grant->object_id);
+        if (i >= stored.count) continue;
+        const struct stored_version version = stored.list[i];
+        if (!holders_own(engine, &version) || sent_block(engine, version.node_id, version.seq, grant->grantee) != SENT_YES)
             continue;
-        if (!asked && sent_block(engine, head.node_id, head.seq, grant->grantee) != SENT_YES) continue;
-        *tlp = item.tlp;
-        result = prove_item(engine, cursors[i], &proof, &facts);
-        if (result == OK && asked && memcmp(facts.leaf, grant->leaf, HASH_BYTES) != 0) result = ERR_NOT_FOUND;
-        if (result == OK) memcpy(grant->leaf, facts.leaf, HASH_BYTES);
+        const char *useless = permission_useless(engine, version.cursor, grant);
+        if (!useless) return version.cursor;
+        if (!asking->useless) asking->useless = useless;
     }
+    return 0;
+}
+
+/* Does the request ask for what `grant` permits, and wait for its answer? */
+static bool is_answered_by(const struct permission_row *row, const struct permit *grant) {
+    return row->head.state == PERMISSION_ASKED && memcmp(row->permit.reader, grant->reader, AGENCY_ID_BYTES) == 0;
+}
+
+/* Selects the version that a permission will cover: the one that the grantee asks to pass on to this reader, or else the newest
+   that it received. A request for an earlier version permits no later one, which may say more. */
+static uint64_t version_find(struct asking *asking, const struct permit *grant) {
+    struct permission_row row;
+    bool asked = false;
+    asking->useless = NULL;
+    for (size_t i = 0; row_next(asking, grant->grantee, &i, &row); i++) {
+        if (!is_answered_by(&row, grant)) continue;
+        asking->useless = permission_request_useless(asking->engine, &row);
+        if (!asking->useless) return permission_asked_cursor(asking->engine, &row.permit);
+        asked = true;
+    }
+    /* A version that was permitted on request may be permitted again, with other codes. It may have come second-hand. */
+    const uint64_t sent = asked ? 0 : sent_cursor(asking, grant);
+    for (size_t i = 0; !asked && sent == 0 && row_next(asking, grant->grantee, &i, &row); i++)
+        if (memcmp(row.permit.reader, grant->reader, AGENCY_ID_BYTES) == 0 && !permission_request_useless(asking->engine, &row))
+            return permission_asked_cursor(asking->engine, &row.permit);
+    return sent;
+}
+
+/* Permits one reader. A request from before the block was replaced names another hash, so it needs an answer of its own. */
+static enum err reader_grant(struct asking *asking, struct permit *grant) {
+    struct engine *engine = asking->engine;
+    struct permission_row row;
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    struct proof_facts facts;
+    struct buf proof = {0};
+    const uint64_t cursor = version_find(asking, grant);
+    enum err err = cursor == 0 ? ERR_NOT_FOUND : prove_item(engine, cursor, &proof, &facts);
     buf_free(&proof);
-    return result;
+    if (err == OK) err = store_item(engine->store, cursor, &head, &item, &encoded);
+    if (err != OK) return err;
+    asking->useless = NULL;
+    memcpy(grant->leaf, facts.leaf, HASH_BYTES);
+    err = say(asking, SIZE_MAX, PERMISSION_GRANTED, grant, item.tlp);
+    for (size_t i = 0; err == OK && row_next(asking, grant->grantee, &i, &row); i++) {
+        if (!is_answered_by(&row, grant) || memcmp(row.permit.leaf, grant->leaf, HASH_BYTES) == 0) continue;
+        memcpy(row.permit.grantee, grant->grantee, AGENCY_ID_BYTES);
+        row.permit.reason = bytes_of_text("the object is permitted as it is now, in another row");
+        err = topic_answer(
+            engine, asking->batch, &topic_permissions, i,
+            &(struct topic_said){.type = PERMIT_DENY_TYPE, .message = &row.permit, .to = asking->other, .tlp = TLP_RED});
+    }
+    return err;
 }
 
 unsigned permission_codes_needed(struct engine *engine, struct bytes object_id) {
@@ -183,10 +254,13 @@ enum err permission_grant(struct engine *engine, struct client *client, const st
     asking.codes_lacking = permission_codes_needed(engine, ask->object) & ~(unsigned)ask->codes;
     memcpy(grant.grantee, asking.other, AGENCY_ID_BYTES);
     for (size_t i = 0; i < asking.reader_count && err == OK; i++) {
-        enum tlp tlp;
         memcpy(grant.reader, asking.readers[i], AGENCY_ID_BYTES);
-        err = version_find(&asking, &grant, &tlp);
-        if (err == OK) err = say(&asking, SIZE_MAX, PERMISSION_GRANTED, &grant, tlp);
+        err = reader_grant(&asking, &grant);
+    }
+    if (err == ERR_NOT_FOUND && asking.useless) {
+        buf_free(&asking.rows.values);
+        (void)!topic_commit(engine, asking.batch, err);
+        return refuse_useless(&asking);
     }
     return finish(&asking, err,
                   err != ERR_NOT_FOUND ? NULL

@@ -1,18 +1,14 @@
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_ground.h"
-#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/recall/visibility.h"
-#include "node/engine/objects/prove.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/passing/passing.h"
 #include "node/engine/exchange/topic.h"
 #include "node/engine/passing/reshare.h"
-#include "node/engine/ownlog/recipients.h"
-#include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/exchange/exchange.h"
@@ -42,9 +38,8 @@ SCHEMA_FOR(share_row);
 SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(index), FIXED(reader), STR(object_id), STR(share_id),
        BOOL(gone));
 
-/* Was this version of the object already passed on to the reader? A version is recognised by its hash in the proof (the leaf) or,
-   if the author sealed it again, by its block and index. */
-static bool passed(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
+/* A version is recognised by its hash in the proof (the leaf) or, if the author sealed it again, by its block and index. */
+bool reshare_sent(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
     const struct records *records = share_rows_of(engine);
     struct share_row row;
     for (size_t i = 0; i < records->count; i++) {
@@ -412,114 +407,6 @@ void reshare_withdrawn(struct engine *engine, struct store_batch *batch, const s
     reshare_take_back(engine, batch, object->author, item->id, item->modified_ms + 1, NULL);
 }
 
-/* --- sending --- */
-
-enum err reshare_object_proof(struct engine *engine, const struct object_view *view, struct buf *out, struct proof_facts *facts,
-                              uint32_t *index) {
-    struct item wrapper;
-    struct share share;
-    struct proof proof;
-    struct page_head head;
-    struct bytes encoded;
-    enum err err;
-    if (view->via) { /* another agency passed the object on to us, together with its proof */
-        err = store_item(engine->store, view->cursor, &head, &wrapper, &encoded);
-        if (err == OK) err = share_decode(&share, wrapper.text);
-        if (err == OK) {
-            buf_put(out, share.object);
-            err = buf_result(out);
-        }
-    } else {
-        err = prove_item(engine, view->cursor, out, facts);
-    }
-    if (err == OK) err = proof_decode(&proof, bytes_of_buf(out));
-    if (err == OK) *index = proof.item_index;
-    return err == OK ? proof_read(facts, &proof) : err;
-}
-
-enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) {
-    memcpy(sharing->author, view->author, AGENCY_ID_BYTES);
-    buf_put(&sharing->encoded, view->encoded);
-    enum err err = buf_result(&sharing->encoded);
-    if (err == OK) err = item_decode(&sharing->item, bytes_of_buf(&sharing->encoded));
-    if (err == OK && marks_decode(&sharing->marks, sharing->item.marks) != OK) err = ERR_FORMAT;
-    sharing->leaving = (struct leaving_question){.item = &sharing->item,
-                                                 .exception = acting_of(engine)->exception,
-                                                 .author = sharing->author,
-                                                 .arrived_ms = view->head.arrived_ms};
-    if (err == OK) ledger_basis_add(&sharing->cause, &sharing->item, NULL);
-    /* The statement that wraps the re-shared object has no marks of its own, so give it an expiry: the end of the object's
-       retention or of its validity, whichever comes first. */
-    uint64_t retain_ms = sharing->marks.retain_until_ms, valid_ms = sharing->item.valid_until_ms;
-    sharing->until_ms = valid_ms == 0 || (retain_ms != 0 && retain_ms < valid_ms) ? retain_ms : valid_ms;
-    return err;
-}
-
-void sharing_free(struct sharing *sharing) {
-    buf_free(&sharing->encoded);
-    buf_free(&sharing->proof);
-}
-
-enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
-                     const uint8_t *readers, size_t reader_count, enum carriage carriage) {
-    const struct share share = {
-        .shared_ms = engine_wall_ms(engine), .object = bytes_of_buf(&sharing->proof), .permission = permission};
-    struct buf text = {0};
-    enum err err = share_encode(&text, &share);
-    if (err == OK && text.size > STATEMENT_OBJECT_BYTES_MAX) err = ERR_TOO_BIG;
-    const struct statement statement = {.type = SHARE_TYPE,
-                                        .text = bytes_of_buf(&text),
-                                        .agencies = readers,
-                                        .agency_count = reader_count,
-                                        .tlp = sharing->item.tlp,
-                                        .carriage = carriage,
-                                        .valid_until_ms = sharing->until_ms,
-                                        .cause = &sharing->cause};
-    if (err == OK)
-        err = reader_count == 1 ? statement_publish(engine, batch, &statement) : recipients_say(engine, batch, &statement);
-    buf_free(&text);
-    return err;
-}
-
-enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct proof_facts *facts,
-                    uint32_t index, const uint8_t *reader) {
-    const uint8_t *author = facts->entry.agency_id;
-    struct buf proof = {0};
-    if (!engine_agency(engine, reader)) return ERR_UNKNOWN_AUTHOR;
-    if (!sharing->again && passed(engine, facts, index, reader)) return ERR_EXISTS;
-    enum err err = permission_proof(engine, &proof, facts->leaf, author, reader);
-    if ((err == ERR_NOT_FOUND || err == ERR_EXPIRED) && !share_needs_permission(sharing->item.tlp, &sharing->marks)) {
-        buf_clear(&proof);
-        err = OK;
-    }
-    /* Look for a permission to re-share exactly this version of the object, by its hash: the id is not enough, because another
-       author's object may have the same id. */
-    sharing->leaving.leaf = facts->leaf;
-    if (err == OK && !leaving_allowed(engine, &sharing->leaving, reader, &sharing->verdict, &sharing->cause)) err = ERR_DENIED;
-    if (err == OK && batch) err = sharing_say(sharing, engine, batch, bytes_of_buf(&proof), reader, 1, sharing->verdict.carriage);
-    buf_free(&proof);
-    return err;
-}
-
-static enum err view_share(struct engine *engine, struct store_batch *batch, const struct object_view *view, const uint8_t *reader,
-                           bool again) {
-    struct sharing sharing = {.again = again};
-    struct proof_facts facts;
-    uint32_t index;
-    if (agreements_of(engine)->awaited || lifetime_over_here(engine, &view->head, &view->item, engine_wall_ms(engine)))
-        return ERR_DENIED;
-    enum err err = sharing_begin(&sharing, engine, view);
-    if (err == OK && reshare_object_proof(engine, view, &sharing.proof, &facts, &index) != OK) err = ERR_CORRUPT;
-    if (err == OK) err = sharing_to(&sharing, engine, batch, &facts, index, reader);
-    sharing_free(&sharing);
-    return err;
-}
-
-enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
-                    const uint8_t reader[static AGENCY_ID_BYTES]) {
-    return view_share(engine, batch, view, reader, false);
-}
-
 /* --- sending again --- */
 
 /* Has an own node that still runs passed this version on to the restored node? */
@@ -545,7 +432,7 @@ static enum err share_again(struct engine *engine, struct store_batch *batch, st
     if (source && source->grouped && !facts.permitted) /* it is left to group_pass_missed */
         return group_pass_has(engine, share) ? OK : ERR_DENIED;
     if (!source || object_view_at(engine, &view, source->cursor) != OK) return ERR_NOT_FOUND;
-    return view_share(engine, batch, &view, reader, true);
+    return sharing_once(&(struct sharing){.again = true}, engine, batch, &view, reader);
 }
 
 enum err reshare_again(struct engine *engine, struct store_batch *batch, const struct recall_place *place,

@@ -19,26 +19,39 @@ struct sharing {
     struct leaving_question leaving; /* the question for the policy; the caller sets `leaf` or `for_group` */
     uint8_t author[AGENCY_ID_BYTES];
     struct buf proof;
+    struct proof_facts facts;  /* of the proof; sharing_open sets them, and `index` */
+    uint32_t index;            /* of the object in its block */
     uint64_t until_ms;         /* when the re-shared copy expires; 0: never */
     bool again;                /* also to a reader that was sent it before */
-    struct verdict verdict;    /* the policy's decision for the reader that was checked last */
+    struct verdict verdict;    /* the decision for the reader that was checked last, or why sharing_open failed */
+    bool askable;              /* that reader was refused, and the author's permission would change that */
+    const char *lacks;         /* it takes one under any policy: why there is none. Otherwise null */
     struct ledger_basis cause; /* for the ledger: the rules and clauses that allowed the disclosure to the readers checked so far */
 };
 
-/* Prepares to pass the object on. `sharing` must be zeroed first. Call sharing_free even after an error. */
+/* --- share_send.c --- */
+
+/* Copies the object. `sharing` must be zeroed first. Call sharing_free even after an error. */
 enum err sharing_begin(struct sharing *sharing, const struct engine *engine, const struct object_view *view) MUST_USE;
+/* Like sharing_begin, but also asks whether the object can be passed on at all, and gets its proof. Views end. */
+enum err sharing_open(struct sharing *sharing, struct engine *engine, const struct object_view *view) MUST_USE;
 void sharing_free(struct sharing *sharing);
 /* Sends these readers a share: the object with its proof, and the proof of the permission if there is one. */
 enum err sharing_say(const struct sharing *sharing, struct engine *engine, struct store_batch *batch, struct bytes permission,
                      const uint8_t *readers, size_t reader_count, enum carriage carriage) MUST_USE;
-/* Shares with one reader, with the author's permission if required. ERR_EXISTS: already shared; ERR_DENIED: the policy refuses. */
-enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct proof_facts *facts,
-                    uint32_t index, const uint8_t *reader) MUST_USE;
+/* Would the policy let the object go to the reader with its author's permission? Needs no proof, and reads no page. */
+bool sharing_permissible(const struct sharing *sharing, struct engine *engine, const uint8_t *reader, struct verdict *verdict);
+/* Shares an opened object with one reader. With a null batch, only tells whether it could. ERR_EXISTS: it may, and was shared
+   before. After any other error `verdict` says why not. */
+enum err sharing_to(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const uint8_t *reader) MUST_USE;
+/* sharing_open, sharing_to and sharing_free. */
+enum err sharing_once(struct sharing *sharing, struct engine *engine, struct store_batch *batch, const struct object_view *view,
+                      const uint8_t *reader) MUST_USE;
 
-/* Passes an object on to one reader, with the checks of `comity share`. With a null batch, only tells whether it could. ERR_EXISTS:
-   the reader has this version. ERR_NOT_FOUND, ERR_EXPIRED: the author's permission is missing. ERR_DENIED: the policy refuses. */
-enum err reshare_to(struct engine *engine, struct store_batch *batch, const struct object_view *view,
-                    const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* --- reshare.c --- */
+
+/* Has this agency passed this version on to the reader, with a permission? */
+bool reshare_sent(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader);
 /* Passes on once more the current objects of the shares in an own block, which the reader can no longer fetch or open.
    Permission and policy are checked again. `heir`: null, or a restored node that needs none that an unrevoked own node has sent it.
    ERR_DENIED: some cannot be passed on from here; the others are. Views end. */

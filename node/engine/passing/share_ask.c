@@ -2,8 +2,6 @@
 #include "node/engine/passing/reshare.h"
 
 #include "node/control/requests_sharing.h"
-#include "node/engine/policy/agreements.h"
-#include "node/engine/policy/lifetime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
@@ -17,20 +15,16 @@
 #define READERS_MAX 64
 
 static enum err refuse(const struct sharing *sharing, struct client *client, const char *name, enum err err) {
-    const char *why = err == ERR_UNKNOWN_AUTHOR ? "that agency is not pinned here, so that nothing can be sealed to it"
-                      : err == ERR_NOT_FOUND    ? "its author has given no permission: ask with `comity permission ask`"
-                      : err == ERR_EXPIRED      ? "its author's permission has ended"
-                      : err == ERR_TOO_BIG      ? "the object is too large to be passed on with its proofs"
-                                                : err_text(err);
-    const bool denied = err == ERR_UNKNOWN_AUTHOR || err == ERR_NOT_FOUND || err == ERR_EXPIRED;
-    if (err == ERR_DENIED)
-        return server_refuse(client, err, "to %s: %s [%s]; nothing was passed on. `comity permission ask` asks its author", name,
-                             sharing->verdict.reason, sharing->verdict.rule);
-    return server_refuse(client, denied ? ERR_DENIED : err, "to %s: %s; nothing was passed on", name, why);
+    if (sharing->verdict.allow || !sharing->verdict.rule)
+        return server_refuse(client, err, "to %s: %s; nothing was passed on", name, err_text(err));
+    if (sharing->lacks)
+        return server_refuse(client, err, "to %s: %s: ask with `comity permission ask`; nothing was passed on", name,
+                             sharing->lacks);
+    return server_refuse(client, err, "to %s: %s [%s]; nothing was passed on%s", name, sharing->verdict.reason,
+                         sharing->verdict.rule, sharing->askable ? ". `comity permission ask` asks its author" : "");
 }
 
-static enum err share_all(struct sharing *sharing, struct engine *engine, struct client *client, const struct frame *frame,
-                          const struct proof_facts *facts, uint32_t index) {
+static enum err share_all(struct sharing *sharing, struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_share *ask = frame->record;
     uint8_t readers[READERS_MAX][AGENCY_ID_BYTES];
     size_t count = 0, at = 0;
@@ -41,7 +35,7 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
     if (!batch) err = ERR_MEMORY;
     for (const struct ledger_basis of_item = sharing->cause; err == OK && at < count; at++) {
         sharing->cause = of_item;
-        err = sharing_to(sharing, engine, batch, facts, index, readers[at]);
+        err = sharing_to(sharing, engine, batch, readers[at]);
         const bool known = err == ERR_EXISTS;
         document_row(&rows, KEY("reader", AGENCY(engine, readers[at])), KEY("state", known ? "known" : "shared"));
         if (known) err = OK;
@@ -61,24 +55,14 @@ static enum err share_all(struct sharing *sharing, struct engine *engine, struct
 
 enum err reshare_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct object_view view;
-    struct sharing sharing;
+    struct sharing sharing = {0};
     const struct ask_share *ask = frame->record;
-    struct proof_facts facts;
-    uint32_t index;
-    if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was passed on");
-    if (agreements_of(engine)->awaited) return server_refuse(client, ERR_BUSY, "%s; nothing was passed on", AGREEMENTS_AWAITED);
     engine_settle(engine); /* finish pending writes, so that every listed permission is on disk and can be proved */
     enum err err = exchange_object(engine, client, ask->object, ask->author, &view);
     if (err != OK) return err;
-    if (memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0)
-        return server_refuse(client, ERR_DENIED, "the object is this agency's own: publish it instead");
-    if (lifetime_over_here(engine, &view.head, &view.item, engine_wall_ms(engine)))
-        return server_refuse(client, ERR_NOT_FOUND, "the object's retention time here has passed: nobody may have it any more");
-    sharing = (struct sharing){0};
-    err = sharing_begin(&sharing, engine, &view);
-    if (err == OK) err = reshare_object_proof(engine, &view, &sharing.proof, &facts, &index);
-    err = err == OK ? share_all(&sharing, engine, client, frame, &facts, index)
-                    : server_refuse(client, err, "the object cannot be proved to be its author's: %s", err_text(err));
+    err = sharing_open(&sharing, engine, &view);
+    err = err == OK ? share_all(&sharing, engine, client, frame)
+                    : server_refuse(client, err, "%s; nothing was passed on", sharing.verdict.reason);
     sharing_free(&sharing);
     return err;
 }

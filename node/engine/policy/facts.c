@@ -11,8 +11,6 @@
 
 #include <string.h>
 
-#define PERMISSIONS_MAX 256
-
 /* indexes of two buffers: one for the agreements with the recipient, one for those with the object's author */
 enum { SLOT_READER, SLOT_AUTHOR };
 
@@ -62,15 +60,33 @@ void policy_context_hits(struct policy_facts *out, struct engine *engine, const 
 }
 
 void policy_context_author(struct policy_facts *facts, struct engine *engine, const uint8_t author_id[static AGENCY_ID_BYTES]) {
-    static struct policy_permission permissions[PERMISSIONS_MAX];
     struct policy_context *context = &facts->context;
     facts->serial = ++serials;
     context->author_agreement_count = agreements_facts(engine, SLOT_AUTHOR, author_id, &context->author_agreements);
-    if (facts->reader.exit != POLICY_RESHARE) return;
-    /* Add the permissions that the author gave this agency to pass its objects on to the reader. Permissions from anybody else do
-       not count. */
-    context->permissions = permissions;
-    context->permission_count = permission_facts(engine, permissions, PERMISSIONS_MAX, NULL, author_id, facts->reader.agency_id);
+}
+
+void policy_grantee_decide(struct verdict *out, struct engine *engine, const struct item *item,
+                           const uint8_t grantee[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) {
+    struct policy_permission permission = {.object_id = item->id, .handling = MARKS_H1 | MARKS_H2, .verified = true};
+    struct policy_agreement agreements[AGREEMENTS_OF_PAIR_MAX];
+    struct policy_facts facts;
+    struct policy_object object;
+    struct marks marks = {0};
+    if (!policy_object_of(&object, &marks, item)) object.marks = NULL;
+    policy_context_fill(&facts, engine, POLICY_RESHARE, reader);
+    policy_context_author(&facts, engine, grantee);
+    for (size_t i = 0; i < facts.context.author_agreement_count; i++) { /* as the grantee sees them */
+        agreements[i] = facts.context.author_agreements[i];
+        agreements[i].own = facts.context.author_agreements[i].other;
+        agreements[i].other = facts.context.author_agreements[i].own;
+    }
+    facts.context.author_agreements = agreements;
+    memcpy(permission.to, reader, AGENCY_ID_BYTES);
+    facts.context.permissions = &permission;
+    facts.context.permission_count = 1;
+    const struct group_known *known = marks.group.size == HASH_BYTES ? groups_find(engine, marks.group.data) : NULL;
+    if (known && !known->group) facts.reader.group_count = 0; /* only its admins know who is in a hidden group */
+    policy_decide_for_grantee(out, &object, &facts.reader, &facts.context);
 }
 
 bool policy_object_of(struct policy_object *out, struct marks *marks, const struct item *item) {

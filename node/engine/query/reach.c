@@ -133,14 +133,13 @@ static const char *foreign_state(const struct stored *stored, const struct objec
     return reshare_passed(stored->engine, stored->id, stored->author, agency_id) ? "yes" : "unknown";
 }
 
-static void stored_put(const struct stored *stored, struct document_rows *rows, size_t index) {
+static void stored_put(const struct stored *stored, struct why *why, struct document_rows *rows, size_t index) {
     struct engine *engine = stored->engine;
     const uint8_t *agency_id = engine->names[index].agency_id;
     const char *name = engine->names[index].name;
-    struct verdict verdict = {.allow = true, .rule = "author", .reason = "it wrote the object"};
+    const struct verdict verdict = same(agency_id, stored->author) ? WHY_AUTHOR : *why_decide(why, engine, agency_id);
     struct object_view view;
     if (object_view_at(engine, &view, stored->cursor) != OK) return;
-    if (!same(agency_id, stored->author)) why_decide(engine, agency_id, &view, &verdict);
     struct sent sent = {.state = stored->own ? "" : foreign_state(stored, &view, agency_id)};
     if (stored->own) sent = why_sent(engine, agency_id, stored->id, &view);
     if (!sent.state[0] || (stored->hidden && strcmp(sent.state, "no") == 0)) sent.state = "unknown";
@@ -166,7 +165,13 @@ static void object_put(struct engine *engine, struct buf *out, struct bytes id, 
     memcpy(stored.author, view->author, AGENCY_ID_BYTES);
     buf_put(&encoded, view->item.marks);
     sighting_totals(engine, &stored.sightings, &sighters, view);
-    for (size_t i = 0; i < engine->name_count; i++) stored_put(&stored, &rows, i);
+    struct object_view again; /* other pages have been read */
+    if (object_view_at(engine, &again, stored.cursor) == OK) {
+        struct why why;
+        why_begin(&why, engine, &again);
+        for (size_t i = 0; i < engine->name_count; i++) stored_put(&stored, &why, &rows, i);
+        why_end(&why);
+    }
     document_keys(out, KEY("agencies", &rows), KEY("author", AGENCY(engine, stored.author)),
                   KEY("group", group ? group_name(group) : ""), KEY("label", tlp_name(tlp)),
                   KEY_HEX("marks", encoded.data, encoded.size), KEY("own", stored.own));

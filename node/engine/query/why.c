@@ -222,31 +222,47 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     return sent;
 }
 
-/* Runs the policy on the object for the target, and fills in its inputs and verdict. `object` points into `marks`. Returns the kind
-   of output that was checked. */
-static enum policy_exit decide(struct engine *engine, const struct target *target, const struct object_view *view,
-                               struct policy_object *object, struct marks *marks, struct policy_facts *facts,
-                               struct verdict *verdict) {
+static bool is_foreign(const struct engine *engine, const struct object_view *view) {
+    return memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
+}
+
+/* Fills in the policy's inputs for the object and the target. `object` points into `marks`. Returns the kind of output. */
+static enum policy_exit inputs_fill(struct engine *engine, const struct target *target, const struct object_view *view,
+                                    struct policy_object *object, struct marks *marks, struct policy_facts *facts) {
     if (!policy_object_of(object, marks, &view->item)) object->tlp = TLP_NONE;
-    object->foreign = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    object->foreign = is_foreign(engine, view);
     object->author_removed = groups_shut_out(engine, marks->group, view->author, view->head.arrived_ms);
     enum policy_exit exit = target->exit ? target->exit : object->foreign ? POLICY_RESHARE : POLICY_PUBLISH;
     policy_context_fill(facts, engine, exit, target->exit ? NULL : target->agency_id);
     if (object->foreign) policy_context_author(facts, engine, view->author);
-    const struct permit *grant = view->via && view->facts.permitted ? &view->facts.grant : NULL;
-    const struct policy_facts *reading = target->exit ? reading_facts(engine, facts, marks, view->author, grant) : facts;
-    policy_decide(verdict, object, &reading->reader, &reading->context);
     return exit;
 }
 
-void why_decide(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct object_view *view,
-                struct verdict *out) {
-    struct target target = {0};
-    struct policy_facts facts;
-    struct policy_object object;
-    struct marks marks;
-    memcpy(target.agency_id, agency_id, AGENCY_ID_BYTES);
-    decide(engine, &target, view, &object, &marks, &facts, out);
+void why_begin(struct why *why, struct engine *engine, const struct object_view *view) {
+    *why = (struct why){.foreign = is_foreign(engine, view)};
+    why->err = why->foreign ? sharing_open(&why->sharing, engine, view) : sharing_begin(&why->sharing, engine, view);
+}
+
+const struct verdict *why_decide(struct why *why, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct sharing *sharing = &why->sharing;
+    struct ledger_basis unused = {0};
+    if (!why->foreign)
+        (void)leaving_allowed(engine, &(struct leaving_question){.item = &sharing->item}, agency_id, &sharing->verdict, &unused);
+    if (why->foreign && why->err == OK) (void)!sharing_to(sharing, engine, NULL, agency_id);
+    return &sharing->verdict;
+}
+
+void why_end(struct why *why) { sharing_free(&why->sharing); }
+
+/* The decision for one agency. Returns the number of permissions that its author has given for that. */
+static size_t agency_decide(struct engine *engine, const uint8_t *agency_id, const struct object_view *view, struct verdict *out) {
+    struct policy_permission permission;
+    struct why why;
+    why_begin(&why, engine, view);
+    *out = *why_decide(&why, engine, agency_id);
+    const size_t count = permission_facts(engine, &permission, 1, why.sharing.facts.leaf, view->author, agency_id);
+    why_end(&why);
+    return count;
 }
 
 /* For `comity why`: changes the policy's "allow" into a refusal if the indicator has a single value and that value is kept from
@@ -267,7 +283,14 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
     struct verdict verdict;
     struct policy_object object;
     struct marks marks;
-    enum policy_exit exit = decide(engine, target, view, &object, &marks, &facts, &verdict);
+    const size_t permissions = target->exit ? 0 : agency_decide(engine, target->agency_id, view, &verdict);
+    const enum policy_exit exit = inputs_fill(engine, target, view, &object, &marks, &facts);
+    facts.context.permission_count = permissions; /* only their number is shown */
+    if (target->exit) {
+        const struct permit *grant = view->via && view->facts.permitted ? &view->facts.grant : NULL;
+        const struct policy_facts *reading = reading_facts(engine, &facts, &marks, view->author, grant);
+        policy_decide(&verdict, &object, &reading->reader, &reading->context);
+    }
     held_put(engine, held, &verdict);
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
@@ -285,16 +308,19 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
 
 /* Writes the policy's decision on the object for each pinned agency; local outputs are not evaluated. */
 static void readers_put(struct engine *engine, struct buf *out, const struct object_view *view) {
+    struct why why;
     pack_write_map(out, 3);
     document_keys(out, KEY("author", engine_agency_name(engine, view->author)), KEY("label", tlp_name(view->item.tlp)));
     document_put_array(out, "readers", engine->name_count);
+    why_begin(&why, engine, view);
     for (size_t i = 0; i < engine->name_count; i++) {
         const uint8_t *agency_id = engine->names[i].agency_id;
-        struct verdict verdict = {.allow = true, .rule = "author", .reason = "it wrote the object"};
-        if (memcmp(agency_id, view->author, AGENCY_ID_BYTES) != 0) why_decide(engine, agency_id, view, &verdict);
-        document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict.allow), KEY("reason", verdict.reason),
-                     KEY("rule", verdict.rule));
+        const struct verdict *verdict =
+            memcmp(agency_id, view->author, AGENCY_ID_BYTES) == 0 ? &WHY_AUTHOR : why_decide(&why, engine, agency_id);
+        document_map(out, KEY("agency", engine->names[i].name), KEY("allow", verdict->allow), KEY("reason", verdict->reason),
+                     KEY("rule", verdict->rule));
     }
+    why_end(&why);
 }
 
 /* Writes a decision for each author's newest version of the object, if the client may see that version; returns the number of

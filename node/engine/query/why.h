@@ -4,10 +4,21 @@
 
 #include "gossip/policy/policy.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/passing/reshare.h"
 
-/* The policy's decision on publishing the object to this agency or, if it is another agency's, on passing it on. */
-void why_decide(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct object_view *view,
-                struct verdict *out);
+/* One object, about which several agencies can be asked. */
+struct why {
+    struct sharing sharing;
+    bool foreign;
+    enum err err; /* not OK: it can go to nobody */
+};
+#define WHY_AUTHOR ((const struct verdict){.allow = true, .rule = "author", .reason = "it wrote the object"})
+
+void why_begin(struct why *why, struct engine *engine, const struct object_view *view); /* views end */
+/* The policy's decision on publishing the object to this agency or, if it is another agency's, what `comity share` would do. Valid
+   until the next call. Views end. */
+const struct verdict *why_decide(struct why *why, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+void why_end(struct why *why);
 
 /* Whether one of this agency's objects was sent to a given agency, and with which kinds of keys. */
 struct sent {

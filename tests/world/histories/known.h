@@ -14,8 +14,8 @@ struct known {
     bool open; /* it still goes wrong: the test skips it, and fails once it is right */
 };
 
-extern const struct known known_histories[], lost_histories[], file_histories[], allowed_histories[];
+extern const struct known known_histories[], lost_histories[], file_histories[], week_histories[], allowed_histories[];
 extern const unsigned known_seeds[];
-extern const size_t known_count, lost_count, file_count, allowed_count, known_seed_count;
+extern const size_t known_count, lost_count, file_count, week_count, allowed_count, known_seed_count;
 
 #endif

@@ -224,7 +224,7 @@ function permission_buttons(row, page) {
   const ends = (verb) => (values) => request("permission " + verb, { ...body, reason: values.reason });
   if (row.state === "granted") return decides("permission.withdraw", reason, ends("withdraw"));
   return (
-    row.state === "asked" && [decides("permission.grant", until, grant, "main"), decides("permission.deny", reason, ends("deny"))]
+    row.state === "asked" && [!row.lapsed && decides("permission.grant", until, grant, "main"), decides("permission.deny", reason, ends("deny"))]
   );
 }
 

@@ -15,6 +15,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/exchange/topic.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -33,7 +34,8 @@ static const uint8_t own[AGENCY_ID_BYTES] = {9}, partner[AGENCY_ID_BYTES] = {7},
 /* --- an engine with one module under test --- */
 
 static struct module list[2];
-static const struct modules modules = {.list = list};
+static const struct topic *const topics[] = {&topic_alerts, NULL};
+static const struct modules modules = {.list = list, .topics = topics};
 
 static int setup(void **state) {
     (void)state;
@@ -302,7 +304,7 @@ static void exchange(void **state) {
     module_is(exchange_matters);
     permission_add(permissions, true, PERMISSION_GRANTED, "indicator--1");
     permission_add(permissions, false, PERMISSION_ASKED, "indicator--2");
-    permission_add(permissions, true, PERMISSION_ASKED, "indicator--3");
+    permission_add(permissions, true, PERMISSION_ASKED, "indicator--3"); /* no such object is stored, so there is no matter */
     permission_add(permissions, true, PERMISSION_ASKED, "x;reboot");
     request_add(inquiries, true, INQUIRY_ACKNOWLEDGED, INQUIRY_NORMAL, now_ms + 3 * DAY_MS);
     request_add(inquiries, true, INQUIRY_ANSWERED, INQUIRY_NORMAL, now_ms + DAY_MS);
@@ -312,8 +314,7 @@ static void exchange(void **state) {
     request_add(inquiries, true, INQUIRY_SENT, INQUIRY_NORMAL, now_ms - 31 * DAY_MS);
     assert_string_equal(listed(), "!request-3: comity request answer ab000000000000000000000000000000 FILE --tlp TLP:AMBER, "
                                   "request-5: comity request show ab000000000000000000000000000000, "
-                                  "request-1: comity request answer ab000000000000000000000000000000 FILE --tlp TLP:AMBER, "
-                                  "permission-3: comity permission grant indicator--3, permission-4: comity permission list, ");
+                                  "request-1: comity request answer ab000000000000000000000000000000 FILE --tlp TLP:AMBER, ");
     records_free(permissions);
     records_free(inquiries);
     gossip_close(gossip);
