@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/passing/corrected.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/policy/permission_row.h"
@@ -17,7 +18,6 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/sender.h"
-#include "node/engine/objects/later.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/passing/corrections.h"
@@ -28,7 +28,6 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
-#include "node/formats/stix/restated.h"
 #include "node/engine/policy/groups.h"
 
 #include <stdio.h>
@@ -200,7 +199,7 @@ static bool is_further_form(struct engine *engine, struct client *client, uint64
     struct object_view view;
     struct item item;
     if (object_view_at(engine, &view, cursor) != OK || same_form(&view.item, current)) return false;
-    if (!restated_same(view.item.text, current->text, false) || later_restricts(&view.item, current)) return false;
+    if (!corrected_in_form(current, &view.item)) return false;
     for (size_t i = 0; i < correcting->form_count; i++)
         if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &view.item)) return false;
     buf_clear(out);
@@ -282,8 +281,7 @@ static enum err leaves_find(struct engine *engine, const struct item *before, st
         struct bytes encoded;
         struct proof_facts facts;
         if (store_item(engine->store, cursors[i], &head, &item, &encoded) != OK) continue;
-        if (!author_is_ours(engine, head.agency_id) || item.modified_ms != before->modified_ms) continue;
-        if (!restated_same(item.text, before->text, false) || later_restricts(&item, before)) continue;
+        if (!author_is_ours(engine, head.agency_id) || !corrected_in_form(before, &item)) continue;
         if (prove_item(engine, cursors[i], &proof, &facts) == OK) buf_put_raw(leaves, facts.leaf, HASH_BYTES);
     }
     free(cursors);

@@ -6,6 +6,7 @@
 #include "node/engine/blocking/egress.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/passing/corrected.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -184,18 +185,11 @@ static void arrival_look(struct engine *engine, struct store_batch *batch, struc
 
 /* --- passing corrections on --- */
 
-/* Has the author published an ordinary version after `since_ms`? One that cannot be read counts. Views end. */
+/* Is the version that the reader got older than the corrected one (corrected.h)? Views end. */
 static bool changed_since(struct engine *engine, const struct correction_row *row, uint64_t since_ms) {
-    const struct stored_versions stored = stored_versions(engine, row->id);
-    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
-        struct page_head head;
-        struct item item;
-        struct bytes encoded;
-        if (each->version.passed_on || each->version.modified_ms <= since_ms) continue;
-        if (memcmp(each->author, row->author, AGENCY_ID_BYTES) != 0) continue;
-        if (store_item(engine->store, each->cursor, &head, &item, &encoded) != OK || !correction_is(item.text)) return true;
-    }
-    return false;
+    struct corrected corrected;
+    corrected_find(engine, stored_versions(engine, row->id), row->author, NULL, UINT64_MAX, &corrected);
+    return corrected.modified_ms > since_ms;
 }
 
 /* Does this version go to the reader by itself? Only as the correction of what the reader was given, and in the same group:

@@ -1,3 +1,4 @@
+#include "node/engine/passing/corrected.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/prove.h"
 #include "node/engine/objects/object.h"
@@ -95,20 +96,16 @@ static uint64_t version_published_by(const struct passing *passing, struct store
     return written_by(passing->engine, rank.seq != 0 ? rank.written_ms : own->arrived_ms);
 }
 
-/* A correction is for those who got the version that it corrects, so it has that version's date. */
+/* A correction has the date of the version that it corrects (corrected.h). */
 static uint64_t published_by(const struct passing *passing, const struct object_view *view) {
-    struct item item = passing->sharing.item;
-    const struct stored_versions stored = stored_rivals(passing->engine, item.id);
-    uint64_t first_ms = version_published_by(passing, stored, &view->head, view->cursor, &item);
-    for (size_t i = stored.count; i-- > 0 && correction_is(item.text);) {
-        const struct stored_version *each = &stored.list[i];
-        struct page_head head;
-        struct bytes encoded;
-        if (each->version.modified_ms >= item.modified_ms || each->version.passed_on || !is_in_group(passing, each)) continue;
-        if (store_item(passing->engine->store, each->cursor, &head, &item, &encoded) != OK) break;
-        first_ms = version_published_by(passing, stored, &head, each->cursor, &item);
+    const struct item *item = &passing->sharing.item;
+    const struct stored_versions stored = stored_rivals(passing->engine, item->id);
+    struct corrected corrected;
+    if (correction_is(item->text)) {
+        corrected_find(passing->engine, stored, passing->sharing.author, passing->known->id, item->modified_ms, &corrected);
+        if (corrected.cursor != 0) return version_published_by(passing, stored, &corrected.head, corrected.cursor, &corrected.item);
     }
-    return first_ms;
+    return version_published_by(passing, stored, &view->head, view->cursor, item);
 }
 
 /* Is there a stricter version, or a later one for the group? A member that may not have that one has lost this one too. Only a
