@@ -1,4 +1,7 @@
-/* verdicts: decides, for a value and a reader, between block, detect only, context only and harmless (node/assess/verdict.h).
+/* verdicts: a firewall blocks what it is given, so one partner's mistake could cut an agency off. Say B reports the address of a
+   public resolver, and C a host that it later calls benign. Node A1 stores both reports, and must have neither value blocked.
+
+   This file: decides, for a value and a reader, between block, detect only, context only and harmless (node/assess/verdict.h).
    Every part of the node that acts on values asks here.
 
    Only objects that the reader may see count. Each report is weighed in this order: what its text says, its period of validity,

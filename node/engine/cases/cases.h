@@ -1,5 +1,10 @@
-/* cases: an agency's cases and their own records: objects that it keeps for itself alone. case_rows.h stores them, case_sync.h
-   copies them to the agency's other nodes, and meetings.h finds the partners' objects that concern them. deploy/manual/POLICE.md */
+/* cases: investigators want to know when a partner reports their suspect, without telling anybody whom they look for. Say an
+   officer at A1 enters a telephone number in a case. It is stored apart from all objects, and goes only to A2. When B publishes
+   that number, the two meet, and A has an open matter.
+
+   This file: an agency's cases and their own records: objects that it keeps for itself alone. case_rows.h stores them,
+   case_sync.h copies them to the agency's other nodes, and meetings.h finds the partners' objects that concern them.
+   deploy/manual/POLICE.md */
 #ifndef NODE_CASES_H
 #define NODE_CASES_H
 

@@ -1,4 +1,19 @@
-/* delivery: sends agencies the stored objects that they lack. */
+/* delivery: a block is sealed to the nodes that its readers have at that moment. A node that was away, is added later or is
+   restored from a backup cannot open it, and relays drop it after 75 days. So the author has to send such objects again.
+
+   Say A1 publishes an indicator for agency B while the keys of B's only node have lapsed. A1 seals it to the other readers, and
+   queues it for B (owed/owed.h). Weeks later B1 is back. A1 seals a *copy* to it, if no later version speaks against that and
+   the policy still allows it. A copy is an ordinary block; readers at A1 see only the original. If A1 is lost first, its sibling
+   A2 adopts the queue, from facts that A1 has left in the agency's memory (objects/queued.h).
+
+   If a reader lacks an object, ask in this order:
+     1. Was it queued? Everything enters by owed_add, with an enum owed_reason. For a node that is back or restored, missed_owe
+        in makeup_objects.c decides; for blocks of a revoked node of ours, block_serve in restoring/gaps_serve.c. makeup.h says
+        when they run. owed_block.c queues for agencies that are away.
+     2. Does the queue move? owed_hindrance in owed_ask.c says why not.
+     3. Does this version go? delivery_decide in decision.c decides.
+     4. To which nodes? reader_lacks in owed_send.c compares with what each was sent. Then the policy is asked, as for a
+        publication. */
 #ifndef NODE_DELIVERY_H
 #define NODE_DELIVERY_H
 

@@ -1,4 +1,7 @@
-/* reading: reads objects for one request about dossiers, as far as its client may see them. */
+/* reading: what is known of one actor or value is spread over many agencies' objects. Say B and C have both reported on one
+   malware. An analyst at A1 gets one dossier (node/dossier/), for which this folder finds the objects.
+
+   This file: reads objects for one request about dossiers, as far as its client may see them. */
 #ifndef NODE_DOSSIERS_READING_H
 #define NODE_DOSSIERS_READING_H
 

@@ -1,5 +1,8 @@
-/* edition: a client's publication as the next edition of a list. Its objects are published like any others, and noted. When all
-   are on disk, each object of the list's blocks that was not among them ends (recall/left.h).
+/* edition: a list says what it has, and not what it has lost. Say A1 publishes a list every hour, and one address is missing at
+   noon. B1 would block it for ever, unless A1 finds the difference and ends the object.
+
+   This file: a client's publication as the next edition of a list. Its objects are published like any others, and noted. When
+   all are on disk, each object of the list's blocks that was not among them ends (recall/left.h).
 
    An edition is not taken if it looks like a failed download. The list's row then says why, which is a matter until a later
    edition is taken. */

@@ -1,4 +1,7 @@
-/* evidence: an object in a form that people without a node can verify: its author's proof, the author's chain, the author's
+/* evidence: a court does not run a node, and may want an object after its author has recalled it. Say B has acted on A's report.
+   B1 exports it with A's signature, and a legal hold keeps it if A recalls it.
+
+   This file: an object in a form that people without a node can verify: its author's proof, the author's chain, the author's
    permissions, and its time of arrival. Also the holds that preserve an object for a court (node/engine/recall/holds.h).
    deploy/manual/LAW.md describes the file that `comity evidence export` makes. */
 #ifndef NODE_EVIDENCE_H

@@ -1,7 +1,10 @@
-/* topic: a subject that two agencies settle by signed messages: permissions, requests for information, sightings. Each side stores
-   a row for each case. The row's state only moves forward, even if a message is duplicated, late or lost. A topic is a table that
-   describes its rows, its states and the messages that change them; a new state or message is one more entry. PROTOCOL.md 5.10,
-   5.11 */
+/* topic: two agencies that settle something by messages have to end in the same state, although a message may come twice, late
+   or never.
+
+   Say B asks A for a permission. Both store a row in the state "asked", and A's answer moves both to "granted". If B's question
+   reaches A once more, the row stays where it is, because a state only moves forward. A *topic* is a table that describes such
+   rows, their states and the messages that change them; a new state or message is one more entry. Permissions, requests for
+   information and sightings are topics. PROTOCOL.md 5.10, 5.11 */
 #ifndef NODE_TOPIC_H
 #define NODE_TOPIC_H
 

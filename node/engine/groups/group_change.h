@@ -1,4 +1,11 @@
-/* group_change: works out which change, such as adding a member, a new version of a group's member list makes, and describes it as
+/* group_change: a group has no server, yet all its members have to agree on who belongs to it. So its members are listed in a
+   *roster* that its admins sign, and each change is a new version of it (policy/groups.h keeps them).
+
+   Say A and B are the admins, both must sign, and A adds C. A signs the new roster (group_ask.c), and it waits as an open matter
+   at B (signature_matters.c). When B has signed too, the members are sent the roster (group_tell.c), and C may get the group's
+   history (delivery/makeup.h). When the group is closed, every member removes its objects (group_purge.c). PROTOCOL.md 5.7
+
+   This file: works out which change, such as adding a member, a new version of a group's member list makes, and describes it as
    text and as a `comity group` command. An admin co-signs another admin's change by running that command. */
 #ifndef NODE_GROUP_CHANGE_H
 #define NODE_GROUP_CHANGE_H

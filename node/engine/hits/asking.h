@@ -1,5 +1,9 @@
-/* asking: the asker's side of hit/no-hit. A question has up to 64 blinded keys of one kind, and the same points go to each partner.
-   It is stored with its case before it leaves, and its results when every partner has answered or the time is over. */
+/* asking: an agency wants to know whether a partner has a suspect, without naming the suspect to those who have not. Say A asks
+   B about a telephone number. A blinds it, B applies its secret function to what it cannot read (answering.h), and A removes the
+   blinding and looks for the result in B's signed list (hit_lists.h). B learns that it was asked, and not about whom.
+
+   This file: the asker's side of hit/no-hit. A question has up to 64 blinded keys of one kind, and the same points go to each
+   partner. It is stored with its case before it leaves, and its results when every partner has answered or the time is over. */
 #ifndef NODE_ASKING_H
 #define NODE_ASKING_H
 

@@ -41,7 +41,7 @@ void reader_payload(struct engine *engine, const struct action *action);
 void reader_refused(struct engine *engine, uint64_t ticket);
 /* The key process has replied about an epoch: the payloads that waited for the epoch are stored. */
 void reader_released(struct engine *engine, const struct epoch *epoch);
-/* Reads a payload that was only relayed until its author sent the epoch's secret (grants.h). False: there is nothing to read. */
+/* Reads a payload that was only relayed until its author sent the epoch's secret (reread.c). False: there is nothing to read. */
 bool reader_again(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, const struct block_body *body);
 /* Another branch of this log is arriving. Payloads from `seq` on that wait for their epochs are requested again if they are still
    wanted. */

@@ -1,4 +1,10 @@
-/* inquiries: requests for information, sightings and alerts. */
+/* inquiries: agencies do not only publish. They ask each other, and need to know who still owes an answer, also when messages
+   are late or lost.
+
+   Say A asks B for information about an address, with a deadline. Both store a row for the request (inquiry_row.h). B's answers
+   move it on (inquiry_say.c), and it is an open matter at B until then. Two smaller exchanges work alike: B reports that it has
+   seen A's indicator (sightings.c), and confirms that it has got A's alert (alerts.c). Each is a topic (exchange/topic.h).
+   PROTOCOL.md 5.11 */
 #ifndef NODE_INQUIRIES_H
 #define NODE_INQUIRIES_H
 

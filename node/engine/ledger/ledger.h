@@ -1,5 +1,9 @@
-/* ledger: the engine's writes to the disclosure ledger: a row for each own block, each block read, each query of a local user, and
-   each administrative act; and signatures over the newest row of the hash chain. The store numbers and keeps the rows
+/* ledger: an agency has to be able to say, years later, who got what and on which grounds. Say A1 publishes a report for B, and
+   an analyst at B1 looks it up. A1 writes a row with the readers and the rules that allowed it; B1 writes one for the block, and
+   one for the search. Each row has the hash of the one before, so none can be dropped unseen.
+
+   This file: the engine's writes to the disclosure ledger: a row for each own block, each block read, each query of a local
+   user, and each administrative act; and signatures over the newest row of the hash chain. The store numbers and keeps the rows
    (store_ledger.c). deploy/manual/LEDGER.md has the layout of each kind's details. */
 #ifndef NODE_LEDGER_H
 #define NODE_LEDGER_H

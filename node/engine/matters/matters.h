@@ -1,6 +1,9 @@
-/* matters: collects the matters that wait for a person from all modules. It filters them by the reader's permissions, sorts the
-   most urgent first, and adds their acknowledgements. Nothing is kept between requests: a pass over the modules' own state takes
-   time in proportion to their matters, and memory for the requested number of rows. */
+/* matters: much that goes wrong in a mesh is silent, so the node lists what needs a person. Say B asks A for a permission. The
+   module that stores the request reports a matter as long as it is unanswered; nobody has to close it.
+
+   This file: collects the matters that wait for a person from all modules. It filters them by the reader's permissions, sorts
+   the most urgent first, and adds their acknowledgements. Nothing is kept between requests: a pass over the modules' own state
+   takes time in proportion to their matters, and memory for the requested number of rows. */
 #ifndef NODE_MATTERS_H
 #define NODE_MATTERS_H
 
@@ -10,7 +13,7 @@
 #include "node/engine/runtime/state.h"
 
 #define MATTERS_DUE_MS   DAY_MS /* a matter is shown as "due" from this long before its deadline */
-#define MATTERS_ROWS_MAX 500                   /* most matters in one answer */
+#define MATTERS_ROWS_MAX 500    /* most matters in one answer */
 
 struct client;
 struct engine;

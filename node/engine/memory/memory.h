@@ -1,4 +1,7 @@
-/* memory: one table of facts that all nodes of this agency hold alike (gossip/AGENCY.md 6).
+/* memory: what one node has done, its siblings have to finish if it is lost. Say A1 has sent a report to B and then burns down.
+   A2 can recall the report only if it knows who got it. So A1 has put that here as a fact (sent.h), and A2 has it too.
+
+   This file: one table of facts that all nodes of this agency hold alike (gossip/AGENCY.md 6).
 
    Of two values for one kind and key the bytewise greater wins, so neither order nor repetition matters. Nothing is taken back: a
    fact is replaced by a greater value, or ends at its date. Kinds that this release does not know are kept and passed on.

@@ -57,7 +57,7 @@ enum err sent_audience_readers(struct engine *engine, const struct sent_audience
 /* Records a reader of an epoch whose audience was lost with its author. */
 void sent_witness_note(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                        uint64_t epoch, const struct sent_reader *reader);
-/* Records that this node has accepted `heir` as the successor of the node `lost`. */
+/* Records that this node has accepted `heir` as the heir of the node `lost`. */
 void sent_heir_note(struct engine *engine, struct store_batch *batch, const uint8_t heir[static NODE_ID_BYTES],
                     const uint8_t lost[static NODE_ID_BYTES], uint64_t since_ms);
 /* The lost node may itself have been an heir, and been backed up before it had all. Then lowers the time from which its own heir is

@@ -1,6 +1,9 @@
-/* questions: a command's questions to the whole agency. This node forwards the question to the agency's other nodes. It gives the
-   command their answers and the name of each node that did not answer. An asked node searches its data in steps and adds a row to
-   its own ledger. gossip/AGENCY.md */
+/* questions: each node has its own store and ledger, but a person who asks for their data is owed the whole agency's answer. Say
+   an officer asks at A1 while A3 is off. The answer has what A1 and A2 have found, and says that A3 is missing.
+
+   This file: a command's questions to the whole agency. This node forwards the question to the agency's other nodes. It gives
+   the command their answers and the name of each node that did not answer. An asked node searches its data in steps and adds a
+   row to its own ledger. gossip/AGENCY.md */
 #ifndef NODE_QUESTIONS_H
 #define NODE_QUESTIONS_H
 
@@ -12,7 +15,7 @@
 #include "node/engine/runtime/state.h"
 
 #define QUESTION_ID_BYTES  16
-#define QUESTION_KNOWN_MAX 512        /* most object versions that a question can list as already known to the asking node */
+#define QUESTION_KNOWN_MAX 512     /* most object versions that a question can list as already known to the asking node */
 #define QUESTION_LASTS_MS  HOUR_MS /* lifetime of a question to the agency's other nodes; after it, nobody waits for an answer */
 #define QUESTION_TYPE      "comity-node-question"
 #define ANSWER_TYPE        "comity-node-answer"

@@ -1,5 +1,6 @@
-/* later: the later versions of an object of this agency that is sealed again. Each reader judges from the versions that it
-   has. So an old version that reaches a node alone is shown there as current, with its old label and values. */
+/* later: finds the later versions of an own object that is about to be sealed again. Each reader judges from the versions that
+   it has. Say A has revoked version 1 by version 2, and B then adds a node. If that node got a copy of version 1 alone, it would
+   show it as current, with its old label and values. delivery/decision.h has the rules that prevent this. */
 #ifndef NODE_LATER_H
 #define NODE_LATER_H
 

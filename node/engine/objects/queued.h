@@ -1,7 +1,7 @@
-/* queued: a node's own objects that a user has published again there for a further agency. They wait in that node's queue
-   (owed/owed.h), perhaps for weeks. By these facts the other nodes count that agency as a reader from the start, and send the
-   objects if that node is lost. Further facts say which waiting objects the policy has refused in the end: their agency is no
-   reader. gossip/AGENCY.md 6.3 */
+/* queued: tells the siblings what waits in this node's queue. Say a user at A1 publishes a stored report again for C, which is
+   away. It waits at A1 (owed/owed.h), perhaps for weeks. Meanwhile a correction that is made at A2 has to go to C too, and if A1
+   is lost, A2 has to send the report. So A1 puts a fact into the agency's memory. If the policy refuses the report when C is
+   back, a second fact says so: C never had it, and must get no correction. gossip/AGENCY.md 6.3 */
 #ifndef NODE_QUEUED_H
 #define NODE_QUEUED_H
 

@@ -1,6 +1,11 @@
-/* standing: which version of an object counts, decided from a set of facts alone. An object is its author's agency and its id. The
-   facts are its versions and its ends. Recall, erasure, expiry, narrowing and the closing of a group only add facts; their order
-   does not matter. Pure. */
+/* standing: versions, recalls and copies reach each node in another order, and all nodes must still show the same. Say A
+   publishes versions 1 and 2 and recalls the object. B1 gets them in that order; C1 gets the recall first, and a copy of version
+   1 last. Neither may show anything. The rest of this folder gathers the facts for this file (stored.h, ends.h), and gives
+   readers the result (object.h, walk.h).
+
+   This file: which version of an object counts, decided from a set of facts alone. An object is its author's agency and its id.
+   The facts are its versions and its ends. Recall, erasure, expiry, narrowing and the closing of a group only add facts; their
+   order does not matter. Pure. */
 #ifndef NODE_STANDING_H
 #define NODE_STANDING_H
 

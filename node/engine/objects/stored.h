@@ -1,5 +1,5 @@
-/* stored: all versions that this node stores under one id, with their standing (standing.h). It is the only judge of which version is
-   current. What it has read of an id is cached, so that asking for each of n versions reads each of them once. */
+/* stored: all versions that this node stores under one id, with their standing (standing.h). It is the only judge of which
+   version is current. What it has read of an id is cached, so that asking for each of n versions reads each of them only once. */
 #ifndef NODE_STORED_H
 #define NODE_STORED_H
 

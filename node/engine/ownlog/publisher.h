@@ -1,5 +1,9 @@
-/* publisher: drafts, signs, stores and distributes the entries and blocks of this node's log. publisher_open.c decides whether the
-   log may be written. publisher_known.c finds items that were published before. publish/items.h decides which items may be
+/* publisher: all that a node says to the mesh is an entry in its one log, and an entry that has left cannot be changed. Say a
+   user at A1 publishes ten indicators for B. A1 starts an epoch that only the nodes of A and B can open (epochs.h), seals the
+   ten into a block, has the key process sign its entry, and acknowledges when that is on disk.
+
+   This file: drafts, signs, stores and distributes the entries and blocks of this node's log. publisher_open.c decides whether
+   the log may be written. publisher_known.c finds items that were published before. publish/items.h decides which items may be
    published. */
 #ifndef NODE_PUBLISHER_H
 #define NODE_PUBLISHER_H

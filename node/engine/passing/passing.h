@@ -1,4 +1,10 @@
-/* passing: passes other agencies' objects on, with their authors' permission. */
+/* passing: a reader may hand an object on, but its author has to stay in control: of who gets it, and of its correction and
+   recall. And the author may not even know the further reader.
+
+   Say A publishes a TLP:AMBER report for B, and B wants C to have it. B asks A, and A permits that version for C (permission.c).
+   B sends C a *share*: the object, with proofs of A's signature and permission (reshare.h). When A recalls the report, B recalls
+   its share; when A corrects it, B passes the correction on, or else recalls the share (corrections.h). In a hidden group the
+   admin passes on all members' objects, and their group mark is the permission (group_pass.c). PROTOCOL.md 5.10 */
 #ifndef NODE_PASSING_H
 #define NODE_PASSING_H
 

@@ -1,4 +1,8 @@
-/* facts: converts this node's state (pinned names, the policy file, groups, agreements, permissions) into the facts that
+/* facts: one object must be judged alike on every way out of the node. So a pure function decides (gossip/policy/policy.h), and
+   this folder keeps what it needs. Say a user at A1 publishes a TLP:AMBER report for B: the facts are that B is pinned, its
+   standing, its groups and its agreements with A.
+
+   This file: converts this node's state (pinned names, the policy file, groups, agreements, permissions) into the facts that
    policy_decide uses. This is the only place that does so; every output channel (exit) fills its facts here. */
 #ifndef NODE_FACTS_H
 #define NODE_FACTS_H

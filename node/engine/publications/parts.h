@@ -1,5 +1,10 @@
-/* parts: notes what a client publishes, and enters it in the register as one publication. An input that mostly repeats an earlier
-   one of the same user to the same recipients continues that publication, so a list that is published every hour stays one. */
+/* parts: people think of what they have published as one thing, and the log knows only objects. Say a user at A1 publishes a
+   file with 300 indicators for the wrong agency. These are the *parts* of one publication, which the user can list and recall as
+   a whole, also at A2 (whole_recall.h). A part that another publication has too stays for the readers of that one (staying.h).
+
+   This file: notes what a client publishes, and enters it in the register as one publication. An input that mostly repeats an
+   earlier one of the same user to the same recipients continues that publication, so a list that is published every hour stays
+   one. */
 #ifndef NODE_PARTS_H
 #define NODE_PARTS_H
 

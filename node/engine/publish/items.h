@@ -1,5 +1,9 @@
-/* items: decides whether an item may be published. The checks, in order: its form, the policy, earlier publications and recalls,
-   and stored objects with a stricter label. An accepted item goes into a block of this node's log (ownlog/publisher.h). */
+/* items: a publication is acknowledged for good, so all that speaks against it has to be found before. Say a user at A1
+   publishes a file for B and C, which B got yesterday. A1 passes over what it has recalled since, queues the stored objects for
+   C alone (owed_keep.c), and seals only the new ones. If its log cannot be written now, they wait in the outbox (outbox.h).
+
+   This file: decides whether an item may be published. The checks, in order: its form, the policy, earlier publications and
+   recalls, and stored objects with a stricter label. An accepted item goes into a block of this node's log (ownlog/publisher.h). */
 #ifndef NODE_ITEMS_H
 #define NODE_ITEMS_H
 

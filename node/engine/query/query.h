@@ -1,4 +1,8 @@
-/* query: the building blocks of replies about objects. */
+/* query: every local reader may see another part of the store. Say B has sent A1 a TLP:GREEN and a TLP:RED report on one
+   address. A search by a token that is limited to TLP:GREEN gets the first, and nothing that betrays the second. So every reply
+   is made of the blocks in this file.
+
+   This file: the building blocks of replies about objects. */
 #ifndef NODE_QUERY_H
 #define NODE_QUERY_H
 

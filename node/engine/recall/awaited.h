@@ -1,5 +1,6 @@
-/* awaited: ended items of this agency's other nodes that those nodes have yet to recall. The items are gone here, but their readers
-   keep them until then. If such a node is revoked first, this node recalls in its place (lost_recall.h).
+/* awaited: remembers what a sibling has yet to recall. Say a user at A2 recalls a report that A1 has published. It is gone at A2
+   at once, but only A1 can write the RECALL entry, and readers keep the report until then. If A1 is revoked first, A2 recalls it
+   in A1's place (lost_recall.h).
 
    Meta key "secret/awaited/NUMBER": a struct awaited_item. */
 #ifndef NODE_AWAITED_H

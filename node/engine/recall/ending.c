@@ -180,7 +180,8 @@ static void lost_end_renew(struct engine *engine, struct store_batch *batch, con
         if (again_ms != 0 && known->at_ms <= again_ms) continue;
         if (known->kind == END_ALONE || (known->kind != END_IMPLIED && known->modified_ms >= end.modified_ms)) return;
     }
-    /* That lifts every undated end. So this one has a date, and bars the content alone. */
+    /* Say A1 recalled the object, published it with --again, and recalled it once more. Its heir may know of the --again, which
+       lifts every end without a date. So this end is dated just after it, and bars only this content. */
     if (again_ms != 0) end = (struct end){END_RECALLED, 0, 0, again_ms + 1, ends_said(engine, batch, object->item), TLP_NONE};
     inherited_end(engine, batch, head->node_id, name.id, &end);
     if (list_set(list)) inherited_bar(engine, batch, head->node_id, list, name.id);

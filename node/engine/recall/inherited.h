@@ -1,5 +1,6 @@
-/* inherited: the recalls of a lost node, as far as its log tells of them. What a node knew of its recalls is lost with it, unless a
-   sibling or a backup has it. Its successor reads the log as a partner does, and makes the agency's facts again (recalled.h). */
+/* inherited: makes a lost node's recalls again from its log. Say A1 recalls a report on Tuesday and is lost on Friday, and A2 is
+   restored from Monday's backup. Without a sibling, nobody can tell A2 of that recall, and the same file would publish the
+   report again. So A2 reads A1's log as a partner does, and makes the agency's facts from it, as far as it tells (recalled.h). */
 #ifndef NODE_INHERITED_H
 #define NODE_INHERITED_H
 

@@ -1,4 +1,9 @@
-/* recalls: removes objects that their author recalled, that this node recalled, or that expired. PROTOCOL.md 5.6
+/* recalls: an object that was sent cannot be fetched back. Its author can only tell the readers to remove it, and collect their
+   word that they have. And since a block has many objects, the others in it have to stay.
+
+   Say A1 recalls one of 100 indicators that B1 and C1 have got. B1 removes it and sends its receipts. C1 is off, so the recall
+   is not complete until C1 is back, or is revoked or unpinned. If a recall never completes, recall_readers in recall_readers.c
+   says who is awaited, and reader_tell there how each receipt counts. PROTOCOL.md 5.6
 
    A recall goes through these steps:
      1. ending.h records that an object has ended, and finds this node's copies of it.

@@ -26,7 +26,7 @@ struct gaps_told {
 SCHEMA_FOR(gaps_told);
 
 struct gaps_kept {
-    uint8_t node_id[NODE_ID_BYTES]; /* the restored node; a backup takes the record to its successor */
+    uint8_t node_id[NODE_ID_BYTES]; /* the restored node; a backup takes the record to its heir */
     uint64_t restored_ms;
     struct heir heir;
     struct bytes rows;

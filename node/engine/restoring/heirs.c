@@ -72,8 +72,8 @@ void heirs_announce(struct engine *engine, const struct heir *heir) {
 /* --- at the nodes that sealed epochs to the lost node --- */
 
 /* A restored node proves that it succeeds a lost node with a signature of the lost node's key. Accept the signature even if that
-   key is revoked, as it is after a restore, because the agency's root key has certified the successor. This holds only if the
-   agency has a charter; without one, a less trusted key (the ops key) could have certified the successor. */
+   key is revoked, as it is after a restore, because the agency's root key has certified the heir. This holds only if the
+   agency has a charter; without one, a less trusted key (the ops key) could have certified the heir. */
 static bool is_claim_of(const struct agency *agency, const struct heir *heir, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct agency_node *lost = agency_node_find(agency, heir->lost);
     struct sign_subject subject;

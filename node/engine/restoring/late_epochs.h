@@ -1,8 +1,9 @@
-/* late epochs: epochs that arrived too late. A node deletes its prekeys within days (ownlog/prekeys.h). If an epoch sealed to a deleted
-   prekey arrives afterwards, the node can neither open it nor distinguish it from epochs sealed to other nodes. The author knows
-   the readers and sends the epochs' secrets again in two cases: when it receives a reader's newer prekey late (its own entries were
-   then late as well), and when a node asks for them, because it has only just pinned the author or has fetched its log late.
-   PROTOCOL.md 5.16
+/* late epochs: sends the secret of an epoch again that its reader could not open. Say A1 seals an epoch to a prekey of B1, and
+   the two are cut off for weeks. By then B1 has deleted that prekey (ownlog/prekeys.h), and can neither open the epoch nor tell
+   it from those for other nodes. A1 knows its readers. It sends the secrets when a newer prekey of B1 arrives late, since its
+   own entries were then late too, and when B1 asks: because it has only just pinned A, or has fetched A1's log late. PROTOCOL.md
+   5.16
+
    Meta: "grant/NODE", a node to which secrets are owed: the start time, and those for copies, 8 bytes each.
    "grant-ask/NODE/TIME", an epoch of NODE from that time has arrived late, and NODE has not been asked yet.
    "secret/granted/NODE/EPOCH", a secret received for an epoch of NODE, kept until the epoch's blocks are read. */

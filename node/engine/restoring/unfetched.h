@@ -1,5 +1,5 @@
 /* unfetched: payloads that expired before this node had fetched them. Only a reader knows that, so it asks their author
-   (grants_ask), who makes up for what was meant for this node (makeup_asked). PROTOCOL.md 5.16
+   (late_epochs.h), who makes up for what was meant for this node (makeup_asked). PROTOCOL.md 5.16
 
    Each log has a mark, which follows the first payload that the core still waits for. So an expired block at the mark was missed,
    whether its entry came late, no link brought it, or the node was off.

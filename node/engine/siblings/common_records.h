@@ -1,7 +1,14 @@
-/* common_records: records that belong to the agency and not to one of its nodes: agreements, groups, permissions, requests for
+/* common_records: an agency acts as one, whichever of its nodes an operator uses, and any of them may be off, lost or stolen.
+
+   Say an operator pins partner B at A1 while A2 is off. When A2 starts, it asks A1 for the records, and pins B too
+   (shared_pins.h). Tokens, users and the policy travel alike (shared_access.h). Each *grant*, a change that widens access, keeps
+   the node that made it (origins.h): if A1 turns out stolen, A2 takes the pin back until a person confirms it (suspensions.h).
+   What the agency has published and recalled is too much for records, and is in memory/memory.h.
+
+   This file: records that belong to the agency and not to one of its nodes: agreements, groups, permissions, requests for
    information, trusted agencies, and access to the nodes. Each node has a copy. Copies are merged in the same way everywhere, in
-   any order, so all nodes end with the same records. A node asks the other nodes when it starts, and sends them any record that it
-   learns first. A new node publishes nothing until another node has sent it all records.
+   any order, so all nodes end with the same records. A node asks the other nodes when it starts, and sends them any record that
+   it learns first. A new node publishes nothing until another node has sent it all records.
 
    A record is [kind uint, value bin]; the kind defines the format of the value (common_records.c). gossip/AGENCY.md */
 #ifndef NODE_COMMON_RECORDS_H

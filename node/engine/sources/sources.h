@@ -1,5 +1,8 @@
-/* sources: estimates how reliable the reporting agencies are: did independent agencies confirm or contradict their reports, and how
-   many did they withdraw themselves? The rules are in node/assess/rating.h and copies.h.
+/* sources: a report is worth what its author's earlier ones were. Say C confirms most of what B reports, and D only repeats B's
+   list. Then A1 rates B higher for C's reports, and not for D's.
+
+   This file: estimates how reliable the reporting agencies are: did independent agencies confirm or contradict their reports,
+   and how many did they withdraw themselves? The rules are in node/assess/rating.h and copies.h.
 
    Whenever objects or sightings have arrived, the values that several agencies report are collected in the background, a few
    milliseconds at a time; for a large store, a sample of the values is enough. A thread computes the estimate. An orderly stop

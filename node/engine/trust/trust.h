@@ -1,4 +1,8 @@
-/* trust: loads the pinned agencies' cards from DIR/trust into the gossip core. */
+/* trust: there is no authority that says who is who, so each agency *pins* the cards of its partners. Say A and B want to
+   exchange reports. They compare their cards' fingerprints and pin them, or A sends B an invitation (invitations.h), or C, whom
+   both have pinned, introduces them (introductions.h).
+
+   This file: loads the pinned agencies' cards from DIR/trust into the gossip core. */
 #ifndef NODE_TRUST_H
 #define NODE_TRUST_H
 

@@ -151,7 +151,7 @@ void trust_changed(struct engine *engine, const char *name) {
     store_wait(engine->store); /* data received before an agency was unpinned may not be on disk yet */
     if (pinned) logs_load_known(engine, name ? id : NULL);
     if (name && pinned) late_epochs_pinned(engine, id);
-    /* check again which nodes succeed lost nodes, since this change of pins may have confirmed a successor */
+    /* check again which nodes succeed lost nodes, since this change of pins may have confirmed an heir */
     late_epochs_of(engine)->heirs = true;
     outbox_again(engine);
     statement_again(engine);
