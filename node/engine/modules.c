@@ -66,6 +66,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/siblings/listing_grants.h"
 #include "node/engine/siblings/standings.h"
+#include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/suspensions.h"
 #include "node/engine/siblings/two_persons.h"
 #include "node/engine/policy/suspended.h"
@@ -155,6 +156,7 @@ static const struct memory_kind fact_kinds[] = {
 
 static enum err memory_open(struct engine *engine) {
     memory_of(engine)->kinds = fact_kinds;
+    memory_of(engine)->came_from = decision_fact_came;
     return OK;
 }
 

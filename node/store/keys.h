@@ -127,6 +127,8 @@
 
 /* --- The agency's memory (memory/) --- */
 #define META_FACT              "secret/~fact/"            /* per kind and key, without '/': the fact's end and value */
+/* per table, kind and keyed hash: the own node from which a decision came, or how many came (node/engine/siblings/decisions.h) */
+#define META_DECISION          "decision/"
 #define META_FACT_PLACE        "fact/"                    /* per bucket, kind and key, without '/': nothing */
 
 /* --- Publishing (publish/, ownlog/, objects/) --- */

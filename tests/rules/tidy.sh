@@ -95,6 +95,10 @@ fi
 files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
 verdict "keys of the store stand in node/store/keys.h only"
 
+files 'node/*.[ch]' | xargs grep -nE '^#define (FACT|MEMORY_END)[A-Z_]* +[0-9]+\b' /dev/null |
+    sed 's,$,   (add it to node/engine/memory/fact_kinds.h: then the compiler asks what a theft does to it),' >"$found"
+verdict "kinds of facts stand in one enum"
+
 files 'node/*.c' | xargs grep -nE '^ +static struct (item|object_view|marks|share_facts|recall_place) ' /dev/null |
     sed 's/$/   (shared by all threads and nested calls: leave out "static", the stack has room)/' >"$found"
 verdict "decoded objects are not static"

@@ -56,6 +56,69 @@ static void test_trust_covers_alerts(void **state) {
     world_close(world);
 }
 
+static void steal(struct world *world, size_t node) {
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[node].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, node);
+    world_must(world, A, "node revoke %s --stolen", id);
+    world_run(world, MINUTE);
+}
+
+/* The third node is off, and so gets the thief's decisions from an honest one. */
+static void test_a_theft_suspends_decisions(void **state) {
+    struct world *world = *state = world_open(2, 5);
+    police_policy(world, A, "trust_rules: [b]\n");
+    const size_t thief = police_sibling(world, A), third = police_sibling(world, A);
+    rules_send(world, RULE("drop", "any", "sid:1;") RULE("drop", "any", "sid:2;") RULE("alert", "any", "sid:3;")
+                          RULE("alert", "any", "sid:4;"));
+    world_publish(world, A, "kept.example", "green", "b");
+    world_must(world, A, "rule release sid:2");
+    world_must(world, A, "rule refuse sid:3");
+    world_run(world, MINUTE);
+    world_stop(world, third);
+    world_must(world, thief, "rule release sid:1 sid:3");
+    world_must(world, thief, "rule refuse sid:4");
+    world_must(world, thief, "evidence hold %s --order 7", world_id(world, thief, "kept.example"));
+    world_must(world, thief, "recall kept.example --reason spite");
+    world_run(world, MINUTE);
+    world_cut(world, thief, third);
+    world_start(world, third);
+    world_run(world, MINUTE);
+    assert_true(exported(world, third, "sid:1;") && exported(world, third, "sid:3;"));
+    assert_false(police_says(world, A, "grant list", "to review"));
+    world_stop(world, A);
+    world_start(world, A);
+    steal(world, thief);
+    for (size_t node = A; node <= third; node += third) {
+        assert_true(exported(world, node, "sid:2;"));
+        assert_false(exported(world, node, "sid:1;") || exported(world, node, "sid:3;") || exported(world, node, "sid:4;"));
+        assert_true(police_says(world, node, "evidence list", "indicator--"));
+    }
+    assert_true(police_says(world, A, "grant list --json", "\"count\":2,\"id\":\"\",\"kind\":\"rule\""));
+    assert_true(strstr(world_said(world), "\"kind\":\"hold\"") && strstr(world_said(world), "\"kind\":\"end\""));
+    assert_true(police_says(world, A, "matter list", "check them, then acknowledge"));
+    world_must(world, third, "rule release sid:1");
+    world_run(world, MINUTE);
+    world_must(world, A, "grant list");
+    assert_true(exported(world, A, "sid:1;"));
+    world_close(world);
+}
+
+static void test_a_theft_suspends_a_release_from_quarantine(void **state) {
+    struct world *world = *state = world_open(3, 6);
+    police_policy(world, A, "min_sources: 2\n");
+    const size_t thief = police_sibling(world, A);
+    world_publish(world, B, "doubtful.example", "green", "a");
+    world_run(world, 10 * MINUTE);
+    world_must(world, thief, "held release 1 --always");
+    world_run(world, MINUTE);
+    assert_true(police_says(world, A, "export list", "doubtful.example"));
+    steal(world, thief);
+    assert_false(police_says(world, A, "export list", "doubtful.example"));
+    assert_true(police_says(world, A, "grant list", "waits again"));
+    world_close(world);
+}
+
 static bool through_a(size_t by, size_t whom) { return by == A || whom == A; }
 
 static void test_a_name_of_the_policy_waits(void **state) {
@@ -115,8 +178,12 @@ static void test_a_name_in_a_reason(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(test_trust_covers_alerts), world_test(test_a_name_of_the_policy_waits),
-                                       world_test(test_a_correction_waits_at_the_own_record), world_test(test_a_name_in_a_reason)};
+    const struct CMUnitTest tests[] = {world_test(test_trust_covers_alerts),
+                                       world_test(test_a_name_of_the_policy_waits),
+                                       world_test(test_a_correction_waits_at_the_own_record),
+                                       world_test(test_a_name_in_a_reason),
+                                       world_test(test_a_theft_suspends_decisions),
+                                       world_test(test_a_theft_suspends_a_release_from_quarantine)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -294,11 +294,13 @@ static void test_partner_introduced_before_the_revocation(void **state) {
     (void)state;
     struct world *world = world_open_where(5, 12, a_lacks_c_and_d);
     const size_t stolen = sibling(world), third = sibling(world);
-    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c, d]}\n");
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c]}\n");
     world_must(world, stolen, "trust add %s/../c.card --as c --yes", world_dir(world, A));
     world_run(world, 5 * MINUTE);
     world_must(world, C, "introduce d --to a");
     world_run(world, 5 * MINUTE);
+    policy_start(world, A, "version: 1\nintroductions: {accept: 1 of [c, d]}\n");
+    world_run(world, MINUTE);
     world_must(world, D, "introduce e --to a");
     world_run(world, MINUTE);
     revoke_at_a(world, stolen, "--stolen");

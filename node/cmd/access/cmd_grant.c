@@ -103,7 +103,8 @@ const struct command cmd_grant = {
     .synopsis = "[list] [--node NODE] | confirm ID... | discard ID... | one-person ACTS",
     .summary = "show who admitted each token, client, user and partner; decide about what a stolen node admitted",
     .details = "list        shows each change that widened access or the policy, with its node and principal. Grants from before\n"
-               "            origins were recorded, or from before a node's first start, have no origin.\n"
+               "            origins were recorded, or from before a node's first start, have no origin. After a theft it also\n"
+               "            lists other decisions that wait again or need a look, each with the command that shows them.\n"
                "confirm     puts a grant in force again that `comity node revoke --stolen` suspended.\n"
                "discard     drops a suspended grant for good. For a partner, use `comity trust remove`.\n"
                "one-person  ends `two_persons` at this node for these acts (sign,close,erase), after they were deleted from\n"

@@ -39,6 +39,11 @@ enum outcome rule_list_each(struct client *client, document_visit *visit, void *
     return outcome;
 }
 
+bool rule_row_waits(struct bytes row) {
+    const struct bytes state = document_string(row, "state");
+    return bytes_equal_text(state, "waits") || bytes_equal_text(state, "suspended");
+}
+
 /* The rules that the command line means. */
 struct choice {
     const struct invocation *invocation;
@@ -56,7 +61,7 @@ static void row_choose(void *context, struct bytes row) {
     bool named = choice->invocation->argument_count < 2;
     for (size_t i = 1; i < choice->invocation->argument_count; i++)
         named = named || is_named(row, choice->invocation->arguments[i]);
-    if (!named || (choice->waiting && !bytes_equal_text(document_string(row, "state"), "waits"))) return;
+    if (!named || (choice->waiting && !rule_row_waits(row))) return;
     buf_put(&choice->rows.values, row);
     choice->rows.count++;
 }

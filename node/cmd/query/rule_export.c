@@ -51,8 +51,8 @@ static enum err answer_take(void *context, const struct answer *answer) {
 
 static void waiting_count(void *context, struct bytes row) {
     struct work *work = context;
-    work->waiting += bytes_equal_text(document_string(row, "state"), "waits") &&
-                     bytes_equal_text(document_string(row, "language"), rule_language_name(work->format->language));
+    work->waiting +=
+        rule_row_waits(row) && bytes_equal_text(document_string(row, "language"), rule_language_name(work->format->language));
 }
 
 static enum outcome rules_take(struct work *work, const struct ask_feed *ask) {

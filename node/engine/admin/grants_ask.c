@@ -9,6 +9,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/listing_grants.h"
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/siblings/standings.h"
@@ -16,6 +17,8 @@
 #include "node/engine/siblings/two_persons.h"
 #include "node/formats/json/document_map.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <string.h>
 
 /* --- list --- */
@@ -84,6 +87,44 @@ static void grant_send(const struct engine *engine, struct client *client, uint6
         row_send(engine, client, &(struct listed){.state = "no origin", .kind = kind, .key = key, .text = text});
 }
 
+struct decisions_listing {
+    struct client *client;
+    const uint8_t *node_id;
+};
+
+static void decisions_send(void *context, const struct decisions *some) {
+    const struct decisions_listing *listing = context;
+    struct buf document = {0};
+    char count[40], advice[80];
+    snprintf(count, sizeof count, "%" PRIu64 " in all", some->count);
+    snprintf(advice, sizeof advice, "see `%s`", some->rule.command);
+    document_map(&document, KEY("by", ""), KEY("count", some->count), KEY("id", ""), KEY("kind", some->rule.kind),
+                 KEY("made_there", (bool)false), KEY("name", some->name.size > 0 ? some->name : bytes_of_text(count)),
+                 KEY_HEX("node", listing->node_id, listing->node_id ? NODE_ID_BYTES : 0), KEY("rights", advice),
+                 KEY_TIME("since", 0),
+                 KEY("state", some->suspended    ? "waits again"
+                              : listing->node_id ? "to review"
+                                                 : "no origin"));
+    if (document.failed) listing->client->closing = true;
+    server_answer(listing->client, FRAME_ANSWER_DOCUMENT, listing->client->tag, bytes_of_buf(&document));
+    buf_free(&document);
+}
+
+/* Decisions that are no grants of access are listed only after a theft. */
+static enum err decisions_list(struct engine *engine, struct client *client) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    struct decisions_listing listing = {client, NULL};
+    enum err err = OK;
+    for (size_t i = 0; err == OK && i < own->node_count; i++) {
+        if (!suspensions_of(engine)->stolen[i]) continue;
+        listing.node_id = own->nodes[i].id;
+        err = decisions_each(engine, listing.node_id, decisions_send, &listing);
+    }
+    if (err != OK || !listing.node_id) return err;
+    listing.node_id = NULL;
+    return decisions_each(engine, NULL, decisions_send, &listing);
+}
+
 static enum err list_go_on(struct engine *engine, struct client *client) {
     static const uint64_t kinds[] = {ACCESS_TOKENS, ACCESS_CLIENTS, ACCESS_USERS,   ACCESS_RIGHTS,
                                      ACCESS_POLICY, ACCESS_LIMIT,   ACCESS_STANDING};
@@ -115,7 +156,8 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
     struct case_row row;
     for (uint64_t after = 0; case_row_next(engine, NULL, CASE_ROW_LISTING, &after, &row);)
         grant_send(engine, client, ACCESS_LISTING, listing_grant_key(&key, row.case_id, row.key), row.body);
-    return server_counts(client, client->tag, NULL, 0);
+    err = decisions_list(engine, client);
+    return err == OK ? server_counts(client, client->tag, NULL, 0) : err;
 }
 
 /* Lists the grants. The reply waits until the grants made by stolen nodes have been checked and suspended, so that the list that

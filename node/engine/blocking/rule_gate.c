@@ -16,7 +16,7 @@
 #define PROTECTED_BYTES 300
 
 const char *rule_state_name(enum rule_state state) {
-    static const char *const names[] = {"waits", "released", "refused", "trusted", "own"};
+    static const char *const names[] = {"waits", "released", "refused", "suspended", "trusted", "own"};
     return names[state];
 }
 
@@ -38,8 +38,8 @@ static enum err decision_get(uint8_t out[static DECISION_BYTES], struct engine *
     for (size_t key = 0; err == OK && key < end_table_of(engine)->key_count && memory_count(engine, FACT_RULE) > 0; key++) {
         buf_clear(&value);
         err = memory_get(engine, FACT_RULE, key_of(hash, engine, key, view, rule), &value);
-        if (err == OK && value.size == DECISION_BYTES && memcmp(value.data, out, DECISION_BYTES) > 0)
-            memcpy(out, value.data, DECISION_BYTES);
+        if (err == OK && value.size != DECISION_BYTES) err = ERR_CORRUPT; /* it may have displaced a refusal */
+        if (err == OK && memcmp(value.data, out, DECISION_BYTES) > 0) memcpy(out, value.data, DECISION_BYTES);
         if (err == ERR_NOT_FOUND) err = OK;
     }
     buf_free(&value);
@@ -62,7 +62,8 @@ static bool only_alerts(const struct rule *rule) { return rule->language != RULE
 
 enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule) {
     uint8_t decision[DECISION_BYTES];
-    if (decision_get(decision, engine, view, rule) != OK || decision[8] > RULE_RELEASED) return RULE_REFUSED;
+    if (decision_get(decision, engine, view, rule) != OK) return RULE_REFUSED;
+    if (decision[8] > RULE_RELEASED) return decision[8] == RULE_SUSPENDED ? RULE_SUSPENDED : RULE_REFUSED;
     const bool ours = memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) == 0;
     if (ours && !is_fetched(engine, view)) return RULE_OWN;
     if (decision[8] == RULE_RELEASED) return RULE_RELEASED;
@@ -124,4 +125,12 @@ enum err rule_gate_decide(struct engine *engine, struct store_batch *batch, cons
     value[8] = (uint8_t)decision;
     const struct bytes key = key_of(hash, engine, ends_key(engine, batch), view, rule);
     return memory_put(engine, batch, &(struct memory_fact){.kind = FACT_RULE, .key = key, .value = bytes_of(value, sizeof value)});
+}
+
+/* It keeps the time, so all nodes make the same bytes, and whatever a person decides later wins. */
+bool rule_gate_suspend(struct buf *out, struct bytes value) {
+    if (value.size != DECISION_BYTES || (value.data[8] > RULE_RELEASED && value.data[8] != RULE_SUSPENDED)) return false;
+    buf_put_raw(out, value.data, 8);
+    buf_put_u8(out, RULE_SUSPENDED);
+    return true;
 }

@@ -7,16 +7,18 @@
 #ifndef NODE_RULE_GATE_H
 #define NODE_RULE_GATE_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "node/engine/objects/object.h"
 #include "node/formats/rules/rule.h"
 
-#define FACT_RULE 59 /* a keyed hash of author and text: when it was decided (8 bytes), and 1 for a release or 2 for a refusal */
-
 struct store_batch;
 
-enum rule_state { RULE_WAITS, RULE_RELEASED, RULE_REFUSED, RULE_TRUSTED, RULE_OWN };
+/* RULE_SUSPENDED: a stolen node had released it. It waits, whoever wrote it. */
+enum rule_state { RULE_WAITS, RULE_RELEASED, RULE_REFUSED, RULE_SUSPENDED, RULE_TRUSTED, RULE_OWN };
 const char *rule_state_name(enum rule_state state);
-static inline bool rule_state_passes(enum rule_state state) { return state != RULE_WAITS && state != RULE_REFUSED; }
+static inline bool rule_state_passes(enum rule_state state) {
+    return state == RULE_RELEASED || state == RULE_TRUSTED || state == RULE_OWN;
+}
 
 /* A decision that cannot be read counts as a refusal. */
 enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule);
@@ -28,5 +30,7 @@ void rule_gate_protected(struct buf *out, const struct engine *engine, const str
 bool rule_gate_passes(struct engine *engine, const struct object_view *view, enum rule_language language);
 enum err rule_gate_decide(struct engine *engine, struct store_batch *batch, const struct object_view *view, const struct rule *rule,
                           enum rule_state decision) MUST_USE;
+/* A theft_suspend (node/engine/siblings/theft_rules.h). Earlier releases read the suspended form as a refusal. */
+bool rule_gate_suspend(struct buf *out, struct bytes value);
 
 #endif

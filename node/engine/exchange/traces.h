@@ -13,8 +13,6 @@
 #include "node/engine/objects/standing.h"
 #include "node/engine/exchange/topic.h"
 
-#define FACT_SOURCE_ENDED 17 /* the source's hash, an enum source_end: up to when */
-
 #define TRACES_FILTER_BITS (1u << 18)
 
 enum source_end {

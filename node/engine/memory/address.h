@@ -4,9 +4,9 @@
 #ifndef NODE_ADDRESS_H
 #define NODE_ADDRESS_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "node/engine/memory/sent.h"
 
-#define FACT_ADDRESS  20 /* node, block */
 #define ADDRESS_SLOTS 32
 
 struct draft;

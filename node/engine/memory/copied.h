@@ -7,9 +7,6 @@
 #include "crypto/agency.h"
 #include "node/engine/memory/memory.h"
 
-#define FACT_COPIED 21 /* an original's block, a copy's block: which items it has, and where */
-#define FACT_COPY   22 /* node, block: it holds copies */
-
 struct draft;
 struct page_head;
 

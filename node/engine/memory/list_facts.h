@@ -7,9 +7,6 @@
 #include "node/engine/memory/memory.h"
 #include "node/engine/runtime/list_rows.h"
 
-#define FACT_LIST       45 /* list: its struct list_row */
-#define FACT_LIST_BLOCK 46 /* node, block: its list */
-
 #define LIST_ROWS_MAX 4096
 
 SCHEMA_FOR(list_row);

@@ -110,7 +110,8 @@ static enum err fact_write(struct memory *memory, struct store_batch *batch, con
     return written ? OK : ERR_MEMORY;
 }
 
-static enum err fact_merge(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, bool *changed) {
+static enum err fact_merge(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, const uint8_t *from,
+                           bool *changed) {
     struct memory *memory = memory_of(engine);
     struct memory_fact held;
     struct buf stored = {0};
@@ -122,7 +123,8 @@ static enum err fact_merge(struct engine *engine, struct store_batch *batch, con
     enum err err = fact_get(engine, &place, &stored, &held);
     const bool replaces = err == OK;
     if (replaces ? fact_wins(fact, &held) : err == ERR_NOT_FOUND) {
-        err = fact_write(memory, batch, &place, fact, replaces);
+        err = memory->came_from ? memory->came_from(engine, batch, fact, from) : OK;
+        if (err == OK) err = fact_write(memory, batch, &place, fact, replaces);
         *changed = err == OK;
     }
     if (*changed && replaces) fact_count(memory, &place, &held, false);
@@ -135,7 +137,7 @@ static enum err fact_merge(struct engine *engine, struct store_batch *batch, con
 enum err memory_put(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
     struct buf *fresh = &memory_of(engine)->fresh;
     bool changed;
-    const enum err err = fact_merge(engine, batch, fact, &changed);
+    const enum err err = fact_merge(engine, batch, fact, engine->node_id, &changed);
     if (changed && fresh->size < FRESH_BYTES_MAX) memory_fact_write(fresh, fact);
     return err;
 }
@@ -149,10 +151,11 @@ enum err memory_put_record(struct engine *engine, struct store_batch *batch, uin
     return err;
 }
 
-enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, bool *changed) {
+enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
+                      const uint8_t from[static NODE_ID_BYTES], bool *changed) {
     *changed = false;
     if (fact->until_ms != 0 && fact->until_ms < clock_earliest_ms(engine) / DAY_MS * DAY_MS) return OK;
-    const enum err err = fact_merge(engine, batch, fact, changed);
+    const enum err err = fact_merge(engine, batch, fact, from, changed);
     for (const struct memory_kind *row = memory_of(engine)->kinds; *changed && row->learned; row++)
         if (row->kind == fact->kind) row->learned(engine, batch, fact);
     return err;

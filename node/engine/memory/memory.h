@@ -12,6 +12,8 @@
 #define NODE_MEMORY_H
 
 #include "gossip/codec/schema.h"
+#include "gossip/records/entry.h"
+#include "node/engine/memory/fact_kinds.h"
 #include "node/engine/memory/unwritten.h"
 #include "node/engine/runtime/state.h"
 
@@ -70,6 +72,8 @@ struct memory_shelf {
 
 struct memory {
     const struct memory_kind *kinds;
+    /* Is told from which of the agency's nodes each fact came that has changed the table; may be null. */
+    enum err (*came_from)(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, const uint8_t *node_id);
     struct memory_shelf shelves[MEMORY_FAN];
     uint64_t counts[UINT8_MAX + 1]; /* by kind */
     uint64_t count, sum;
@@ -84,7 +88,8 @@ struct memory {
 MODULE_STATE(memory);
 
 /* Like memory_put for a sibling's fact: it is not sent on at once, and the handlers of its kind are called. */
-enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact, bool *changed) MUST_USE;
+enum err memory_learn(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
+                      const uint8_t from[static NODE_ID_BYTES], bool *changed) MUST_USE;
 /* Visits the facts whose places begin with `prefix`, by rising place, from the place `from` on. */
 typedef bool memory_visit_place(void *context, struct bytes place, const struct memory_fact *fact);
 enum err memory_places(const struct engine *engine, struct bytes prefix, struct bytes from, memory_visit_place *visit,

@@ -277,7 +277,8 @@ void memory_fetch_take(struct engine *engine, struct store_batch *batch, const s
 /* --- receiving --- */
 
 /* False: some fact was not taken. */
-static bool facts_take(struct engine *engine, struct store_batch *batch, struct memory_sibling *sibling, struct bytes facts) {
+static bool facts_take(struct engine *engine, struct store_batch *batch, size_t index, struct bytes facts) {
+    struct memory_sibling *sibling = &memory_sync_of(engine)->siblings[index];
     struct pack_reader reader = pack_reader_of(facts);
     if (engine_monotonic_ms(engine) >= sibling->day_ms) {
         sibling->day_ms = engine_monotonic_ms(engine) + DAY_MS;
@@ -287,8 +288,9 @@ static bool facts_take(struct engine *engine, struct store_batch *batch, struct 
         struct memory_fact fact;
         bool changed;
         if (engine->room.full || is_over_limit(engine, sibling)) return false;
-        const enum err err =
-            schema_next(&fact, memory_fact_schema(), &reader) ? memory_learn(engine, batch, &fact, &changed) : ERR_FORMAT;
+        const enum err err = schema_next(&fact, memory_fact_schema(), &reader)
+                                 ? memory_learn(engine, batch, &fact, sibling_at(engine, index), &changed)
+                                 : ERR_FORMAT;
         if (err != OK) {
             engine_notice(engine, "facts from another node of this agency were rejected: %s", err_text(err));
             return false;
@@ -303,7 +305,7 @@ void memory_news_take(struct engine *engine, struct store_batch *batch, const st
     struct memory_news news;
     if (index == SIZE_MAX || !memory_news_read(&news, seen->item->text)) return;
     struct memory_sibling *sibling = &memory_sync_of(engine)->siblings[index];
-    (void)facts_take(engine, batch, sibling, news.facts); /* the sums show what is missing */
+    (void)facts_take(engine, batch, index, news.facts); /* the sums show what is missing */
     if (news.mark == 0) return;
     sibling->greeted = true;
     if (news.heard >= memory_sync_of(engine)->first_mark && news.heard <= memory_mark(engine) && news.heard > sibling->confirmed) {
@@ -326,7 +328,7 @@ void memory_facts_take(struct engine *engine, struct store_batch *batch, const s
     struct memory_facts facts;
     if (index == SIZE_MAX || !memory_facts_read(&facts, seen->item->text)) return;
     struct memory_sibling *sibling = &memory_sync_of(engine)->siblings[index];
-    if (sibling->fetching == 0 || facts.number != sibling->number || !facts_take(engine, batch, sibling, facts.facts)) return;
+    if (sibling->fetching == 0 || facts.number != sibling->number || !facts_take(engine, batch, index, facts.facts)) return;
     if (facts.next.size == 0) {
         sibling->heard = sibling->fetching;
         sibling->fetching = 0;

@@ -7,11 +7,6 @@
 #include "crypto/agency.h"
 #include "node/engine/memory/memory.h"
 
-#define FACT_EPOCH    10 /* node, epoch: its audience */
-#define FACT_AUDIENCE 11 /* hash, part: some readers */
-#define FACT_HEIR     12 /* a reader's restored node, the own node that heard of it: the lost node */
-#define FACT_WITNESS  18 /* a lost node, its epoch, a node that has given the secret back: that reader */
-
 #define SENT_AUDIENCE_BYTES 16
 
 /* Names a list of readers, which many epochs share. */

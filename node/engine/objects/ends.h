@@ -12,15 +12,10 @@
 
 #include "gossip/codec/schema.h"
 #include "gossip/records/item.h"
+#include "node/engine/memory/fact_kinds.h"
 #include "node/engine/objects/standing.h"
 #include "node/engine/runtime/state.h"
 #include "node/store/store.h"
-
-#define MEMORY_END     1 /* key: the hash, and a mark; value: a struct end */
-#define MEMORY_END_KEY 2 /* key: a mark; value: the key */
-/* Like MEMORY_END, for a partner's object that one person has erased. A node whose policy needs two passes over it; every other
-   keeps it as an end of its own. */
-#define MEMORY_END_OF_ONE 3
 
 #define END_HASH_BYTES 16
 #define END_KEY_BYTES  16

@@ -5,11 +5,10 @@
 #ifndef NODE_QUEUED_H
 #define NODE_QUEUED_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "node/base/spans.h"
 #include "node/engine/memory/copied.h"
 
-#define FACT_QUEUED  23 /* a block, a hash of the value: a struct queued */
-#define FACT_REFUSED 24 /* likewise */
 /* A statement that says nothing. It gives the act a place in the log, before or after the cut of a revocation. */
 #define QUEUED_TYPE "comity-queued"
 

@@ -9,10 +9,6 @@
 #include "node/engine/memory/memory.h"
 #include "node/engine/runtime/principal.h"
 
-#define FACT_PUBLICATION          56 /* publication: a struct publication_head */
-#define FACT_PUBLICATION_PARTS    57 /* publication, a hash, a time: some parts, each a mark (8 bytes) and a version (4) */
-#define FACT_PUBLICATION_RECALLED 58 /* publication: when it was recalled (8 bytes) */
-
 #define REGISTER_READER_BYTES   8 /* of an agency's id */
 #define REGISTER_READERS_MAX    160
 #define REGISTER_WITHHELD_BYTES (1 + 12 * HASH_BYTES)

@@ -3,9 +3,8 @@
 #ifndef NODE_OVERRULED_H
 #define NODE_OVERRULED_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "gossip/records/item.h"
-
-#define FACT_OVERRULED 4 /* a keyed hash of the form: a struct overruling */
 
 struct engine;
 

@@ -7,10 +7,9 @@
 #ifndef NODE_BELONGINGS_H
 #define NODE_BELONGINGS_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "node/engine/objects/ends.h"
 #include "node/engine/ownlog/inflight.h"
-
-#define FACT_ATTACHED 19 /* a hash of the id of an own request: the ids of its attachments. gossip/AGENCY.md 6.2 */
 
 struct inquiry;
 

@@ -3,15 +3,11 @@
 #ifndef NODE_RECALLED_H
 #define NODE_RECALLED_H
 
+#include "node/engine/memory/fact_kinds.h"
 #include "node/control/secrecy.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/memory/copied.h"
-
-#define FACT_RECALL          13 /* block: a struct own_recall */
-#define FACT_RECALLED_OBJECT 14 /* mark, block: the object was recalled from this block */
-#define FACT_ENDED_ITEM      15 /* mark, item: a node removed this item of another, which that one has to recall */
-#define FACT_RECEIPT         16 /* block, reader: receipts.h */
 
 struct item;
 struct page_head;

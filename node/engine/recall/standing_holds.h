@@ -12,8 +12,6 @@
 #include "node/engine/objects/follow.h"
 #include "node/engine/recall/holds.h"
 
-/* The key is the hold's id. The value is the byte 1 and a struct standing_hold, or the byte 2 once it is released. */
-#define FACT_STANDING_HOLD  63
 #define STANDING_HOLDS_MAX  256
 #define STANDING_NAME_BYTES (sizeof STANDING_PREFIX + 2 * STANDING_ID_BYTES)
 

@@ -14,19 +14,6 @@
 
 #include <string.h>
 
-/* The numbers are sent and stored. */
-enum kind {
-    KIND_AGREEMENT = 1,
-    KIND_GROUP = 2,
-    KIND_PERMISSION = 3,
-    KIND_INQUIRY = 4,
-    KIND_PIN = COMMON_PIN,
-    KIND_ORDER = 6,
-    KIND_BLOCK = 7,
-    KIND_ACCESS = COMMON_ACCESS,
-    KIND_SIGHTING = 9
-};
-
 struct each {
     common_record_visit *visit;
     void *context;
@@ -40,7 +27,7 @@ static void each_visit(void *context, struct bytes value, struct bytes essence) 
 /* Visits all records that this agency's nodes share. With `news`, which selects what is sent to the sibling nodes unasked, omits
    sightings, because those nodes receive sightings directly. */
 static void records_each(struct engine *engine, bool news, common_record_visit *visit, void *context) {
-    struct each each = {visit, context, KIND_GROUP};
+    struct each each = {visit, context, COMMON_GROUP};
     const struct copy_visitor visitor = {each_visit, &each};
     struct buf value = {0};
     for (size_t i = 0; i < agreements_of(engine)->count; i++) {
@@ -50,25 +37,25 @@ static void records_each(struct engine *engine, bool news, common_record_visit *
         memcpy(agreement.introducer, agreement.agreement.parties[0], AGENCY_ID_BYTES);
         buf_clear(&value);
         if (agreement_kept_write(&value, &agreement) == OK)
-            visit(context, KIND_AGREEMENT, bytes_of_buf(&value), bytes_of_buf(&value));
+            visit(context, COMMON_AGREEMENT, bytes_of_buf(&value), bytes_of_buf(&value));
     }
     buf_free(&value);
     group_copies(engine, &visitor);
-    each.kind = KIND_PERMISSION;
+    each.kind = COMMON_PERMISSION;
     topic_copies(engine, &topic_permissions, each_visit, &each);
-    each.kind = KIND_INQUIRY;
+    each.kind = COMMON_INQUIRY;
     topic_copies(engine, &topic_inquiries, each_visit, &each);
     if (!news) {
-        each.kind = KIND_SIGHTING;
+        each.kind = COMMON_SIGHTING;
         topic_copies(engine, &topic_sightings, each_visit, &each);
     }
-    each.kind = KIND_ORDER;
+    each.kind = COMMON_ORDER;
     orders_each(engine, each_visit, &each);
-    each.kind = KIND_BLOCK;
+    each.kind = COMMON_BLOCK;
     sister_blocks_each(engine, &visitor);
-    each.kind = KIND_PIN;
+    each.kind = COMMON_PIN;
     topic_copies(engine, &topic_pins, each_visit, &each);
-    each.kind = KIND_ACCESS;
+    each.kind = COMMON_ACCESS;
     topic_copies(engine, &topic_access, each_visit, &each);
 }
 
@@ -95,15 +82,15 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     struct common_row row;
     if (!common_row_read(&row, record)) return ERR_FORMAT;
     switch (row.kind) {
-    case KIND_AGREEMENT: return agreements_merge(engine, batch, row.value);
-    case KIND_GROUP: return group_copy_take(engine, batch, row.value);
-    case KIND_PERMISSION: return topic_copy_take(engine, batch, &topic_permissions, row.value);
-    case KIND_INQUIRY: return topic_copy_take(engine, batch, &topic_inquiries, row.value);
-    case KIND_SIGHTING: return topic_copy_take(engine, batch, &topic_sightings, row.value);
-    case KIND_PIN: return pin_take(engine, batch, row.value, origin);
-    case KIND_ORDER: return order_take(engine, batch, row.value);
-    case KIND_BLOCK: return sister_block_take(engine, batch, row.value);
-    case KIND_ACCESS: return access_take(engine, batch, row.value, origin);
+    case COMMON_AGREEMENT: return agreements_merge(engine, batch, row.value);
+    case COMMON_GROUP: return group_copy_take(engine, batch, row.value);
+    case COMMON_PERMISSION: return topic_copy_take(engine, batch, &topic_permissions, row.value);
+    case COMMON_INQUIRY: return topic_copy_take(engine, batch, &topic_inquiries, row.value);
+    case COMMON_SIGHTING: return topic_copy_take(engine, batch, &topic_sightings, row.value);
+    case COMMON_PIN: return pin_take(engine, batch, row.value, origin);
+    case COMMON_ORDER: return order_take(engine, batch, row.value);
+    case COMMON_BLOCK: return sister_block_take(engine, batch, row.value);
+    case COMMON_ACCESS: return access_take(engine, batch, row.value, origin);
     case COMMON_ORIGIN: return origin ? ERR_VERSION : origin_copy(engine, batch, row.value);
     case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
     default: return ERR_VERSION;
@@ -111,7 +98,7 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
 }
 
 const struct topic *common_derived_topic(uint64_t kind) {
-    return kind == KIND_PERMISSION ? &topic_permissions : kind == KIND_INQUIRY ? &topic_inquiries : NULL;
+    return kind == COMMON_PERMISSION ? &topic_permissions : kind == COMMON_INQUIRY ? &topic_inquiries : NULL;
 }
 
 void common_record_derived(struct bytes record, common_derived_visit *visit, void *context) {

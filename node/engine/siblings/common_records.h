@@ -27,13 +27,21 @@ struct engine;
 struct origin;
 struct store_batch;
 
-/* Kind numbers of the shared records that other files use; common_records.c lists all kinds. */
-#define COMMON_PIN    5
-#define COMMON_ACCESS 8
-/* kind number of a record that says who changed a grant; such a record is accepted only from DIR/joined, the file with a new node's
-   first records, and never from another node's message */
-#define COMMON_ORIGIN 32
-#define COMMON_CHAIN  33 /* only in DIR/joined: runtime/chains.h */
+/* The numbers are sent and stored. A new kind also needs its rule in theft_rules.c. */
+enum common_kind {
+    COMMON_AGREEMENT = 1,
+    COMMON_GROUP = 2,
+    COMMON_PERMISSION = 3,
+    COMMON_INQUIRY = 4,
+    COMMON_PIN = 5,
+    COMMON_ORDER = 6,
+    COMMON_BLOCK = 7,
+    COMMON_ACCESS = 8,
+    COMMON_SIGHTING = 9,
+    /* These are accepted only from DIR/joined, the file with a new node's first records, and never from another node's message. */
+    COMMON_ORIGIN = 32, /* who changed a grant */
+    COMMON_CHAIN = 33   /* runtime/chains.h */
+};
 
 /* Called for each record that this agency's nodes share. `essence`: the bytes of `value` that are equal at all nodes. */
 typedef void common_record_visit(void *context, unsigned kind, struct bytes value, struct bytes essence);

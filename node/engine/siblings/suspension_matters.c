@@ -200,6 +200,18 @@ static void deeds_tell(const struct engine *engine, const struct matter_visitor 
     }
 }
 
+static void decisions_tell(const struct matter_visitor *visitor, const struct theft *theft, struct decisions_counted counted) {
+    struct matter matter = urgent_matter(true);
+    if (counted.suspended + counted.in_force == 0) return;
+    matter_id(&matter, MATTER_TRUST, "decisions-%s-%s", theft->stolen, theft->here);
+    matter_cause(&matter, "theft.decisions",
+                 "releases of rules and of held values at the stolen node %s are suspended. Its other decisions, such as holds and "
+                 "recalls, and those without an origin, such as agreements, are NOT: check them, then acknowledge this matter",
+                 theft->stolen);
+    matter_command(&matter, "comity grant list --node %s", theft->stolen);
+    visitor->visit(visitor->context, &matter);
+}
+
 void suspensions_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     struct theft theft;
@@ -213,6 +225,7 @@ void suspensions_matters(struct engine *engine, const struct matter_visitor *vis
         logins_tell(engine, visitor, &theft);
         introduced_tell(engine, visitor, &theft);
         deeds_tell(engine, visitor, &theft);
+        decisions_tell(visitor, &theft, suspensions_of(engine)->decisions[i]);
         for (size_t k = 0; k < own->node_count; k++) {
             if (!suspensions_of(engine)->stolen[k]) passed_on_tell(engine, visitor, &theft, &own->nodes[k]);
             if (!own->nodes[k].revoked && !suspensions_reviewed_at(engine, own->nodes[i].id, own->nodes[k].id))

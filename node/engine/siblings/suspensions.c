@@ -6,6 +6,7 @@
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/descent.h"
 #include "node/engine/siblings/listing_grants.h"
 #include "node/engine/siblings/shared_pins.h"
@@ -345,13 +346,29 @@ static void acknowledgements_void(struct engine *engine) {
     buf_free(&key);
 }
 
-static void node_review(struct engine *engine, const uint8_t *node_id) {
+static void decisions_count(void *context, const struct decisions *some) {
+    struct decisions_counted *counted = context;
+    *(some->suspended ? &counted->suspended : &counted->in_force) += some->count;
+}
+
+static bool decisions_review(struct engine *engine, const uint8_t *node_id, struct decisions_counted *out) {
+    *out = (struct decisions_counted){0};
+    enum err err = decisions_suspend(engine, node_id);
+    if (err == OK) err = decisions_each(engine, node_id, decisions_count, out);
+    if (err == OK) err = decisions_each(engine, NULL, decisions_count, out);
+    if (err != OK)
+        engine_notice(engine, "decisions of a stolen node may NOT be suspended (%s): see `comity grant list`", err_text(err));
+    return err == OK;
+}
+
+static void node_review(struct engine *engine, const uint8_t *node_id, struct decisions_counted *decisions) {
     const bool first = !suspensions_reviewed_at(engine, node_id, engine->node_id);
     bool news = first, complete = !first || descent_complete(engine) == OK;
     complete &= grants_review(engine, node_id, &news);
     /* Repeat until nothing changes: a partner that has just been suspended may have introduced further partners. */
     for (suspensions_partners_list(engine); news && introduced_attribute(engine, node_id); suspensions_partners_list(engine))
         complete &= grants_review(engine, node_id, &news);
+    complete &= decisions_review(engine, node_id, decisions);
     if (first) acknowledgements_void(engine);
     if (complete) stolen_say(engine, node_id, REVIEWED);
 }
@@ -384,7 +401,7 @@ bool suspensions_review(struct engine *engine) {
     if (state->file_due) file_take(engine);
     for (size_t i = 0; i < own->node_count; i++) {
         state->stolen[i] = self && !self->revoked && is_stolen(engine, own, &own->nodes[i]);
-        if (state->stolen[i]) node_review(engine, own->nodes[i].id);
+        if (state->stolen[i]) node_review(engine, own->nodes[i].id, &state->decisions[i]);
     }
     removed_partners_forget(engine);
     suspensions_partners_list(engine);

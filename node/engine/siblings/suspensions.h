@@ -31,6 +31,10 @@ struct suspensions {
     bool replaying; /* engine->replaying at that review */
     /* whether each node of this agency counts as stolen, by its index in the agency's chain */
     bool stolen[AGENCY_NODES_MAX];
+    /* by the same index: the stolen node's other decisions (decisions.h); those without an origin count as in force */
+    struct decisions_counted {
+        uint64_t in_force, suspended;
+    } decisions[AGENCY_NODES_MAX];
     /* whether this node has a key file for the web process, and one for the live feed */
     bool web_key, live_key;
     bool file_due; /* DIR/stolen, the file in which `comity node revoke --stolen` names stolen nodes, has to be read */

@@ -240,6 +240,10 @@ export const sentences = {
   "theft.codes":
     "Der gestohlene Knoten {1} hat vielleicht die Geheimnisse der Einmalcodes. Führen Sie `comity user reset NAME` für jedes " +
     "Konto mit Codes aus, und bestätigen Sie dann",
+  "theft.decisions":
+    "Freigaben von Regeln und zurückgehaltenen Werten am gestohlenen Knoten {1} sind ausgesetzt. Seine übrigen " +
+    "Entscheidungen, etwa Sicherungen und Rückrufe, und solche ohne Herkunft, etwa Vereinbarungen, sind es NICHT: Prüfen " +
+    "Sie sie, und quittieren Sie dann",
   "theft.key.live":
     "Der gestohlene Knoten {1} hat vielleicht den Schlüssel des Live-Feeds und kann sich vor Werkzeugen als dieser Knoten " +
     "ausgeben. Löschen Sie live.key, starten Sie den Knoten neu, und geben Sie den Clients den neuen öffentlichen Schlüssel",

@@ -1,0 +1,201 @@
+#include "node/engine/siblings/decisions.h"
+
+#include "node/access/access_files.h"
+#include "node/base/fields.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <string.h>
+
+enum table { FACTS = 'f', SETTINGS = 's', COUNTS = 'n' };
+
+struct note_key {
+    char text[sizeof META_DECISION + 3 + 16];
+};
+
+/* A setting's key may be an indicator, so the store's key has only a keyed hash of it. */
+static struct note_key note_key(const struct engine *engine, enum table table, unsigned kind, struct bytes key) {
+    struct note_key out;
+    snprintf(out.text, sizeof out.text, META_DECISION "%c%02x%016" PRIx64, table, kind & 0xff, store_id_mark(engine->store, key));
+    return out;
+}
+
+/* Fills `out` with zeros if there is no such note. */
+static enum err note_get(const struct engine *engine, struct note_key key, uint8_t *out, size_t size) {
+    struct buf value = {0};
+    const enum err err = unwritten_get(&memory_of(engine)->unwritten, engine->store, key.text, &value);
+    memset(out, 0, size);
+    if (err == OK && value.size == size) memcpy(out, value.data, size);
+    buf_free(&value);
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
+static enum err note_put(struct engine *engine, struct store_batch *batch, struct note_key key, const uint8_t *data, size_t size) {
+    const struct bytes value = bytes_of(data, size);
+    return unwritten_set(&memory_of(engine)->unwritten, batch, key.text, data ? &value : NULL) ? OK : ERR_MEMORY;
+}
+
+static bool is_suspended(const struct theft_rule *rule, struct bytes value) {
+    struct buf form = {0};
+    const bool same = rule->suspend && rule->suspend(&form, value) && bytes_equal(bytes_of_buf(&form), value);
+    buf_free(&form);
+    return same;
+}
+
+/* --- noting --- */
+
+/* A suspended decision keeps its origin, whichever node has suspended it. */
+static enum err origin_put(struct engine *engine, struct store_batch *batch, const struct theft_rule *rule, struct note_key key,
+                           struct bytes value, const uint8_t *node_id) {
+    return is_suspended(rule, value) ? OK : note_put(engine, batch, key, node_id, NODE_ID_BYTES);
+}
+
+enum err decision_fact_came(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
+                            const uint8_t *node_id) {
+    const struct theft_rule rule = theft_rule_of_fact(fact->kind);
+    uint8_t count[8];
+    if (rule.fate == THEFT_SUSPENDS)
+        return origin_put(engine, batch, &rule, note_key(engine, FACTS, fact->kind, fact->key), fact->value, node_id);
+    if (rule.fate != THEFT_REVIEW || !node_id || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) return OK;
+    const struct note_key key = note_key(engine, COUNTS, fact->kind, bytes_of(node_id, NODE_ID_BYTES));
+    if (note_get(engine, key, count, sizeof count) != OK) return OK; /* a damaged count must not keep an end out */
+    put_be64(count, get_be64(count) + 1);
+    return note_put(engine, NULL, key, count, sizeof count);
+}
+
+enum err decision_setting_came(struct engine *engine, struct store_batch *batch, const struct access_line *line,
+                               const uint8_t *node_id) {
+    const struct theft_rule rule = theft_rule_of_setting((unsigned)line->file);
+    if (rule.fate != THEFT_SUSPENDS && rule.fate != THEFT_REVIEW) return OK;
+    return origin_put(engine, batch, &rule, note_key(engine, SETTINGS, (unsigned)line->file, line->key), line->text, node_id);
+}
+
+/* --- one node's decisions --- */
+
+struct search {
+    struct engine *engine;
+    uint8_t node_id[NODE_ID_BYTES]; /* zeros: those without an origin */
+    bool no_origin;
+    decisions_visit *visit; /* null: they are suspended */
+    void *context;
+    struct theft_rule rule; /* of the kind at hand */
+    uint64_t counts[2];     /* of that kind: in force, and suspended */
+    uint64_t changed;
+    enum err err;
+};
+
+/* Counts the decision if it is one of those sought. True: it is to be replaced by `form`. */
+static bool decision_look(struct search *search, struct note_key note, struct bytes key, struct bytes value, struct buf *form) {
+    const struct theft_rule *rule = &search->rule;
+    uint8_t origin[NODE_ID_BYTES];
+    const enum err err = note_get(search->engine, note, origin, sizeof origin);
+    if (err != OK) search->err = err;
+    if (err != OK || memcmp(origin, search->node_id, sizeof origin) != 0) return false;
+    const bool named = rule->named && fields_name_valid(key), suspended = is_suspended(rule, value);
+    if (search->no_origin && (value.size == 0 || suspended || rule->named != named)) return false;
+    if (search->visit && named) search->visit(search->context, &(struct decisions){*rule, suspended, 1, key});
+    search->counts[suspended] += !named;
+    const bool widens = !search->visit && !suspended && rule->suspend && rule->suspend(form, value);
+    if (form->failed) search->err = ERR_MEMORY;
+    search->changed += widens;
+    return widens && !form->failed;
+}
+
+static bool fact_look(void *context, const struct memory_fact *fact) {
+    struct search *search = context;
+    struct buf form = {0};
+    if (decision_look(search, note_key(search->engine, FACTS, fact->kind, fact->key), fact->key, fact->value, &form)) {
+        const struct memory_fact suspended = {fact->kind, fact->key, bytes_of_buf(&form), .until_ms = fact->until_ms};
+        const enum err err = memory_put(search->engine, NULL, &suspended);
+        if (err != OK) search->err = err;
+    }
+    buf_free(&form);
+    return true;
+}
+
+static void setting_look(struct search *search, const struct access_line *line) {
+    struct buf form = {0}, key = {0};
+    if (decision_look(search, note_key(search->engine, SETTINGS, (unsigned)line->file, line->key), line->key, line->text, &form)) {
+        buf_put(&key, line->key);
+        const enum err err =
+            key.failed ? ERR_MEMORY : access_impose(search->engine, line->file, bytes_of_buf(&key), bytes_of_buf(&form), false);
+        if (err != OK) search->err = err;
+    }
+    buf_free(&form);
+    buf_free(&key);
+}
+
+static void kind_end(struct search *search) {
+    for (int suspended = 1; suspended >= 0; suspended--) {
+        if (search->visit && search->counts[suspended] > 0)
+            search->visit(search->context, &(struct decisions){search->rule, suspended, .count = search->counts[suspended]});
+        search->counts[suspended] = 0;
+    }
+}
+
+static void facts_search(struct search *search) {
+    for (unsigned kind = 0; kind <= UINT8_MAX; kind++) {
+        uint8_t count[8] = {0};
+        enum err err = OK;
+        search->rule = theft_rule_of_fact(kind);
+        if (search->rule.fate == THEFT_SUSPENDS)
+            err = memory_each(search->engine, (uint8_t)kind, bytes_of(NULL, 0), fact_look, search);
+        if (search->rule.fate == THEFT_REVIEW && search->visit && memory_count(search->engine, (uint8_t)kind) > 0)
+            err = note_get(search->engine, note_key(search->engine, COUNTS, kind, bytes_of(search->node_id, NODE_ID_BYTES)), count,
+                           sizeof count);
+        if (err != OK) search->err = err;
+        search->counts[0] += get_be64(count);
+        kind_end(search);
+    }
+}
+
+static void settings_search(struct search *search) {
+    struct access_line line;
+    for (unsigned kind = ACCESS_SUBSCRIPTION; kind < ACCESS_PLAIN_END; kind++) {
+        search->rule = theft_rule_of_setting(kind);
+        if (search->rule.fate != THEFT_SUSPENDS && (search->rule.fate != THEFT_REVIEW || !search->visit)) continue;
+        for (size_t i = 0; access_each(search->engine, kind, &i, &line); i++) setting_look(search, &line);
+        kind_end(search);
+    }
+}
+
+static void record_count(void *counts, unsigned kind, struct bytes value, struct bytes essence) {
+    (void)value;
+    (void)essence;
+    ((uint64_t *)counts)[kind & UINT8_MAX]++;
+}
+
+/* Records are merged from the parts that several nodes and partners have, so none has one origin. */
+static void records_search(struct search *search) {
+    uint64_t counts[UINT8_MAX + 1] = {0};
+    common_records_each(search->engine, record_count, counts);
+    for (unsigned kind = 0; kind <= UINT8_MAX; kind++) {
+        search->rule = theft_rule_of_record(kind);
+        search->counts[0] = search->rule.fate == THEFT_REVIEW ? counts[kind] : 0;
+        kind_end(search);
+    }
+}
+
+enum err decisions_each(struct engine *engine, const uint8_t *node_id, decisions_visit *visit, void *context) {
+    struct search search = {engine, .no_origin = !node_id, .visit = visit, .context = context};
+    if (node_id) memcpy(search.node_id, node_id, NODE_ID_BYTES);
+    facts_search(&search);
+    settings_search(&search);
+    if (!node_id) records_search(&search);
+    return search.err;
+}
+
+enum err decisions_suspend(struct engine *engine, const uint8_t stolen_id[static NODE_ID_BYTES]) {
+    struct search search = {.engine = engine};
+    char node[9], about[80];
+    memcpy(search.node_id, stolen_id, NODE_ID_BYTES);
+    facts_search(&search);
+    settings_search(&search);
+    hex_encode(node, bytes_of(stolen_id, 4));
+    snprintf(about, sizeof about, "%" PRIu64 " decisions, from stolen node %s", search.changed, node);
+    if (search.changed > 0) ledger_act(engine, NULL, NULL, "grant suspended", about);
+    return search.err;
+}

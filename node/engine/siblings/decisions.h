@@ -1,0 +1,36 @@
+/* decisions: from which of the agency's nodes a decision came, and what becomes of it when that node is stolen (theft_rules.h).
+
+   Somebody releases a partner's rule at node a2. The fact that a1 gets names no node, so a1 notes for itself that a2 sent it. Then
+   a2 is revoked as stolen. a1 replaces the fact by its suspended form, an ordinary change that reaches a3 too, even if a3 had the
+   release from a1 or runs an earlier release. A person's next decision on the rule replaces it again. Grants of access have more
+   exact origins, and a way to be confirmed: origins.h.
+
+   Of the facts that are only listed there can be millions, such as ends. Of those a node notes how many each sibling has sent.
+   gossip/AGENCY.md 4 */
+#ifndef NODE_DECISIONS_H
+#define NODE_DECISIONS_H
+
+#include "node/engine/memory/memory.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/engine/siblings/theft_rules.h"
+
+/* Call for each fact or setting that changes. A null `node_id`: it is not known. */
+enum err decision_fact_came(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact,
+                            const uint8_t *node_id) MUST_USE;
+enum err decision_setting_came(struct engine *engine, struct store_batch *batch, const struct access_line *line,
+                               const uint8_t *node_id) MUST_USE;
+
+/* Suspends what came from this node. After an error some of it may be left. */
+enum err decisions_suspend(struct engine *engine, const uint8_t stolen_id[static NODE_ID_BYTES]) MUST_USE;
+
+struct decisions {
+    struct theft_rule rule;
+    bool suspended; /* otherwise they are in force */
+    uint64_t count;
+    struct bytes name; /* of a single one; empty: they are only counted */
+};
+typedef void decisions_visit(void *context, const struct decisions *some);
+/* Visits what a person should look at after a theft: what came from this node, or with null what has no origin. */
+enum err decisions_each(struct engine *engine, const uint8_t *node_id, decisions_visit *visit, void *context) MUST_USE;
+
+#endif

@@ -1,0 +1,104 @@
+#include "node/engine/siblings/theft_rules.h"
+
+#include "node/access/access_files.h"
+#include "node/engine/blocking/quarantine_row.h"
+#include "node/engine/blocking/rule_gate.h"
+#include "node/engine/memory/fact_kinds.h"
+#include "node/engine/siblings/common_records.h"
+
+#pragma GCC diagnostic error "-Wswitch-enum"
+
+#define HARMLESS                         ((struct theft_rule){.fate = THEFT_HARMLESS})
+#define GRANT                            ((struct theft_rule){.fate = THEFT_GRANT})
+#define REVIEW(kind, command)            ((struct theft_rule){THEFT_REVIEW, kind, command, NULL, false})
+#define REVIEW_EACH(kind, command)       ((struct theft_rule){THEFT_REVIEW, kind, command, NULL, true})
+#define SUSPENDS(kind, command, suspend) ((struct theft_rule){THEFT_SUSPENDS, kind, command, suspend, false})
+#define UNKNOWN                          REVIEW("unknown", "comity peers")
+
+struct theft_rule theft_rule_of_fact(unsigned kind) {
+    switch ((enum fact_kind)kind) {
+    case FACT_RULE: return SUSPENDS("rule", "comity rule list", rule_gate_suspend);
+    case MEMORY_END:
+    case MEMORY_END_OF_ONE: return REVIEW("end", "comity recall status");
+    case FACT_PUBLICATION_RECALLED: return REVIEW("recalled-publication", "comity publication list");
+    case FACT_STANDING_HOLD: return REVIEW("standing-hold", "comity evidence list");
+    case FACT_LIST: return REVIEW("list", "comity publication list");
+    /* What follows from an end, or only keeps an old input out. */
+    case MEMORY_END_KEY:
+    case FACT_OVERRULED:
+    case FACT_RECALL:
+    case FACT_RECALLED_OBJECT:
+    case FACT_ENDED_ITEM:
+    case FACT_RECEIPT:
+    case FACT_SOURCE_ENDED:
+    /* What was published, and to whom. Recalls need it, and each copy that it leads to passes the policy. */
+    case FACT_EPOCH:
+    case FACT_AUDIENCE:
+    case FACT_HEIR:
+    case FACT_WITNESS:
+    case FACT_ATTACHED:
+    case FACT_ADDRESS:
+    case FACT_COPIED:
+    case FACT_COPY:
+    case FACT_QUEUED:
+    case FACT_REFUSED:
+    case FACT_LIST_BLOCK:
+    case FACT_PUBLICATION:
+    case FACT_PUBLICATION_PARTS: return HARMLESS;
+    }
+    return UNKNOWN;
+}
+
+/* The value is the state, and its time (node/engine/query/held_share.c). */
+static bool held_suspend(struct buf *out, struct bytes value) {
+    if (value.size == 0 || value.data[0] == QUARANTINE_REFUSED) return false;
+    buf_put_u8(out, QUARANTINE_WAITS);
+    buf_put_raw(out, value.data + 1, value.size - 1);
+    return true;
+}
+
+struct theft_rule theft_rule_of_setting(unsigned kind) {
+    switch ((enum access_file)kind) {
+    case ACCESS_HELD: return SUSPENDS("quarantine", "comity held list", held_suspend);
+    case ACCESS_SUBSCRIPTION: return REVIEW_EACH("subscription", "comity subscription list");
+    case ACCESS_HOLD: return REVIEW_EACH("hold", "comity evidence list");
+    case ACCESS_FACTOR: return REVIEW("one-time-codes", "comity user list");
+    case ACCESS_TOKENS:
+    case ACCESS_CLIENTS:
+    case ACCESS_USERS:
+    case ACCESS_RIGHTS:
+    case ACCESS_DEED:
+    case ACCESS_LISTING:
+    case ACCESS_PIN:
+    case ACCESS_POLICY:
+    case ACCESS_LIMIT:
+    case ACCESS_STANDING:
+    case ACCESS_MATTER:
+    case ACCESS_SUSPENDED:
+    case ACCESS_STOLEN: return GRANT;
+    /* Which node does a job, and since when it has objects. */
+    case ACCESS_TAKER:
+    case ACCESS_HISTORY:
+    case ACCESS_ANSWERER: return HARMLESS;
+    case ACCESS_FILE_END:
+    case ACCESS_PLAIN_END: break;
+    }
+    return UNKNOWN;
+}
+
+struct theft_rule theft_rule_of_record(unsigned kind) {
+    switch ((enum common_kind)kind) {
+    case COMMON_AGREEMENT: return REVIEW("agreement", "comity agreement list");
+    case COMMON_GROUP: return REVIEW("group", "comity group list");
+    case COMMON_PERMISSION: return REVIEW("permission", "comity permission list");
+    case COMMON_INQUIRY: return REVIEW("request", "comity request list");
+    case COMMON_ORDER: return REVIEW("end", "comity recall status");
+    case COMMON_PIN:
+    case COMMON_ACCESS: /* by the rule of its setting */
+    case COMMON_ORIGIN: return GRANT;
+    case COMMON_BLOCK:
+    case COMMON_SIGHTING:
+    case COMMON_CHAIN: return HARMLESS;
+    }
+    return UNKNOWN;
+}

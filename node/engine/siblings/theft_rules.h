@@ -1,0 +1,33 @@
+/* theft_rules: what a theft does to each kind of thing that the agency's nodes tell each other: facts of the memory, settings, and
+   common records. Each kind has to say it: the compiler refuses a number in the three enums that has no rule.
+
+   A suspension never widens and never erases. So what only restricts, and what has had its effect elsewhere, is listed for a person
+   and left alone. */
+#ifndef NODE_THEFT_RULES_H
+#define NODE_THEFT_RULES_H
+
+#include "crypto/bytes.h"
+
+enum theft_fate {
+    THEFT_REVIEW,   /* it stays, and is listed; also a kind that only a later release knows */
+    THEFT_SUSPENDS, /* it is replaced by its suspended form (decisions.h) */
+    THEFT_GRANT,    /* suspensions.h takes it back, or it is part of that mechanism */
+    THEFT_HARMLESS  /* a record of what happened, which gives nobody a right */
+};
+
+/* Appends the suspended form of a decision, which wins over it at every node; of a suspended one, that one itself. False: the
+   decision only restricts. */
+typedef bool theft_suspend(struct buf *out, struct bytes value);
+
+struct theft_rule {
+    enum theft_fate fate;
+    const char *kind, *command; /* for `comity grant list`: its name there, and the command that shows such things */
+    theft_suspend *suspend;
+    bool named; /* a setting whose key is its name */
+};
+
+struct theft_rule theft_rule_of_fact(unsigned kind);
+struct theft_rule theft_rule_of_setting(unsigned kind);
+struct theft_rule theft_rule_of_record(unsigned kind);
+
+#endif
