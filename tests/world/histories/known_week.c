@@ -17,6 +17,8 @@ const struct known week_histories[] = {
      "issue a1 amber b list; toggle a1 o1 list; ask b1 o0 c list; attend a1; retract a1 o2 list; ask b1 o3 d list; attend a2", CURED},
     {"a hidden group's new member gets a list from which a value has left",
      "group b1 hidden-history; admit b1 a; settle; issue a1 green group list; toggle a1 o1 list; admit b1 c", CURED},
+    {"a hidden group's admin keeps to its agreement with the author",
+     "group b1 hidden-history; admit b1 a; agree a1 b; issue a1 green group list; admit b1 d", CURED},
     {"requests for permission meet a new version, a recall, and a replaced block",
      "issue a1 amber b bundle; ask b1 o0 c bundle; ask b1 o1 c bundle; ask b1 o2 c bundle; edit a1 o0 bundle; "
      "retract a1 o1 bundle; attend a1; pass b1 o0 c bundle", CURED},

@@ -170,7 +170,8 @@ void lists_restored(struct run *run, unsigned slot); /* call when an agency's on
 
 /* --- week_sources.c, week_checks.c --- */
 step_function step_issue, step_change, step_amend, step_retract, step_ask, step_pass, step_attend;
-void week_compare(struct run *run); /* lets the mesh settle, and compares each node with the model */
+void week_compare(struct run *run);                        /* lets the mesh settle, and compares each node with the model */
+unsigned week_readers(const struct run *run, unsigned to); /* the agencies that get what is published for `to` */
 void week_poll(struct run *run);
 void week_end(struct run *run);
 

@@ -70,9 +70,7 @@ static void entry_compare(struct run *run, unsigned slot, unsigned kind, unsigne
 void week_compare(struct run *run) {
     for (unsigned i = 0; i < SOURCES * ENTRIES; i++) { /* a group's new members get its history */
         struct week_entry *entry = &run->week.sources[i / ENTRIES].entries[i % ENTRIES];
-        for (unsigned agency = 0; run->week.sources[i / ENTRIES].to == TO_GROUP && entry->stands.exists && agency < AGENCIES;
-             agency++)
-            if (model_is(&run->model, TOPIC_MEMBER(agency))) entry->must |= BIT(agency);
+        if (run->week.sources[i / ENTRIES].to == TO_GROUP && entry->stands.exists) entry->must |= week_readers(run, TO_GROUP);
     }
     mesh_settle(run);
     for (unsigned slot = 0; slot < SLOTS; slot++) {

@@ -59,10 +59,13 @@ static void source_write(struct buf *out, unsigned kind, const struct week_sourc
 
 /* --- the model --- */
 
-static unsigned readers_of(const struct run *run, unsigned to) {
+/* The histories' agreements let nothing be passed on, and a hidden group's admin keeps to that. */
+unsigned week_readers(const struct run *run, unsigned to) {
+    const struct model *model = &run->model;
+    const bool kept = model->group.hidden && model_is(model, TOPIC_AGREED(AUTHOR, model->group.admin));
     unsigned readers = BIT(AUTHOR) | (to & (TO_ALL - 1));
     for (unsigned agency = 0; to == TO_GROUP && agency < AGENCIES; agency++)
-        if (model_is(&run->model, TOPIC_MEMBER(agency))) readers |= BIT(agency);
+        if (model_is(model, TOPIC_MEMBER(agency)) && (!kept || agency == model->group.admin)) readers |= BIT(agency);
     return readers;
 }
 
@@ -114,7 +117,7 @@ static void source_publish(struct run *run, unsigned slot, unsigned kind) {
         run_fault(run, FAULT_REFUSED, "%s s%u: %s%s", slot_names[slot], kind, world_blamed(run->world), world_said(run->world));
     buf_free(&text);
     for (unsigned number = 0; number < ENTRIES; number++)
-        entry_publish(&source->entries[number], kind, source, readers_of(run, source->to));
+        entry_publish(&source->entries[number], kind, source, week_readers(run, source->to));
 }
 
 static void entry_edit(struct week_entry *entry, uint64_t now_s) {
