@@ -76,6 +76,7 @@ static void test_corrected_tags_stay(void **state) {
     }
     publish(world, A, &event, "--to b,c");
     assert_true(has(world, B, "'right.example'"));
+    assert_non_null(strstr(world_must(world, C, "correct show " DOMAIN), "pattern"));
     world_close(world);
 }
 
@@ -143,6 +144,23 @@ static void test_an_erased_attribute_stays_out(void **state) {
     world_close(world);
 }
 
+/* The correction ends with the attribute, so there is nothing to carry when the attribute returns as it was. */
+static void test_a_wrong_attribute_does_not_return(void **state) {
+    struct world *world = *state = world_open(2, 1);
+    struct event event = event_begin(world);
+    publish(world, A, &event, "--to b");
+    act(world, CORRECT);
+    retitle(world, &event, "second");
+    send(world, A, &event, "\"Attribute\":[]", "--to b --recall-missing");
+    assert_false(has(world, B, ".example'"));
+    retitle(world, &event, "third");
+    publish(world, A, &event, "--to b");
+    assert_false(has(world, B, ".example'"));
+    publish(world, A, &event, "--to b --again " DOMAIN);
+    assert_true(has(world, B, "'wrong.example'"));
+    world_close(world);
+}
+
 static void person_publish(struct world *world, const struct event *event) {
     char entries[1024];
     (void)snprintf(
@@ -186,6 +204,7 @@ int main(void) {
         world_test(test_two_labels_for_two_readers),
         world_test(test_an_added_node_keeps_the_correction),
         world_test(test_an_erased_attribute_stays_out),
+        world_test(test_a_wrong_attribute_does_not_return),
         world_test(test_a_person_changes_with_any_attribute),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -159,6 +159,18 @@ static void test_in_vain(void **unused) {
     world_close(world);
 }
 
+static void test_members_unknown(void **unused) {
+    (void)unused;
+    struct world *world = world_open(3, 7);
+    char id[128];
+    world_must(world, B, "group create ring --hidden");
+    world_must(world, B, "group add ring a");
+    world_run(world, 5 * SECOND);
+    row_publish(world, id, "first", "group:ring");
+    assert_non_null(strstr(world_must(world, A, "permission grant %s --for b --to c", id), "only to a member"));
+    world_close(world);
+}
+
 /* B's own retention takes one object of a block, of which A knows nothing. B can still prove the other. */
 static void test_neighbour_not_kept(void **unused) {
     (void)unused;
@@ -178,8 +190,8 @@ static void test_neighbour_not_kept(void **unused) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_withdrawn),          world_test(test_lapsed), world_test(test_in_vain),
-        world_test(test_neighbour_not_kept), world_test(test_ended),  world_test(test_cancelled),
+        world_test(test_withdrawn),       world_test(test_lapsed), world_test(test_in_vain),   world_test(test_neighbour_not_kept),
+        world_test(test_members_unknown), world_test(test_ended),  world_test(test_cancelled),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -51,6 +51,8 @@ static enum err list_words(struct buf *out, struct bytes document) {
             "\nThe object's handling code %.*s stays in force: under H2 nobody can pass it on, and under H1 not to a court.\n"
             "To consent, grant again with --for NAME --to NAME --codes %.*s.\n",
             (int)codes.size, (const char *)codes.data, (int)codes.size, (const char *)codes.data);
+    const struct bytes warning = document_string(document, "warning");
+    if (warning.size > 0) buf_put_format(out, "\nNote: %.*s.\n", (int)warning.size, (const char *)warning.data);
     document_each(document, "permissions", open_count, &open);
     if (open > 0)
         buf_put_format(out, "\n%zu wait%s for an answer of this agency: `comity permission grant OBJECT-ID`, or deny.\n", open,

@@ -366,13 +366,13 @@ static bool onward_words(struct engine *engine, struct matter *matter, const str
     return err != ERR_NOT_FOUND;
 }
 
-/* What was copied from wrong personal data stays wrong when the correction has been recalled or replaced. */
+/* What was copied from wrong personal data stays wrong when the correction has been recalled, or replaced by other data. */
 static bool can_be_shown(struct engine *engine, const struct correction_row *row) {
     const struct stored_versions stored = stored_versions(engine, row->id);
     struct object_view view;
     for (size_t i = stored.count; i-- > 0;)
         if (memcmp(stored.list[i].author, row->author, AGENCY_ID_BYTES) == 0 &&
-            object_view_at(engine, &view, stored.list[i].cursor) == OK && correction_is(view.item.text))
+            object_view_at(engine, &view, stored.list[i].cursor) == OK && correction_made_ms(view.item.text) != 0)
             return true;
     return false;
 }
@@ -430,7 +430,7 @@ struct version_copy {
 
 /* Finds the newest correction of the object or, if `later` is given, the same author's last version before `later`. */
 static bool version_find(struct engine *engine, const struct client *client, const struct ask_noted *ask,
-                         const struct version_copy *later, struct version_copy *out) {
+                         const struct version_copy *later, bool carried, struct version_copy *out) {
     struct object_view view;
     uint64_t *cursors = NULL;
     size_t count = 0;
@@ -439,8 +439,9 @@ static bool version_find(struct engine *engine, const struct client *client, con
         if (object_view_at(engine, &view, cursors[i]) != OK || !bytes_equal(view.item.id, ask->name)) continue;
         if (ask->note.size > 0 && !bytes_equal_text(ask->note, engine_agency_name(engine, view.author))) continue;
         const bool fits =
-            later ? memcmp(view.author, later->author, AGENCY_ID_BYTES) == 0 && view.item.modified_ms < later->modified_ms
-                  : correction_is(view.item.text);
+            later     ? memcmp(view.author, later->author, AGENCY_ID_BYTES) == 0 && view.item.modified_ms < later->modified_ms
+            : carried ? correction_made_ms(view.item.text) != 0
+                      : correction_is(view.item.text);
         if (!fits || view.item.modified_ms < out->modified_ms || !shown_to(engine, client, &view)) continue;
         buf_clear(&out->text);
         buf_put(&out->text, view.item.text);
@@ -458,11 +459,13 @@ enum err correction_ask_show(struct engine *engine, struct client *client, const
     struct document_rows changes = {0}, fields = {0};
     struct correction_row like = {.kind = CORRECTION_UNREAD, .id = ask->name}, row;
     uint8_t room[CORRECTION_REASON_BYTES_MAX];
-    if (!version_find(engine, client, ask, NULL, &correction)) {
+    /* A later version that carries the correction names its fields, but has no reason. */
+    const bool itself = version_find(engine, client, ask, NULL, false, &correction);
+    if (!itself && !version_find(engine, client, ask, NULL, true, &correction)) {
         buf_free(&correction.text);
         return server_refuse(client, ERR_NOT_FOUND, "no correction of that object is stored here");
     }
-    const bool compared = version_find(engine, client, ask, &correction, &before) &&
+    const bool compared = itself && version_find(engine, client, ask, &correction, false, &before) &&
                           correction_changes(bytes_of_buf(&before.text), bytes_of_buf(&correction.text), change_put, &changes);
     if (compared)
         (void)correction_fields(bytes_of_buf(&before.text), bytes_of_buf(&correction.text), change_put, &fields);
@@ -480,7 +483,8 @@ enum err correction_ask_show(struct engine *engine, struct client *client, const
     ledger_client_of(client)->look.shown++;
     reply(client, frame, KEY("arrived_ms", correction.arrived_ms), KEY("author", AGENCY(engine, correction.author)),
           KEY("changes", &changes), KEY("compared", compared), KEY("fields", &fields), KEY("object", ask->name),
-          KEY("reason", correction_reason(bytes_of_buf(&correction.text), room)));
+          KEY("reason", itself ? correction_reason(bytes_of_buf(&correction.text), room)
+                               : bytes_of_text("(a later version has replaced the one with the reason)")));
     buf_free(&changes.values);
     buf_free(&fields.values);
     buf_free(&correction.text);

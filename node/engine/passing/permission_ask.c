@@ -12,6 +12,7 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/passing/permission_use.h"
 #include "node/engine/passing/reshare.h"
+#include "node/engine/policy/groups.h"
 
 #include <string.h>
 
@@ -32,6 +33,7 @@ struct asking {
     uint8_t other[AGENCY_ID_BYTES];
     struct store_batch *batch;
     const char *useless;       /* why a permission would be of no use */
+    bool members_unknown;      /* the object is for a hidden group that this agency does not lead */
     unsigned codes_lacking;    /* handling codes of the object that a grant does not lift */
     struct document_rows rows; /* the rows of the reply to the client's request about permissions */
 };
@@ -60,9 +62,13 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = topic_commit(asking->engine, asking->batch, err);
     if (err == OK)
-        reply(asking->client, asking->frame,
-              KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
-              KEY("object", asking->ask->object), KEY("permissions", &asking->rows));
+        reply(
+            asking->client, asking->frame,
+            KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+            KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
+            KEY_IF(asking->members_unknown,
+                   KEY("warning",
+                       "the object is a hidden group's, whose members are not known here: it can be passed on only to a member")));
     buf_free(&asking->rows.values);
     if (err != OK && why) return server_refuse(asking->client, err, "%s", why);
     return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
@@ -211,6 +217,7 @@ static enum err reader_grant(struct asking *asking, struct permit *grant) {
     struct page_head head;
     struct item item;
     struct bytes encoded;
+    struct marks marks;
     struct proof_facts facts;
     struct buf proof = {0};
     const uint64_t cursor = version_find(asking, grant);
@@ -218,6 +225,9 @@ static enum err reader_grant(struct asking *asking, struct permit *grant) {
     buf_free(&proof);
     if (err == OK) err = store_item(engine->store, cursor, &head, &item, &encoded);
     if (err != OK) return err;
+    const bool grouped = marks_decode(&marks, item.marks) == OK && marks.group.size == HASH_BYTES;
+    const struct group_known *group = grouped ? groups_find(engine, marks.group.data) : NULL;
+    asking->members_unknown |= group && group_conceals(engine, group, grant->reader);
     asking->useless = NULL;
     memcpy(grant->leaf, facts.leaf, HASH_BYTES);
     err = say(asking, SIZE_MAX, PERMISSION_GRANTED, grant, item.tlp);

@@ -104,7 +104,7 @@ void outdated_note(struct engine *engine, const struct item *item, unsigned flag
     struct stored_versions stored;
     struct item before;
     const struct stored_version *current = current_find(engine, item, &stored);
-    if (current || (flags & CONTROL_ITEM_AGAIN)) overruled_lift(engine, item, row);
+    if (current || (flags & CONTROL_ITEM_AGAIN)) overruled_lift(engine, item, flags);
     if (current && item_at(engine, current->cursor, &before)) overruled_note(engine, &before, item, row);
 }
 
@@ -129,6 +129,8 @@ void outdated_judge(struct engine *engine, const struct publication *publication
     if (!row && (publisher_of(engine)->same.size > 0 || (current && list_set(publication->list)))) return;
     if (current ? label_was_raised(engine, item, stored, current) : overruled(engine, item, flags, false))
         *verdict = ITEMS_REPLACED;
+    else if (!current && overruled_entry(engine, item, flags)) /* as when its event was private for a while */
+        *verdict = ITEMS_RECALLED;
 }
 
 /* --- the entry that was recalled --- */

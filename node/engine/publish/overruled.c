@@ -75,7 +75,7 @@ static void form_put(struct engine *engine, const struct item *item, enum form k
     now.at_ms = MAX(engine_wall_ms(engine), before.at_ms + 1);
     if (later) now = (struct overruling){now.at_ms, later->modified_ms, lifetime_end_ms(later), (uint8_t)(most + 1)};
     if (!later && item->tlp >= before.labels) return;
-    if (!later) now.labels = (uint8_t)item->tlp;
+    if (!later) now.labels = (uint8_t)(kind == FORM_ENTRY ? TLP_NONE : item->tlp);
     const struct bytes key = key_of(hash, engine, ends_key(engine, NULL), form);
     const enum err err = memory_put_record(engine, NULL, FACT_OVERRULED, key, overruling_schema(), &now);
     if (err != OK) engine_notice(engine, "a correction or stricter label cannot be recorded for later nodes: %s", err_text(err));
@@ -86,11 +86,13 @@ void overruled_note(struct engine *engine, const struct item *before, const stru
     const bool restricts = (row || item->modified_ms == before->modified_ms) && later_restricts(before, item);
     if (corrects || (restricts && !row)) form_put(engine, before, FORM_DATED, item);
     if (corrects || (restricts && row)) form_put(engine, before, FORM_ROW, item);
-    if (corrects) form_put(engine, before, FORM_ENTRY, item);
+    if (correction_made_ms(item->text) != 0) form_put(engine, before, FORM_ENTRY, item);
 }
 
-void overruled_lift(struct engine *engine, const struct item *item, bool row) {
-    if (memory_count(engine, FACT_OVERRULED) > 0) form_put(engine, item, row ? FORM_ROW : FORM_DATED, NULL);
+void overruled_lift(struct engine *engine, const struct item *item, unsigned flags) {
+    if (memory_count(engine, FACT_OVERRULED) == 0) return;
+    form_put(engine, item, flags & CONTROL_ITEM_GENERATED ? FORM_ROW : FORM_DATED, NULL);
+    if ((flags & CONTROL_ITEM_CONVERTED) && correction_made_ms(item->text) == 0) form_put(engine, item, FORM_ENTRY, NULL);
 }
 
 /* For a version that this node does not have: is that because it came before this node? Otherwise it has ended, and its source may
@@ -116,4 +118,9 @@ bool overruled(struct engine *engine, const struct item *input, unsigned flags, 
     if (memory_count(engine, FACT_OVERRULED) == 0 || gossip_agency(engine->gossip, 0)->node_count == 1) return false;
     return form_overruled(engine, input, flags & CONTROL_ITEM_GENERATED ? FORM_ROW : FORM_DATED, held) ||
            ((flags & CONTROL_ITEM_CONVERTED) && form_overruled(engine, input, FORM_ENTRY, held));
+}
+
+bool overruled_entry(struct engine *engine, const struct item *input, unsigned flags) {
+    return (flags & CONTROL_ITEM_CONVERTED) && memory_count(engine, FACT_OVERRULED) > 0 &&
+           form_overruled(engine, input, FORM_ENTRY, true);
 }

@@ -12,10 +12,12 @@ struct engine;
    list or table. */
 void overruled_note(struct engine *engine, const struct item *before, const struct item *item, bool row);
 /* The item is accepted, so its form counts again. */
-void overruled_lift(struct engine *engine, const struct item *item, bool row);
+void overruled_lift(struct engine *engine, const struct item *item, unsigned flags);
 
 /* Has the agency overruled the input's form? `held`: this node has the version that counts. A failure counts as a failed read of
    the store. */
 bool overruled(struct engine *engine, const struct item *input, unsigned flags, bool held);
+/* Is the input a part of a MISP event as it was when it was corrected? That holds also after the correction has ended. */
+bool overruled_entry(struct engine *engine, const struct item *input, unsigned flags);
 
 #endif
