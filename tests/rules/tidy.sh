@@ -95,7 +95,7 @@ fi
 files 'node/engine/*.[ch]' 'node/store/*.[ch]' | xargs /usr/bin/python3 -B tests/rules/store_keys.py >"$found" 2>&1
 verdict "keys of the store stand in node/store/keys.h only"
 
-files 'node/*.[ch]' | xargs grep -nE '^#define (FACT|MEMORY_END)[A-Z_]* +[0-9]+\b' /dev/null |
+files 'node/*.[ch]' | xargs grep -nE '^#define (FACT_|MEMORY_END)[A-Z_]* +[0-9]+\b' /dev/null |
     sed 's,$,   (add it to node/engine/memory/fact_kinds.h: then the compiler asks what a theft does to it),' >"$found"
 verdict "kinds of facts stand in one enum"
 
@@ -136,6 +136,28 @@ only_in() {
     only_in egress_allowed 'use node/engine/blocking/sight.h' blocking/egress.c blocking/sight.c
 } >"$found"
 verdict "stored objects are read by a walk, and judged by a sight"
+
+# --- nothing is sealed past the files that decide who gets it (deploy/manual/SECURITY.md) -----------------------------------
+{
+    past='this seals past the policy: use items_publish or statement_publish'
+    only_in 'block_close|author_epoch_start' "$past" ownlog/publisher.c
+    only_in epoch_seal "$past" ownlog/say_session.c
+    only_in 'block_add|block_add_noted|publisher_block_put|publisher_put' "$past" ownlog/publisher.c publish/items.c \
+        recall/recall_make.c
+    only_in publisher_statement "$past" ownlog/publisher.c ownlog/statement.c
+    only_in say_seal "$past" ownlog/say_session.c ownlog/say.c
+    only_in say_keep "$past" ownlog/say.c ownlog/statement.c
+    only_in share_encode "$past" passing/share_send.c
+    # Each of these files still asks.
+    only_in items_decide 'use items_publish' publish/items_decide.c publish/items.c
+    only_in readers_judge 'use statement_publish' ownlog/statement.c
+    for place in publish/items_decide.c exchange/leaving.c recall/recall_make.c; do
+        grep -q 'policy_decide(' "node/engine/$place" || echo "node/engine/$place no longer asks the policy"
+    done
+    files 'node/*.c' | grep -v '^node/engine/' | xargs grep -nE '\b(block_close|author_epoch_start|epoch_seal)\(' |
+        sed "s,\$,   ($past),"
+} >"$found"
+verdict "nothing is sealed past the files that decide who gets it"
 
 # --- planted bugs (make mutants, policy-mutants, engine-mutants, history-mutants) -------------------------------------------
 for script in tests/mutants/*_mutants.py; do
