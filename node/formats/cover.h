@@ -1,5 +1,6 @@
 /* cover: the report that a title makes of a list, of pasted values or of any other input. It names the objects that went out, and
-   has their strictest label and restrictions (marking_derive), since its words describe them. The same words and objects give the same report. Pure. */
+   has their strictest label and restrictions (marking_derive), since its words describe them. The same words and objects give
+   the same report. Pure. */
 #ifndef NODE_COVER_H
 #define NODE_COVER_H
 

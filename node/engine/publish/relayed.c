@@ -39,7 +39,8 @@ static bool gives_context(struct bytes type) {
                                         "language-content",
                                         "marking-definition",
                                         "extension-definition"};
-    return among(type, types, sizeof types / sizeof *types) || stixid_observable(type) || (begins(type, "x-") && !begins(type, "x-comity"));
+    return among(type, types, sizeof types / sizeof *types) || stixid_observable(type) ||
+           (begins(type, "x-") && !begins(type, "x-comity"));
 }
 
 /* Comity's own properties tie an object to others of its author, or to a person. These few speak only of the object itself. */

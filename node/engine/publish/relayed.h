@@ -10,8 +10,8 @@
 
 #define RELAYED_RULE "list.authority"
 
-/* Why the item is left out; null: it is not. `own_author`: the list is kept for this agency alone (node/engine/policy/kept.h). It is
-   its own author then, so its benign and revoked indicators cancel only its own reports. */
+/* Why the item is left out; null: it is not. `own_author`: the list is kept for this agency alone (node/engine/policy/kept.h). It
+   is its own author then, so its benign and revoked indicators cancel only its own reports. */
 const char *relayed_left_out(const struct item *item, bool own_author);
 
 #endif

@@ -113,14 +113,15 @@ def fresh(place):
 
 @story
 def speaks_for_itself(place):
-    """What would count as the agency's own verdict or deed is left out, however much of the list it is. A budget ends a large one."""
+    """What would count as the agency's own verdict or deed is left out, however much it is. A budget ends a large list."""
     node, partner = place.mesh("cert.example", "police.example")
     ours, listed = indicator("ours.example"), indicator("listed.example")
     check_equal(node("publish", place.path("ours.json", bundle([ours])), "--tlp", "green", "--to", partner.name).code, OK, "own")
     made = lambda kind, **more: {"type": kind, "spec_version": "2.1", "id": "%s--%s" % (kind, uuid.uuid4()),
                                  "created": ours["created"], "modified": ours["created"], **more}
     unwanted = [indicator("ours.example", "1", labels=["Benign"]), indicator("ours.example", "2", revoked=True),
-                made("opinion", opinion="strongly-disagree", object_refs=[ours["id"]]), made("sighting", sighting_of_ref=ours["id"]),
+                made("opinion", opinion="strongly-disagree", object_refs=[ours["id"]]),
+                made("sighting", sighting_of_ref=ours["id"]),
                 made("x-comity-task", description="Search the flat"), made("x-comity-invented"),
                 made("file", name="a", x_comity_parts=["artifact--%s" % uuid.uuid4()]),
                 dict(ours, modified="2026-02-01T00:00:00.000Z", valid_until="2026-01-02T00:00:00Z")]
@@ -133,8 +134,10 @@ def speaks_for_itself(place):
         check_equal((fetch(node, "now", "feed")[0], blocked(node)), (OK, ["ours.example"]), "a list still ends its own value")
         served[:] = [indicator(name) for name in names(5)]
         code, row = fetch(node, "add", "large", url, "--max-objects", "4")
-        check(code == REFUSED and "--max-objects raises" in row["error"] and len(blocked(node)) == 1, "past the budget, nothing", row)
-        check_equal((fetch(node, "add", "large", url, "--max-objects", "5", "--replace")[0], len(blocked(node))), (OK, 6), "within it")
+        check(code == REFUSED and "--max-objects raises" in row["error"] and len(blocked(node)) == 1,
+              "past the budget, nothing", row)
+        check_equal((fetch(node, "add", "large", url, "--max-objects", "5", "--replace")[0], len(blocked(node))), (OK, 6),
+                    "within it")
 
 
 @story
