@@ -22,7 +22,7 @@ static void seed_write(struct bytes input) {
 static void world_end(void) { (void)world_teardown(NULL); }
 
 int LLVMFuzzerInitialize(int *argc, char ***argv);
-int LLVMFuzzerInitialize(int *argc, char ***argv) {
+int LLVMFuzzerInitialize(int *argc, char ***argv) { /* NOLINT(readability-non-const-parameter): as libFuzzer calls it */
     struct stat about;
     for (int i = *argc - 1; i > 0; i--)
         if (stat((*argv)[i], &about) == 0 && S_ISDIR(about.st_mode)) corpus = (*argv)[i];
