@@ -14,6 +14,7 @@ int proc_role_main(const char *name) {
     case ROLE_FETCH: return fetch_main(PROC_PARENT_FD);
     case ROLE_RESOLVE: return resolve_main(PROC_PARENT_FD);
     case ROLE_TOKEN: return tokend_main(PROC_PARENT_FD);
+    case ROLE_BACKUP: return backup_main(PROC_PARENT_FD);
     default: return -1;
     }
 }

@@ -47,6 +47,9 @@ const uint8_t *gossip_dial_key(const struct gossip *gossip, uint32_t link);
 /* The own log: next sequence number and the id it follows, pending entries included. */
 uint64_t gossip_own_next(const struct gossip *gossip, uint8_t previous[static HASH_BYTES]);
 
+/* Nobody is left who could say where the own log ends, although the chain names another node. */
+void gossip_own_unasked(struct gossip *gossip);
+
 /* May this node write on in its log? PROTOCOL.md 4.4 */
 enum gossip_own {
     GOSSIP_OWN_READY,

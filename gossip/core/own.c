@@ -57,6 +57,8 @@ void own_told(struct gossip *gossip, const struct link *link) {
     gossip->own_known = !asking(gossip);
 }
 
+void gossip_own_unasked(struct gossip *gossip) { gossip->own_known = true; }
+
 /* Claims of the own log belong to the peer that made them, not to its link: a link may go and trust may change before the entries
    came. Such a claim holds up publishing, so an agency may do that for so long in all; a slow line alone disproves nobody. */
 

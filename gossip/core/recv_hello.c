@@ -1,6 +1,7 @@
 #include "gossip/core/expired_link.h"
 
 #include "crypto/hash.h"
+#include "gossip/core/handshake.h"
 
 #include <string.h>
 
@@ -13,9 +14,17 @@ static void link_key(struct link *link) {
             bytes_of(first ? link->nonce_peer : link->nonce, WIRE_NONCE_BYTES));
 }
 
-/* The hash that the proof of one side signs; `dialled`: that side opened the connection. */
-static void proof_subject(struct sign_subject *out, const uint8_t agency_id[static AGENCY_ID_BYTES], const uint8_t *curve_mine,
-                          const uint8_t *curve_other, const uint8_t *nonce_mine, const uint8_t *nonce_other, bool dialled) {
+void handshake_tag(uint8_t out[static WIRE_TAG_BYTES], const struct handshake *handshake,
+                   const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct link link = {.outbound = handshake->outbound};
+    memcpy(link.nonce, handshake->nonce, WIRE_NONCE_BYTES);
+    memcpy(link.nonce_peer, handshake->nonce_peer, WIRE_NONCE_BYTES);
+    link_key(&link);
+    link_tag_agency(out, &link, agency_id, true);
+}
+
+void handshake_subject(struct sign_subject *out, const uint8_t agency_id[static AGENCY_ID_BYTES], const uint8_t *curve_mine,
+                       const uint8_t *curve_other, const uint8_t *nonce_mine, const uint8_t *nonce_other, bool dialled) {
     uint8_t text[2 * CURVE_KEY_BYTES + 2 * WIRE_NONCE_BYTES];
     memcpy(text, curve_mine, CURVE_KEY_BYTES);
     memcpy(text + CURVE_KEY_BYTES, curve_other, CURVE_KEY_BYTES);
@@ -48,8 +57,8 @@ enum err recv_hello(struct gossip *gossip, struct link *link, struct message *me
     question->link = link->number;
     struct action *action = emit(gossip, ACTION_SIGN);
     action->sign.ticket = question->ticket;
-    proof_subject(&action->sign.subject, gossip->peers.members[0]->agency->id, gossip->self->node->curve_public, link->curve_public,
-                  link->nonce, link->nonce_peer, link->outbound);
+    handshake_subject(&action->sign.subject, gossip->peers.members[0]->agency->id, gossip->self->node->curve_public,
+                      link->curve_public, link->nonce, link->nonce_peer, link->outbound);
     return OK;
 }
 
@@ -81,8 +90,8 @@ enum err recv_proof(struct gossip *gossip, struct link *link, struct message *me
     if (link->state == LINK_HELLO) return ERR_BUSY; /* its HELLO was lost on the way: a new link, and no misdeed */
     if (link->state != LINK_PROOF || link->proof_verified || !peer) return ERR_FORMAT;
     struct sign_subject subject;
-    proof_subject(&subject, gossip->peers.members[peer->member]->agency->id, link->curve_public, gossip->self->node->curve_public,
-                  link->nonce_peer, link->nonce, !link->outbound);
+    handshake_subject(&subject, gossip->peers.members[peer->member]->agency->id, link->curve_public,
+                      gossip->self->node->curve_public, link->nonce_peer, link->nonce, !link->outbound);
     if (verify_signature(message->proof.signature, &subject, peer->node->sign_public) != OK) return ERR_SIGNATURE;
     link->proof_verified = true;
     open_when_proved(gossip, link);

@@ -143,14 +143,14 @@ static enum err folder_sync(const char *dir) {
     return err;
 }
 
-static enum err fd_write_all(int fd, struct bytes content) {
+enum err dir_fd_write(int fd, struct bytes content) {
     while (content.size > 0) {
         ssize_t put = write(fd, content.data, content.size);
         if (put < 0 && errno == EINTR) continue;
         if (put < 0) return dir_err_of(errno);
         content = bytes_of(content.data + put, content.size - (size_t)put);
     }
-    return fsync(fd) == 0 ? OK : dir_err_of(errno);
+    return OK;
 }
 
 static enum err file_place(const char *dir, const char *name, struct bytes content, mode_t mode, bool replace) {
@@ -162,7 +162,8 @@ static enum err file_place(const char *dir, const char *name, struct bytes conte
     int fd = mkostemp(made, O_CLOEXEC);
     if (fd < 0) return dir_err_of(errno);
     if (mode != 0600 && fchmod(fd, mode) != 0) err = dir_err_of(errno);
-    if (err == OK) err = fd_write_all(fd, content);
+    if (err == OK) err = dir_fd_write(fd, content);
+    if (err == OK && fsync(fd) != 0) err = dir_err_of(errno);
     if (close(fd) != 0 && err == OK) err = dir_err_of(errno);
     /* link() refuses an existing name where rename() would replace it. */
     if (err == OK && (replace ? rename(made, path) : link(made, path)) != 0) err = dir_err_of(errno);

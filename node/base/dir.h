@@ -29,7 +29,8 @@
 #define DIR_HOOKS     "hooks.yaml"    /* programs to run and files to write when objects change (node/hook/settings/hook_file.h) */
 #define DIR_RESTORED                                                                                                               \
     "restored" /* came from a backup, and has not heard yet what was recalled since (node/engine/restoring/recovery.h) */
-#define DIR_HELD_BACK "held-back" /* restored, and waits for a sibling (node/engine/restoring/briefing.h) */
+#define DIR_FORMER_KEY "former.key" /* sealed, 0600; until a partner knows a restored node (node/process/former_key.h) */
+#define DIR_HELD_BACK  "held-back"  /* restored, and waits for a sibling (node/engine/restoring/briefing.h) */
 /* A new node of an agency: the first node's records of the agency (node/engine/siblings/common_records.h). */
 #define DIR_JOINED "joined"
 /* Ids of nodes that `comity node revoke --stolen` named, one a line, until the engine has stored them. */
@@ -37,6 +38,7 @@
 #define DIR_STOLEN_BYTES_MAX 65536
 #define DIR_STOPPED          "stopped" /* why the node is not running, when it ended in a failure (node/process/laststop.h) */
 #define DIR_BACKUP           "backup"  /* a folder, empty unless a backup is being made; flock */
+#define DIR_BACKUPS          "backups" /* a folder: notes on the backup folder and on a restore, and the checkpoint being saved */
 #define DIR_SOURCE           "settings-source" /* where `--config` takes the settings from (node/cmd/cli/settings_source.h) */
 #define DIR_INIT             "init-unfinished" /* while `comity init` writes (node/cmd/agency/init_mark.h) */
 #define DIR_LOCK             "lock"            /* flock, held while the node runs; holds its pid as text */
@@ -80,6 +82,9 @@ enum err dir_remove(const char *dir, const char *name) MUST_USE;
 enum dir_change { DIR_WRITES, DIR_CREATES, DIR_REMOVES };
 typedef enum err dir_deputy(enum dir_change change, const char *name, struct bytes content);
 void dir_delegate(const char *dir, dir_deputy *deputy);
+
+/* Writes all of `content` to an open file, without a sync. */
+enum err dir_fd_write(int fd, struct bytes content) MUST_USE;
 
 /* Takes the lock; `*fd` (close-on-exec) holds it until it is closed. ERR_BUSY: *holder is the pid that has it (0: unknown). */
 enum err dir_lock(int *fd, const char *dir, long *holder) MUST_USE;

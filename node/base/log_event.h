@@ -54,6 +54,8 @@
     X(DISK_ROOM, "disk.room", INFO, "disk space is available again: publications and payloads are accepted")                       \
     X(STORE_FAILED, "store.failed", FATAL, "a write or sync failed: nothing more is acknowledged, and the node stops")             \
     X(STORE_DAMAGED, "store.damaged", WARN, "something stored cannot be read")                                                     \
+    X(BACKUP_MADE, "backup.made", INFO, "the backup folder has a new backup")                                                      \
+    X(BACKUP_FAILED, "backup.failed", WARN, "no backup could be written to the backup folder")                                     \
     /* people */                                                                                                                   \
     X(ADMIN_ACT, "admin.act", INFO, "a local user changed something; the ledger records it")                                       \
     X(CONTROL_REFUSED, "control.refused", WARN, "a local process was refused at the control socket")                               \

@@ -8,7 +8,8 @@
    socket do, over connections that the parent makes: so the engine knows which role asks.
    ROLE_FETCH lives for one job, whose settings the engine gives.
    ROLE_RESOLVE is a helper that lives for one question: the parent keeps the passphrase and parses no answers of name servers.
-   ROLE_TOKEN is a helper of the key process, for a key that lives in a PKCS#11 token. */
+   ROLE_TOKEN is a helper of the key process, for a key that lives in a PKCS#11 token.
+   ROLE_BACKUP is a helper that lives for one backup. */
 enum role {
     ROLE_NET = 1,
     ROLE_ENGINE = 2,
@@ -19,9 +20,10 @@ enum role {
     ROLE_SSO = 7,
     ROLE_FETCH = 8,
     ROLE_RESOLVE = 9,
-    ROLE_TOKEN = 10
+    ROLE_TOKEN = 10,
+    ROLE_BACKUP = 11
 };
-#define ROLE_COUNT 11 /* size of an array indexed by role; 0 is unused */
+#define ROLE_COUNT 12 /* size of an array indexed by role; 0 is unused */
 
 /* ROLE_NET to ROLE_KEY are the inner ones, and up to ROLE_LAST the outer ones. */
 #define ROLE_LAST ROLE_FETCH
@@ -33,7 +35,7 @@ static inline int role_links(int role) {
     return role == ROLE_WEB ? 6 : role == ROLE_SSO ? 2 : role == ROLE_FETCH ? 1 : role_outer(role) ? 4 : 0;
 }
 
-/* "net", "engine", "key", "web", "live", "hook", "sso", "fetch", "resolve", "token"; null outside the enum. */
+/* "net", "engine", "key", "web", "live", "hook", "sso", "fetch", "resolve", "token", "backup"; null outside the enum. */
 const char *role_name(int role);
 /* 0 when unknown. */
 int role_of(const char *name);

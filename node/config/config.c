@@ -60,6 +60,13 @@ static const char *advertise_problem(const char *text) {
 
 static const char *path_problem(const char *text) { return *text == '/' ? NULL : "this is not an absolute path"; }
 
+const char *config_folder_problem(const char *text) {
+    for (const char *at = text; *at; at++)
+        if ((uint8_t)*at < 0x20) return "it contains a control character";
+    return strlen(text) >= CONFIG_TEXT_MAX || !pack_utf8_valid(bytes_of_text(text)) ? "it is too long, or not UTF-8"
+                                                                                    : path_problem(text);
+}
+
 static const char *proxy_problem(const char *text) {
     if (strstr(text, "://")) return "the address takes no scheme";
     return strchr(text, '@') ? "a user and password belong in the file that proxy.login names" : config_web_problem(text);
@@ -182,6 +189,10 @@ static YAML_TABLE(
                  .about = "Processor time for the data of one other agency in a day, with the same effect."),
         DURATION("scrub.every", scrub_every_ms, 3600 * 1000, 365ull * 24 * 3600 * 1000,
                  .about = "How often the node reads all files of its store in the background, to find damage."),
+        TEXT("backup.folder", backup_folder, .empty = true, .problem = config_folder_problem, .such = "/mnt/backup",
+             .about = "Where the node backs itself up, best on another disk or machine; \"\" for nowhere."),
+        FLAG("backup.other_means", backup_other_means, "false", "true",
+             .about = "True if you back the node up in another way, so that it does not ask for a backup."),
         TEXT("proxy.socks5", proxy_socks5, .empty = true, .problem = proxy_problem, .such = "proxy.example:1080",
              .about = "A SOCKS5 proxy through which this node dials others: HOST:PORT, or \"\". It resolves their names."),
         TEXT("proxy.login", proxy_login, .empty = true, .problem = path_problem, .such = "/etc/comity/proxy.login",

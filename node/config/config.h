@@ -31,10 +31,12 @@ struct config {
     bool web_factor_optional;            /* console users may act without a second factor */
     char live_listen[CONFIG_TEXT_MAX];   /* the live feed's listener (ZeroMQ, CURVE), "HOST:PORT"; empty: there is none */
     char live_pub[CONFIG_TEXT_MAX]; /* its lossy publisher for tools that know MISP's ZeroMQ plugin, on the loopback; empty: none */
-    char proxy_socks5[CONFIG_TEXT_MAX]; /* "HOST:PORT" of the proxy for outbound links; empty: they are direct */
-    char proxy_login[CONFIG_TEXT_MAX];  /* file with USER:PASSWORD for it; empty: it asks for none */
-    char proxy_except[CONFIG_TEXT_MAX]; /* hosts that are dialled without it (node/net/proxy.h) */
-    enum tlp live_pub_label_max;        /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
+    char proxy_socks5[CONFIG_TEXT_MAX];  /* "HOST:PORT" of the proxy for outbound links; empty: they are direct */
+    char proxy_login[CONFIG_TEXT_MAX];   /* file with USER:PASSWORD for it; empty: it asks for none */
+    char proxy_except[CONFIG_TEXT_MAX];  /* hosts that are dialled without it (node/net/proxy.h) */
+    char backup_folder[CONFIG_TEXT_MAX]; /* where the node backs itself up; empty: it does not */
+    bool backup_other_means;             /* the operator backs it up in another way */
+    enum tlp live_pub_label_max;         /* strictest label that the lossy publisher sends: CLEAR to AMBER_STRICT */
 };
 
 /* The defaults for settings that a file omits; the agency's name and the endpoints are empty. */
@@ -45,6 +47,9 @@ const char *config_web_problem(const char *text);
 
 /* Null when the live feed's unencrypted publisher may listen on this "HOST:PORT": it is on the loopback; else the reason. */
 const char *config_loopback_problem(const char *text);
+
+/* Null when this may be the backup folder; else the reason. */
+const char *config_folder_problem(const char *text);
 
 /* Null when this may be an agency's name; else what is wrong with it. */
 const char *config_name_problem(const char *name);

@@ -28,6 +28,7 @@ enum frame_type {
     FRAME_RELOAD = 13,  /* of the engine: DIR/hooks.yaml is to be read again; RELOADED follows */
     FRAME_WHO = 14,     /* of the engine; body: u32 process id, u32 user id of a local client: who logged in there? LOGIN follows */
     FRAME_FETCH = 15,   /* of the engine: end the fetch process, if one runs; body: the settings of the next one, or nothing */
+    FRAME_BACKUP = 16,  /* between the engine and the backup process, both ways: node/process/proc_backup.h */
 
     /* engine -> net; tag is the link number unless said otherwise */
     FRAME_NET_ALLOW = 20, /* body: all CURVE keys that may connect, 32 bytes each; links of others are closed at once */
@@ -38,7 +39,7 @@ enum frame_type {
     FRAME_NET_CLOSE = 23, /* answered by NET_DOWN, as every end of a link */
     FRAME_NET_INVITE =
         24, /* an invitation is open (gossip/statements/invitation.h); body: 32-byte secret key of its listener, 32-byte public key of the
-                              one guest that is admitted there; answered by NET_INVITED. Empty: it is over */
+                              one guest that is admitted there, and one more byte if that is a node; answered by NET_INVITED. Empty: it is over */
     FRAME_NET_HOST = 25, /* body: one message to the guest */
     FRAME_NET_JOIN = 26, /* dial as an invitation's guest; body: its 32-byte public and secret CURVE keys, then as NET_DIAL */
     /* net -> engine */
@@ -67,6 +68,7 @@ enum frame_type {
     FRAME_KEY_FLOOR = 45,     /* body: u64 highest own seq known; never sign an entry at or below it */
     FRAME_KEY_KEM = 47,       /* give the ML-KEM key of a prekey; body: its id, 4 */
     FRAME_KEY_PAIR = 48,      /* find this node's ciphertext; body: author agency 32, author node 16, KEM_TEXTS body */
+    FRAME_KEY_FORMER = 49,    /* the link key of the node that this one replaces: node/process/former_key.h */
     /* key -> engine */
     FRAME_KEY_SIGNED = 50,     /* body: 64-byte signature */
     FRAME_KEY_OPENED = 51,     /* body: 32-byte epoch secret */

@@ -6,6 +6,7 @@
 #include "node/base/dir.h"
 #include "node/base/folder.h"
 #include "node/base/log.h"
+#include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/fetcher/event_cache.h"
@@ -32,8 +33,10 @@ static const struct scribe_file files[] = {
     {CHECKED_FILE, 0600},
     {NEVERBLOCK_TOLD, 0600},
     {DIR_HELD_BACK, 0600},
+    {BACKUP_LAST_FILE, 0644},
     /* What others leave for the engine. */
     {DIR_RESTORED, SCRIBE_REMOVES_ONLY},
+    {DIR_FORMER_KEY, SCRIBE_REMOVES_ONLY},
     {DIR_JOINED, SCRIBE_REMOVES_ONLY},
     {DIR_STOLEN, SCRIBE_REMOVES_ONLY},
     {CHANGED_BY_FILE, SCRIBE_REMOVES_ONLY},

@@ -1,4 +1,6 @@
 #include "node/engine/engine.h"
+#include "node/engine/admin/backups.h"
+#include "node/engine/trust/courier.h"
 #include "node/engine/trust/invitations.h"
 #include "node/engine/trust/joining.h"
 #include "node/engine/hits/hit_lists.h"
@@ -51,11 +53,16 @@ static void link_down(struct engine *engine, uint32_t number, struct bytes reaso
     }
 }
 
+/* Of a link that is not the core's. */
+static void guest_on_frame(struct engine *engine, const struct frame *frame) {
+    (frame->tag & JOINING_LINK ? joining_on_frame : courier_on_link)(engine, frame);
+}
+
 void engine_on_net(struct engine *engine, const struct frame *frame) {
     struct event event = {0};
     struct cursor cursor = cursor_of(frame->body);
-    if (frame->tag & JOINING_LINK) {
-        joining_on_frame(engine, frame);
+    if (frame->tag & (JOINING_LINK | COURIER_LINK)) {
+        guest_on_frame(engine, frame);
         return;
     }
     switch (frame->type) {
@@ -92,7 +99,9 @@ void engine_on_net(struct engine *engine, const struct frame *frame) {
         break;
     case FRAME_NET_COUNTS: (void)!net_counts_read(&engine->net_counts, frame->body); return;
     case FRAME_NET_INVITED:
-    case FRAME_NET_GUEST: invitation_on_net(engine, frame); return;
+    case FRAME_NET_GUEST:
+        if (!courier_on_guest(engine, frame)) invitation_on_net(engine, frame);
+        return;
     case FRAME_NET_CUT: link_cut(engine, (uint32_t)frame->tag, frame->body); return;
     default: return;
     }
@@ -128,6 +137,7 @@ void engine_on_key(struct engine *engine, const struct frame *frame) {
     case KEY_TAG_PAIR: pair_texts_found(engine, which, refused ? bytes_of(NULL, 0) : frame->body); break;
     case KEY_TAG_SAY: say_answered(engine, which, frame); break;
     case KEY_TAG_FILTER: hit_lists_signed(engine, which, data); break;
+    case KEY_TAG_FORMER: courier_on_key(engine, which, frame); break;
     case KEY_TAG_TOKEN: engine->signing_away = why != OK; break;
     case KEY_TAG_RENEW: own_renewed(engine, refused ? bytes_of(NULL, 0) : frame->body); break;
     }
@@ -190,7 +200,8 @@ void engine_on_parent(struct engine *engine, const struct frame *frame) {
     case FRAME_STOP: engine->stopping = true; break;
     case FRAME_RESTARTS: on_restarts(engine, frame->body); break;
     case FRAME_RELOADED: hooks_reloaded(engine, frame); break;
-    case FRAME_RESOLVED: (frame->tag & JOINING_LINK ? joining_on_frame : on_resolved)(engine, frame); break;
+    case FRAME_RESOLVED: (frame->tag & (JOINING_LINK | COURIER_LINK) ? guest_on_frame : on_resolved)(engine, frame); break;
+    case FRAME_BACKUP: backups_on_frame(engine, frame); break;
     case FRAME_HOOKS: principals_hooks(engine, frame->body); break;
     case FRAME_LOGIN: server_login(engine, frame); break;
     case FRAME_PEER:

@@ -5,6 +5,10 @@
 #include "gossip/statements/left.h"
 #include "node/engine/admin/allowances.h"
 #include "node/engine/restoring/briefing.h"
+#include "node/engine/admin/backups.h"
+#include "node/engine/admin/losses.h"
+#include "node/engine/restoring/restored.h"
+#include "node/engine/trust/courier.h"
 #include "node/engine/admin/node_matters.h"
 #include "node/engine/restoring/recovery.h"
 #include "node/engine/admin/root_keys.h"
@@ -137,6 +141,9 @@ static const struct memory_kind fact_kinds[] = {
     {MEMORY_END, ending_learned},
     {MEMORY_END_KEY, ending_learned},
     {MEMORY_END_OF_ONE, ending_learned},
+    {MEMORY_END, backups_learned},
+    {MEMORY_END_KEY, backups_learned},
+    {MEMORY_END_OF_ONE, backups_learned},
     {FACT_RECALL, recall_due_learned},
     {FACT_HEIR, recall_due_heir},
     {FACT_RECEIPT, receipt_learned},
@@ -162,6 +169,12 @@ static enum err memory_open(struct engine *engine) {
 
 /* All modules, in the order in which they are called. To add a module, add a folder and a row here. */
 static const struct module list[] = {
+    {.name = "restored",
+     STATE(restored),
+     .load = restored_load,
+     .free = restored_free,
+     .work = restored_work,
+     .matters = restored_matters},
     {.name = "readers of epochs", STATE(sent_epochs), .work = sent_work},
     {.name = "memory",
      STATE(memory),
@@ -464,6 +477,26 @@ static const struct module list[] = {
      .work = scrub_work,
      .matters = scrub_matters,
      CLIENT(scrub_asking)},
+    {.name = "backups",
+     STATE(backups),
+     .load = backups_load,
+     .free = backups_free,
+     .work = backups_work,
+     .matters = backups_matters,
+     CLIENT(backups_asking)},
+    {.name = "losses",
+     STATE(losses),
+     .load = losses_load,
+     .free = losses_free,
+     .work = losses_work,
+     .arrived = losses_arrived,
+     .matters = losses_matters},
+    {.name = "courier",
+     STATE(courier),
+     .load = courier_load,
+     .free = courier_free,
+     .work = courier_work,
+     .matters = courier_matters},
     {.name = "root keys", STATE(root_keys), .matters = root_keys_matters},
     {.name = "allowances", STATE(allowances), .load = allowances_load, .work = allowances_work, .matters = allowances_matters},
     {.name = "alerts", .arrived = alert_arrived, .withdrawn = alert_withdrawn, .matters = alert_matters},

@@ -3,6 +3,7 @@
 #include "node/process/program_mark.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/admin/backups.h"
 #include "node/engine/admin/factors.h"
 #include "node/engine/restoring/recovery.h"
 #include "node/engine/admin/second_person.h"
@@ -175,6 +176,7 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
         request_about(about, request, frame->body);
         ledger_act_of(engine, NULL, client, request->name, about, cases_request_secrecy(engine, request, frame->body));
     }
+    if ((acts || (request->flags & REQUEST_CHANGES)) && client->process != ROLE_FETCH) backups_act(engine);
     if (request->flags & REQUEST_SHOWS) withdraw_retry(engine);
     *acting_of(engine) = (struct acting){.request = request,
                                          .alone = (request->flags & REQUEST_MAY_DESTROY) && !confirmed &&

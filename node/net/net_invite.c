@@ -19,8 +19,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define CALLER_MS 5000
-#define BACKLOG   8
+#define CALLER_MS  5000
+#define PATIENT_MS 45000 /* for a caller that is a node, and dials again after its back-off */
+#define BACKLOG    8
 /* placeholder for the serial number that the connection guard (node/curve/) takes for each connection; the invitation listener's
    connections need no real one */
 #define SERIAL_NONE UINT64_MAX
@@ -79,7 +80,7 @@ void net_invite_called(struct net *net, int fd) {
     }
     oldest->version = connection->version;
     memcpy(oldest->network, connection->network, sizeof oldest->network);
-    oldest->until_ms = clock_monotonic_ms() + CALLER_MS;
+    oldest->until_ms = clock_monotonic_ms() + (net->invite.patient ? PATIENT_MS : CALLER_MS);
     if (!filter_set(net, net->door.guard.listen_fd)) log_warn("the port's filter was not changed: %s", strerror(errno));
 }
 
@@ -153,7 +154,8 @@ void net_invite_close(struct net *net) {
 
 void net_invite_open(struct net *net, struct bytes body) {
     net_invite_close(net);
-    if (body.size != 2 * CURVE_KEY_BYTES) return;
+    net->invite.patient = body.size == 2 * CURVE_KEY_BYTES + 1;
+    if (body.size != 2 * CURVE_KEY_BYTES && !net->invite.patient) return;
     memcpy(net->invite.guest, body.data + CURVE_KEY_BYTES, CURVE_KEY_BYTES);
     hex_encode(net->invite.user, bytes_of(net->invite.guest, CURVE_KEY_BYTES));
     const char *problem = listener_open(net, body.data);

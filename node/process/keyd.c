@@ -12,6 +12,7 @@
 #include "node/base/dir.h"
 #include "node/identity/newnode.h"
 #include "node/identity/node_signing.h"
+#include "node/process/former_key.h"
 #include "node/process/proc.h"
 #include "node/process/sandbox.h"
 #include "node/process/tokend.h"
@@ -24,7 +25,8 @@
 /* The secrets, and what guards them. One guarded allocation. */
 struct vaulted {
     struct keyfile keys;
-    struct keyfile ops; /* kind 0: there is none */
+    struct keyfile ops;    /* kind 0: there is none */
+    struct keyfile former; /* likewise */
     struct keyfile_lock lock;
 };
 
@@ -344,6 +346,11 @@ static enum err on_store_key(struct keyd *keyd, const struct frame *frame) {
     return err;
 }
 
+static enum err on_former(struct keyd *keyd, const struct frame *frame) {
+    const enum err err = former_key_answer(&keyd->secrets->former, &keyd->child.peers[ROLE_ENGINE], frame);
+    return err == ERR_NOT_FOUND || err == ERR_DENIED ? refuse(keyd, frame->tag, err) : err;
+}
+
 static enum err on_engine(struct keyd *keyd, const struct frame *frame) {
     struct cursor cursor = cursor_of(frame->body);
     uint64_t floor;
@@ -356,6 +363,7 @@ static enum err on_engine(struct keyd *keyd, const struct frame *frame) {
     case FRAME_KEY_RENEW: return on_renew(keyd, frame);
     case FRAME_KEY_KEM: return on_kem(keyd, frame);
     case FRAME_KEY_PAIR: return on_pair(keyd, frame);
+    case FRAME_KEY_FORMER: return on_former(keyd, frame);
     case FRAME_KEY_FLOOR:
         floor = cursor_u64(&cursor);
         if (cursor_done(&cursor) && floor > keyd->floor) {
@@ -423,6 +431,8 @@ static enum err secrets_load(struct keyd *keyd, struct buf *file) {
     else if (err == OK)
         err = signing_load(keyd, settings.key_path, &settings);
     if (err == OK) ops_load(keyd, settings.key_path, &settings);
+    if (err == OK && path_beside(settings.key_path, DIR_FORMER_KEY))
+        former_key_load(&keyd->secrets->former, settings.key_path, settings.passphrase);
     return err;
 }
 

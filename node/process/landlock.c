@@ -95,7 +95,7 @@ enum err landlock_enter(const struct landlock_wish *wish, const char **failed) {
     if (fd < 0) return ERR_IO;
     enum err error = OK;
     for (size_t i = 0; error == OK && i < wish->count; i++) {
-        error = path_allow(fd, &wish->paths[i], all);
+        error = path_allow(fd, &wish->paths[i], ruleset.handled_fs);
         if (error != OK) *failed = wish->paths[i].path;
     }
     if (error == OK && syscall(CALL_RESTRICT_SELF, fd, 0u) != 0) error = ERR_IO;

@@ -5,6 +5,7 @@
 #include "node/base/clock.h"
 #include "node/base/log_event.h"
 #include "node/process/login.h"
+#include "node/process/proc_backup.h"
 #include "node/process/proc_names.h"
 #include "node/process/proc_reload.h"
 #include "node/process/proc_spawn.h"
@@ -42,6 +43,7 @@ struct parent {
     struct child children[ROLE_COUNT]; /* ROLE_NET to ROLE_LAST */
     struct proc_names names;
     struct proc_reload reload;
+    struct proc_backup backup;
     bool terminal; /* the log went to a terminal at the start */
     int signal_fd;
     uint64_t failures_ms[PROC_FAILURES_MAX]; /* times of the latest, as a ring */
@@ -233,6 +235,7 @@ static void child_failed(struct parent *parent, int role) {
     }
     /* The state of the other processes depends on the engine that died, so restart them all. */
     proc_names_end(&parent->names);
+    proc_backup_end(&parent->backup);
     parent->restarting = true;
     for (int other = ROLE_NET; other <= ROLE_LAST; other++) {
         child_kill(parent, other);
@@ -368,6 +371,9 @@ static bool frame_take(struct parent *parent, int role, const struct frame *fram
         buf_put(&parent->job, frame->body);
         parent->children[ROLE_FETCH].restart_ms = parent->job.size > 0 && !parent->stopping && !parent->restarting;
         return true;
+    case FRAME_BACKUP:
+        if (role == ROLE_ENGINE) proc_backup_ask(&parent->backup, parent->options, &parent->children[role].channel, frame);
+        return role == ROLE_ENGINE;
     case FRAME_WHO:
         if (role != ROLE_ENGINE) return false;
         login_tell(parent, frame);
@@ -501,7 +507,7 @@ static int wait_ms(const struct parent *parent) {
 }
 
 static void turn(struct parent *parent) {
-    struct pollfd fds[1 + ROLE_COUNT + PROC_NAMES_RUNNING_MAX];
+    struct pollfd fds[2 + ROLE_COUNT + PROC_NAMES_RUNNING_MAX];
     int roles[ROLE_COUNT];
     size_t count = 0, role_count = 0;
     fds[count++] = (struct pollfd){.fd = parent->signal_fd, .events = POLLIN};
@@ -512,6 +518,7 @@ static void turn(struct parent *parent) {
         fds[count++] = (struct pollfd){.fd = channel->fd, .events = (short)(POLLIN | (channel_backlog(channel) > 0 ? POLLOUT : 0))};
     }
     count += proc_names_poll(&parent->names, fds + count);
+    fds[count++] = (struct pollfd){.fd = parent->backup.channel.fd, .events = POLLIN};
     if (poll(fds, count, wait_ms(parent)) < 0 && errno != EINTR) log_warn("poll: %s", strerror(errno));
 
     signals_read(parent);
@@ -522,6 +529,7 @@ static void turn(struct parent *parent) {
     }
     watchdog_step(parent);
     if (!parent->stopping) proc_names_step(&parent->names, &parent->children[ROLE_ENGINE].channel);
+    proc_backup_step(&parent->backup, &parent->children[ROLE_ENGINE].channel);
     children_reap(parent);
     if (parent->stopping) {
         stop_step(parent);
@@ -563,7 +571,7 @@ static int signals_open(sigset_t *before) {
 }
 
 int proc_run(const struct proc_options *options) {
-    struct parent parent = {.options = options, .terminal = isatty(STDERR_FILENO)};
+    struct parent parent = {.options = options, .terminal = isatty(STDERR_FILENO), .backup.channel.fd = -1};
     sigset_t before;
     secrets_protect();
     signal(SIGPIPE, SIG_IGN);
@@ -584,6 +592,7 @@ int proc_run(const struct proc_options *options) {
     }
     proc_names_end(&parent.names);
     proc_reload_end(&parent.reload);
+    proc_backup_end(&parent.backup);
     buf_free(&parent.hooks);
     buf_free(&parent.job);
     sigprocmask(SIG_SETMASK, &before, NULL);

@@ -89,6 +89,7 @@ int hook_main(int parent_fd);    /* node/hook/hook.c */
 int sso_main(int parent_fd);     /* node/sso/sso.c */
 int fetch_main(int parent_fd);   /* node/cmd/fetch/fetch_process.c */
 int resolve_main(int parent_fd); /* node/process/resolve.c */
+int backup_main(int parent_fd);  /* node/backup/backup_process.c */
 /* For main.c: runs the role of `--role NAME` on PROC_PARENT_FD; -1 when there is no such role. */
 int proc_role_main(const char *name);
 

@@ -15,6 +15,8 @@
                  its files only
      sso, fetch  reads those for  TCP and UDP over IPv4 and IPv6  the same
                  names and TLS
+     backup      writes only the  inherited ones                  the same
+                 backup folder
      resolve     read only        any (names may be asked for     no exec, ptrace
                                   over UDP, TCP or a local one)
      token       any              any but servers                 no exec, ptrace
@@ -56,7 +58,7 @@
 
 enum {
     N = 1 << ROLE_NET,
-    E = 1 << ROLE_ENGINE,
+    E = 1 << ROLE_ENGINE | 1 << ROLE_BACKUP,
     K = 1 << ROLE_KEY,
     W = 1 << ROLE_WEB,
     L = 1 << ROLE_LIVE,
@@ -65,7 +67,7 @@ enum {
     ALL = N | E | K | W | L | H | S
 };
 
-const char *const sandbox_engine_folders[] = {DIR_STORE, DIR_TRUST, DIR_OBSERVED, DIR_BACKUP, NULL};
+const char *const sandbox_engine_folders[] = {DIR_STORE, DIR_TRUST, DIR_OBSERVED, DIR_BACKUP, DIR_BACKUPS, NULL};
 
 static bool calls_out(enum role role) { return (S >> role & 1) != 0; }
 
@@ -309,8 +311,8 @@ static bool rules_compared(scmp_filter_ctx filter, enum role role) {
 #ifndef __SANITIZE_ADDRESS__
     good = good && rule_one(filter, SCMP_ACT_ALLOW, "prlimit64", SCMP_A2(SCMP_CMP_EQ, 0));
 #endif
-    if (role == ROLE_ENGINE) good = good && rules_engine_open(filter, "open", 1) && rules_engine_open(filter, "openat", 2);
-    if (role != ROLE_ENGINE && role != ROLE_HOOK && !calls_out(role)) {
+    if ((E >> role & 1) != 0) good = good && rules_engine_open(filter, "open", 1) && rules_engine_open(filter, "openat", 2);
+    if ((FILELESS >> role & 1) != 0) {
         /* By descriptor yes, by name no. */
         good = good && rule_one(filter, SCMP_ACT_ALLOW, "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, AT_EMPTY_PATH));
         good = good && rule_one(filter, SCMP_ACT_ERRNO(EACCES), "newfstatat", SCMP_A3(SCMP_CMP_MASKED_EQ, AT_EMPTY_PATH, 0));
@@ -412,9 +414,9 @@ enum err sandbox_enter_folders(enum role role, const char *const *folders, size_
         return ERR_IO;
     }
     struct landlock_wish wish = {.paths = paths,
-                                 .count = role == ROLE_ENGINE || role == ROLE_HOOK || calls_out(role) ? count : 0,
-                                 .read_anywhere = role == ROLE_RESOLVE,
-                                 .tcp_denied = role == ROLE_ENGINE || role == ROLE_KEY || role == ROLE_WEB || role == ROLE_HOOK};
+                                 .count = ((E | H | S) >> role & 1) != 0 ? count : 0,
+                                 .read_anywhere = role == ROLE_RESOLVE || role == ROLE_BACKUP,
+                                 .tcp_denied = ((E | K | W | H) >> role & 1) != 0};
     if (role != ROLE_TOKEN && landlock_enter(&wish, &failed) != OK) {
         snprintf(why, 256, "landlock: %s%s%.150s", strerror(errno), failed != NULL ? ": " : "", failed != NULL ? failed : "");
         return ERR_IO;

@@ -11,8 +11,9 @@
 /* The folders in DIR that the engine may write, if they exist when it enters. Null ends them. For single files: scribe.h. */
 extern const char *const sandbox_engine_folders[];
 
-/* For ever and for all threads started later; call it with one thread only. `dir` (engine only, else null) is what the engine may
-   read; it must exist. sodium_init must have run. `why` (256 bytes) gets a text on an error: ERR_IO when the kernel refuses
+/* For ever and for all threads started later; call it with one thread only. `dir` (else null) is what the engine may read,
+   and must exist; or what the backup process may write. sodium_init
+   must have run. `why` (256 bytes) gets a text on an error: ERR_IO when the kernel refuses
    seccomp, so nothing runs without it. Landlock is used as far as the kernel knows it. */
 enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) MUST_USE;
 /* The same for a role with several folders (the hook process: the folders of its files; the sso process: the files that it

@@ -208,6 +208,8 @@
 #define META_LOST_UNHELD       "lost-unheld/"
 /* per keyed hash: the node id and number of a lost node's block from which this node recalled objects */
 #define META_LOST_RECALLED     "lost-recalled/"
+/* followed by NODE/BLOCK; stores how many of its items a repair has lost, until they are back */
+#define META_LOST_PAGES        "lost-pages/"
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */
 /* followed by a serial number; stores an evidence hold, which keeps objects for a court */
 #define META_HOLD              "secret/hold/"

@@ -39,7 +39,7 @@ enum err salvage_copy(struct salvage *salvage, const char *from, const struct st
 struct salvage_block {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t seq, cursor;
-    uint32_t count;
+    uint32_t count, lacking; /* its items, and those that no page has */
     /* The source fills in the rest. An item that stays empty was withdrawn. */
     uint8_t agency_id[AGENCY_ID_BYTES];
     uint64_t time_ms, expires_ms;

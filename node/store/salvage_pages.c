@@ -179,13 +179,13 @@ enum err salvage_pages(struct salvage *salvage, struct store *store, salvage_sou
         block->seq = get_be64(row.key + NODE_ID_BYTES);
         block->cursor = row.cursor;
         block->count = row.count;
-        const uint32_t lacking = block_lacks(salvage, store, block);
-        if (lacking == 0) continue;
+        block->lacking = block_lacks(salvage, store, block);
+        if (block->lacking == 0) continue;
         memset(block->items, 0, row.count * sizeof *block->items);
         switch (source(context, block)) {
         case SALVAGE_HERE: err = block_fill(salvage, store, block); break;
         case SALVAGE_FETCH: err = block_drop(salvage, store, block); break;
-        case SALVAGE_GONE: salvage->items_lost += lacking; break;
+        case SALVAGE_GONE: salvage->items_lost += block->lacking; break;
         }
     }
     free(block);

@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions costs released; all without one. Only if named: sizing
+                                           editions costs backups released; all without one. Only if named: sizing
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -17,6 +17,7 @@ import tempfile
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
+import backups
 import busy
 import campaigns
 import costs
@@ -411,6 +412,10 @@ def figure_busy(bench):
     busy.figure(bench, [int(number) for number in numbers.split(",")], RUNS, say)
 
 
+def figure_backups(bench):
+    backups.figure(bench, int(os.environ.get("BENCH_BACKUP_OBJECTS", 50_000 if QUICK else 2_000_000)), say)
+
+
 def figure_hits(bench):
     hits.figure(bench, int(os.environ.get("BENCH_HIT_PARTNERS", 4 if QUICK else 40)),
                 int(os.environ.get("BENCH_HIT_KEYS", 10000 if QUICK else 100000)), RUNS, say)
@@ -439,7 +444,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "search": figure_search, "million": figure_million, "export": figure_export, "hooks": figure_hooks,
            "recall": figure_recall, "expiry": figure_expiry, "taxii": figure_taxii, "subscriptions": figure_subscriptions, "busy": figure_busy, "match": figure_match,
            "logs": figure_logs, "verdicts": figure_verdicts, "related": figure_related, "names": figure_names,
-           "console": figure_console,
+           "console": figure_console, "backups": figure_backups,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing}

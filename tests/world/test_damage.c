@@ -272,6 +272,45 @@ static void test_pages_from_payloads(void **state) {
     world_close(world);
 }
 
+/* An erasure has taken the block's payload, so a repair cannot make its pages. They are counted until the author has sent them. */
+static void test_lost_pages_return(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 47);
+    world_run(world, MINUTE);
+    list_publish(world, B, "theirs", "a");
+    world_must(world, A, "ledger erase theirs7.example --reason request");
+    world_run(world, MINUTE);
+    restart(world);
+    world_stop(world, B);
+    world_stop(world, A);
+    table_spoil(world, "pages", MISSING);
+    assert_true(says(world, A, "rebuild --quiet", "200 objects at most"));
+    assert_int_equal(folder_remove(path_of(world, A, "store.damaged")), OK);
+    world_start(world, A);
+    world_run(world, MINUTE);
+    assert_true(says(world, A, "matter list", "objects that a repair lost are still missing, of b"));
+    world_start(world, B);
+    world_run(world, 5 * MINUTE);
+    for (int i = 0; i < LISTED; i++) assert_int_equal(world_ask(world, A, "search theirs%d.example", i), i == 7);
+    assert_false(world_holds(world, A, "theirs7.example") || says(world, A, "matter list", "a repair lost"));
+    world_must(world, A, "verify --with b");
+    world_close(world);
+}
+
+/* A week after its first start, and a week after its last backup. */
+static void test_no_backup_is_a_matter(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 48);
+    for (int week = 0; week < 2; week++) {
+        world_sleep(world, 6 * DAY);
+        assert_false(says(world, A, "matter list", "problem-no-backup"));
+        world_sleep(world, DAY + HOUR);
+        assert_true(says(world, A, "matter list", week == 0 ? "this node has no backup" : "the last backup of this node is of"));
+        world_must(world, A, "backup %s-%d", world_dir(world, A), week);
+    }
+    world_close(world);
+}
+
 /* The sum of the numbers of the blocks in which the node's copies were first published. */
 static uint64_t ranks_sum(struct world *world, size_t node, size_t *copies) {
     struct page page;
@@ -444,9 +483,10 @@ static void test_cards_and_keys(void **state) {
 
 int main(int argc, char **argv) {
     const struct CMUnitTest tests[] = {
-        world_test(test_pages_from_payloads), world_test(test_erasure_waits),        world_test(test_no_second_history),
-        world_test(test_scrub_by_itself),     world_test(test_backups_are_verified), world_test(test_cards_and_keys),
-        world_test(test_another_table),       world_test(test_each_file_each_way),   world_test(test_copies_keep_their_ranks),
+        world_test(test_pages_from_payloads), world_test(test_erasure_waits),         world_test(test_no_second_history),
+        world_test(test_scrub_by_itself),     world_test(test_backups_are_verified),  world_test(test_cards_and_keys),
+        world_test(test_another_table),       world_test(test_each_file_each_way),    world_test(test_copies_keep_their_ranks),
+        world_test(test_lost_pages_return),   world_test(test_no_backup_is_a_matter),
     };
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,6 +2,9 @@
 #include "node/engine/admin/backup.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/agency/drill.h"
+#include "node/cmd/cli/human.h"
+#include "node/formats/json/document.h"
 #include "node/base/clock.h"
 #include "node/base/folder.h"
 #include "node/formats/json/document_map.h"
@@ -154,7 +157,7 @@ static void told(const struct backing *backing) {
     buf_free(&out);
 }
 
-static enum outcome run(const struct invocation *invocation) {
+static enum outcome path_run(const struct invocation *invocation) {
     struct backing backing = {
         .invocation = invocation, .path = invocation->arguments[0], .folder_fd = -1, .lock = -1, .begun_ms = clock_wall_ms()};
     struct config config;
@@ -169,15 +172,55 @@ static enum outcome run(const struct invocation *invocation) {
     return outcome;
 }
 
+/* --- the backup folder, which only the running node writes --- */
+
+static enum err made_words(struct buf *out, struct bytes document) {
+    char all[HUMAN_BYTES], copied[HUMAN_BYTES];
+    const struct bytes folder = document_string(document, "backup_folder");
+    human_size(all, document_number(document, "backup_bytes"));
+    human_size(copied, document_number(document, "backup_bytes_copied"));
+    buf_put_format(out, "Backed up to %.*s: %s, of which %s were new.\n", (int)folder.size, (const char *)folder.data, all, copied);
+    if (document_flag(document, "backup_same_disk"))
+        buf_put_text(out, "That folder is on the node's own disk, and would be lost with it.\n");
+    return OK;
+}
+
+static enum outcome run(const struct invocation *invocation) {
+    static const char *const verbs[][2] = {{"now", "now"}, {"init", "init"}, {"drop-kept", "drop"}};
+    const bool drills = command_has(invocation, "drill");
+    const char *verb = NULL;
+    size_t count = drills;
+    for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
+        if (command_has(invocation, verbs[i][0])) verb = verbs[i][1], count++;
+    if (count > 1 || (verb && invocation->argument_count > 0))
+        return command_usage(invocation, "give only one of PATH, --now, --init, --drop-kept and --drill");
+    if (drills) return drill_run(invocation);
+    if (verb) return client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), made_words);
+    if (invocation->argument_count > 0) return path_run(invocation);
+    return command_usage(invocation, "an argument is missing: comity backup %s", invocation->command->synopsis);
+}
+
+static const struct command_option options[] = {
+    {"now", NULL, "make a backup in the backup folder now, and wait for it"},
+    {"drill", NULL, "prove that the backup folder, or the backup in PATH, restores; needs room in $TMPDIR or /var/tmp"},
+    {"init", NULL, "as --now, and take the folder even if it looks like an empty mount point: for a new disk"},
+    {"drop-kept", NULL, "as --now, and delete the backups that were kept after damage, and those of revoked nodes"},
+    {"passphrase-file", "FILE", "with --drill: take the passphrase from FILE instead of the terminal"},
+    {0},
+};
+
 const struct command cmd_backup = {
     .name = "backup",
-    .synopsis = "PATH",
-    .summary = "copy this node, running or not, to the folder PATH, which must not exist",
+    .synopsis = "PATH | --now | --drill [PATH] | --init | --drop-kept",
+    .summary = "copy this node to a new folder, or use and test the backup folder that it writes itself",
     .details =
-        "The backup contains the node's keys (sealed as they are now), store, pins, policy, tokens and configuration. PATH\n"
-        "appears only when the backup is complete and was read back without damage. `comity restore` creates a node from it.",
-    .arguments_min = 1,
+        "A node backs itself up every hour, and within a minute of a change, once comity.yaml names a folder and it is restarted:\n"
+        "  backup:\n"
+        "    folder: /mnt/backup\n"
+        "PATH makes a single copy, running or not, with the keys (sealed as they are now), store, pins, policy, tokens and\n"
+        "configuration. It appears only when it is complete and was read back. `comity restore` creates a node from either.",
     .arguments_max = 1,
+    .options = options,
     .prints_json = true,
     .run = run,
 };

@@ -191,11 +191,8 @@ static enum outcome config_kept(const struct invocation *invocation, struct conf
     enum outcome outcome = setup_config(invocation, config);
     const struct {
         const char *option, *value;
-    } settings[] = {{"agency", config->agency_name},
-                    {"listen", config->listen},
-                    {"advertise", config->advertise},
-                    {"web", config->web_listen},
-                    {"live", config->live_listen}};
+    } settings[] = {{"agency", config->agency_name}, {"listen", config->listen},    {"advertise", config->advertise},
+                    {"web", config->web_listen},     {"live", config->live_listen}, {"backup", config->backup_folder}};
     for (size_t i = 0; outcome == OUTCOME_SUCCESS && i < sizeof settings / sizeof *settings; i++) {
         const char *given = command_value(invocation, settings[i].option);
         if (given && strcmp(given, settings[i].value) != 0)
@@ -274,6 +271,7 @@ static const struct command_option options[] = {
     {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it differs from --listen"},
     {"web", "HOST:PORT", "the address for response teams' tools (TAXII 2.1 over HTTPS); without it there is no web process"},
     {"live", "HOST:PORT", "the address for clients of the live feed (ZeroMQ with CURVE); without it there is no live feed"},
+    {"backup", "FOLDER", "the folder to which the node backs itself up, best on another disk or machine"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     {"next-passphrase-file", "FILE", "take the next root key's passphrase from FILE; without it --passphrase-file applies to both"},
     {"root-key", "URL", "keep the root key in a PKCS#11 token, and create it there if needed: pkcs11:token=NAME;object=NAME"},

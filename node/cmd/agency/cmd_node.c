@@ -323,7 +323,7 @@ static const struct command_option options[] = {
     {"card", "FILE", "add: this agency's card, if no other node is available"},
     {"listen", "tcp://HOST:PORT", "add: the address that partners' nodes connect to"},
     {"advertise", "tcp://HOST:PORT", "add: the address that partners dial, if it differs from --listen"},
-    {"key", "FILE", "the ops or root key file to sign with (default: ops.key or root.key in the directory)"},
+    {"key", "FILE", "the ops or root key file to sign with, - for standard input (default: the one in the directory)"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     {"new-passphrase-file", "FILE", "passphrase: take the new passphrase from FILE instead of the terminal"},

@@ -4,52 +4,25 @@
 #include "crypto/units.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/admin/backup.h"
-#include "node/engine/admin/own_files.h"
+#include "node/cmd/agency/backup_source.h"
+#include "node/cmd/agency/restore_advice.h"
+#include "node/engine/restoring/restored.h"
 #include "node/engine/restoring/heirs.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/cmd/agency/cmd_node.h"
-#include "node/base/folder.h"
 #include "node/cmd/agency/ownchain.h"
 #include "node/cmd/agency/place.h"
 #include "node/cmd/cli/setup.h"
-#include "node/store/store.h"
 
+#include <errno.h>
 #include <stdio.h>
 #include <string.h>
 #include <sys/param.h>
+#include <sys/stat.h>
 #include <unistd.h>
-
-static enum outcome files_sound(const struct invocation *invocation, const char *path) {
-    struct checked checked = {0};
-    struct buf names = {0};
-    enum outcome outcome = OUTCOME_SUCCESS;
-    if (!command_has(invocation, "damaged")) own_files_check(&names, path, &checked, NULL, NULL);
-    if (names.size > 0)
-        outcome =
-            command_fail(invocation, OUTCOME_REFUSED,
-                         "files of %s are damaged or cannot be read: %.*s. Use another backup, or put sound copies in their place",
-                         path, (int)names.size, (const char *)names.data);
-    buf_free(&names);
-    return outcome;
-}
-
-static enum outcome whole(const struct invocation *invocation, const char *path) {
-    char store[DIR_PATH_MAX], why[256];
-    enum err err = backup_check(path);
-    if (err == OK && dir_path(store, path, DIR_STORE) == OK && store_is_newer(store, why))
-        return command_fail(invocation, OUTCOME_REFUSED, "%s: %s", path, why);
-    if (err == OK) return files_sound(invocation, path);
-    if (err == ERR_NOT_FOUND)
-        return command_fail(invocation, dir_state(path) == DIR_MISSING ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED,
-                            "%s contains no complete backup: `comity backup PATH` creates one", path);
-    if (err == ERR_VERSION)
-        return command_fail(invocation, OUTCOME_REFUSED,
-                            "%s/" BACKUP_MARK " names a kind of backup that this program does not know", path);
-    return command_fail(invocation, command_outcome(err), "%s/" BACKUP_MARK ": %s", path, err_text(err));
-}
 
 /* The card of the backup, or a newer one of the same agency: records that were made since must not be contradicted. */
 static enum outcome card_find(const struct invocation *invocation, const struct invocation *there, struct adding *adding) {
@@ -92,86 +65,97 @@ static uint64_t claimed_since_ms(const struct keyfile *old, const char *path) {
                                                                                         : oldest_ms;
 }
 
-/* Partners give the new node what they sealed to the lost one, on the word of its key. One that lives in a token is not at hand. */
-static void heir_put(struct buf *out, const struct keyfile *old, const struct adding *adding, uint64_t since_ms) {
-    const struct agency *agency = &adding->request.agency;
-    struct heir heir = {.since_ms = since_ms};
-    struct sign_subject subject;
+struct restoring {
+    const struct invocation *invocation;
+    struct invocation there; /* whose keys sign, and whose store key is kept */
+    struct backup_source source;
+    struct owner owner;
+    struct adding adding;
+    struct keyfile *old;
+    const struct agency_node *lost; /* null if its key lives in a token */
+};
+
+static const struct agency_node *lost_find(const struct agency *agency, const struct keyfile *old) {
     uint8_t public_key[SIGN_PUBLIC_BYTES], node_id[NODE_ID_BYTES];
     sign_public_of_seed(public_key, old->sign_seed);
-    agency_node_id(heir.lost, agency->id, public_key);
-    if (old->prekey_count == 0 || !agency_node_find(agency, heir.lost)) return;
-    agency_node_id(node_id, agency->id, adding->node.sign_public);
-    heir_subject(&subject, &heir, agency->id, node_id);
-    sign_make(heir.signature, &subject, old->sign_seed);
+    agency_node_id(node_id, agency->id, public_key);
+    return agency_node_find(agency, node_id);
+}
+
+/* Partners give the new node what they sealed to the lost one, on the word of its key. One that lives in a token is not at hand. */
+static void heir_put(struct buf *out, const struct restoring *restoring, uint64_t since_ms) {
+    const struct agency *agency = &restoring->adding.request.agency;
+    struct heir heir = {.since_ms = since_ms};
+    struct sign_subject subject;
+    if (restoring->old->prekey_count == 0 || !restoring->lost) return;
+    memcpy(heir.lost, restoring->lost->id, NODE_ID_BYTES);
+    heir_subject(&subject, &heir, agency->id, restoring->adding.node.id);
+    sign_make(heir.signature, &subject, restoring->old->sign_seed);
     heirs_mark_put(out, &heir);
 }
 
-/* The copy is what counts, so that is verified. After a failure the directory is empty again. */
-static enum outcome store_bring(const struct invocation *invocation, const char *path) {
+static bool introduces(const struct restoring *restoring) {
+    return restoring->lost && (!restoring->lost->revoked || restoring->lost->suspended);
+}
+
+/* Only what a link needs (node/process/former_key.h). */
+static enum err former_key_put(struct restoring *restoring) {
+    struct keyfile *former = secret_new(sizeof *former);
+    if (!former) return ERR_MEMORY;
+    *former = (struct keyfile){.kind = KEYFILE_NODE};
+    memcpy(former->agency_id, restoring->old->agency_id, sizeof former->agency_id);
+    memcpy(former->sign_seed, restoring->old->sign_seed, sizeof former->sign_seed);
+    memcpy(former->curve_secret, restoring->old->curve_secret, sizeof former->curve_secret);
+    const enum err err = place_key_write(restoring->invocation->dir, DIR_FORMER_KEY, former,
+                                         passphrase_bytes(&restoring->adding.passphrase), restoring->adding.random);
+    secret_free(former);
+    return err;
+}
+
+/* What the new node has to know of its origin. */
+static enum err notes_put(struct restoring *restoring) {
+    const char *dir = restoring->invocation->dir;
+    const struct backup_claim claim = {clock_wall_ms(), claimed_since_ms(restoring->old, restoring->there.dir)};
+    struct restored_note note = {.backup_ms = restoring->source.snapshot.time_ms};
+    struct backup_state state = {0};
+    struct buf mark = {0};
+    memcpy(note.node_id, restoring->adding.node.id, NODE_ID_BYTES);
+    memcpy(note.lost, restoring->lost ? restoring->lost->id : restoring->source.snapshot.node_id, NODE_ID_BYTES);
+    /* The folder was used before, so on this machine an empty one is not taken for it. */
+    if (restoring->source.snapshot.count > 0) memcpy(state.folder, restoring->adding.config.backup_folder, sizeof state.folder);
+    buf_put_text(&mark, BACKUP_TEXT);
+    heir_put(&mark, restoring, claim.since_ms);
+    enum err err = backup_claim_write(dir, claim);
+    if (err == OK) err = restored_note_put(&note, dir);
+    if (err == OK) err = backup_state_write(&state, dir);
+    if (err == OK && introduces(restoring)) err = former_key_put(restoring);
+    if (err == OK && !command_has(restoring->invocation, "offline")) err = dir_create(dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);
+    buf_free(&mark);
+    return err;
+}
+
+static bool extra_move(void *context, const char *name, enum backup_part part) {
+    const struct restoring *restoring = context;
     char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
-    struct buf damaged = {0};
-    enum outcome outcome = OUTCOME_SUCCESS;
-    enum err err = dir_path(to, invocation->dir, DIR_STORE);
-    if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", invocation->dir, err_text(err));
-    err = dir_path(from, path, DIR_STORE);
-    if (err == OK) err = folder_copy(from, to);
-    if (err == ERR_NOT_FOUND) return OUTCOME_SUCCESS; /* the node had never run */
-    if (err == OK) err = backup_verify(invocation->dir, NULL, &damaged);
-    const bool wanted = damaged.size > 0 && command_has(invocation, "damaged");
-    if (damaged.size > 0)
-        outcome =
-            command_fail(invocation, wanted ? OUTCOME_SUCCESS : OUTCOME_INTERNAL, "%sthe store of %s is damaged: %.*s. %s",
-                         wanted ? "warning: " : "", path, (int)damaged.size, (const char *)damaged.data,
-                         wanted ? "Run `comity rebuild` before you start the node"
-                                : "Nothing was restored. Use another backup, or give --damaged and then run `comity rebuild`");
-    else if (err != OK)
-        outcome = command_fail(invocation, command_outcome(err), "copying %s to %s: %s", from, invocation->dir, err_text(err));
-    buf_free(&damaged);
-    if (outcome != OUTCOME_SUCCESS && folder_remove(to) != OK) command_fail(invocation, outcome, "%s is left: remove it", to);
-    return outcome;
+    (void)part;
+    return dir_path(from, restoring->there.dir, name) == OK && dir_path(to, restoring->invocation->dir, name) == OK &&
+           (rename(from, to) == 0 || errno == ENOENT);
 }
 
 /* The configuration comes last (adding_write): before, the directory holds no node. */
-static enum outcome files_bring(const struct invocation *invocation, struct adding *adding, const struct keyfile *old,
-                                const char *path) {
-    const enum outcome outcome = store_bring(invocation, path);
+static enum outcome files_bring(struct restoring *restoring) {
+    const struct invocation *invocation = restoring->invocation;
+    const enum outcome outcome = backup_source_store(&restoring->source, invocation, invocation->dir);
     const char *name = "";
-    struct buf mark = {0};
     if (outcome != OUTCOME_SUCCESS) return outcome;
-    buf_put_text(&mark, BACKUP_TEXT);
-    const struct backup_claim claim = {.restored_ms = clock_wall_ms(), .since_ms = claimed_since_ms(old, path)};
-    heir_put(&mark, old, adding, claim.since_ms);
-    enum err err = backup_files_copy(path, invocation->dir, true, &name);
-    if (err == OK) {
-        name = BACKUP_CLAIM_FILE;
-        err = backup_claim_write(invocation->dir, claim);
-    }
-    if (err == OK && !command_has(invocation, "offline"))
-        name = DIR_RESTORED, err = dir_create(invocation->dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);
-    buf_free(&mark);
+    enum err err = backup_files_copy(restoring->there.dir, invocation->dir, true, &name);
+    if (err == OK) name = "";
+    if (err == OK && restoring->source.staged[0] && !backup_extras_each(restoring->there.dir, extra_move, restoring)) err = ERR_IO;
+    if (err == OK) err = notes_put(restoring);
     if (err != OK)
-        return command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", path, name, invocation->dir,
-                            err_text(err));
-    return adding_write(invocation, adding, path);
-}
-
-/* A restored node is a new one for everybody else: without these steps no partner lets it in. */
-static void next_tell(const struct invocation *invocation) {
-    struct buf out = {0};
-    buf_put_format(
-        &out,
-        "\nNext:\n"
-        "  1. Make sure that the old node does not run any more.\n"
-        "  2. comity card --dir %s > new.card; at another node of this agency, or else at a partner's: comity trust update "
-        "new.card\n"
-        "  3. Start your other nodes, and this one. Wait until `comity peers` has links with the partners that ran at the loss.\n"
-        "     `comity node list` shows the old node: comity node revoke OLD\n"
-        "  4. If no other node of this agency is left, access is as it was at the backup. Repeat what you have taken back since:\n"
-        "     pins, tokens, users, rights, passphrases, hit/no-hit listings and policy.\n",
-        invocation->dir);
-    command_print_buf(&out);
-    buf_free(&out);
+        return command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", restoring->source.path, name,
+                            invocation->dir, err_text(err));
+    return adding_write(invocation, &restoring->adding, restoring->there.dir);
 }
 
 static bool any_shared(const uint8_t (*one)[SIGN_PUBLIC_BYTES], size_t one_count, const uint8_t (*other)[SIGN_PUBLIC_BYTES],
@@ -223,35 +207,64 @@ static void age_tell(const struct invocation *invocation, const struct keyfile *
                  (unsigned long long)((now_ms - newest_ms) / DAY_MS), PUBLISHER_EXPIRE_MS / DAY_MS);
 }
 
+/* A snapshot has to be unpacked, and root reads no directory of another user as a node's. Any other backup is read in place. */
+static enum outcome source_read(struct restoring *restoring) {
+    const struct invocation *invocation = restoring->invocation;
+    struct backup_source *source = &restoring->source;
+    struct stat facts;
+    const bool staged = source->snapshot.count > 0 || (geteuid() == 0 && stat(source->path, &facts) == 0 && facts.st_uid != 0);
+    enum outcome outcome = staged ? owner_take(&restoring->owner, invocation) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS && staged) outcome = backup_source_stage(source, invocation, invocation->dir);
+    (void)snprintf(restoring->there.dir, sizeof restoring->there.dir, "%.*s", COMMAND_DIR_MAX - 1, backup_source_files(source));
+    if (outcome == OUTCOME_SUCCESS) outcome = backup_source_sound(source, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = config_find(invocation, &restoring->there, &restoring->adding.config);
+    if (outcome == OUTCOME_SUCCESS) outcome = card_find(invocation, &restoring->there, &restoring->adding);
+    return outcome == OUTCOME_SUCCESS && !staged ? owner_take(&restoring->owner, invocation) : outcome;
+}
+
+static enum outcome node_make(struct restoring *restoring, bool *sealed) {
+    const struct invocation *invocation = restoring->invocation;
+    struct adding *adding = &restoring->adding;
+    struct buf file = {0};
+    if (restoring->source.snapshot.count > 0 && adding->card.card.agency.chartered && !command_has(invocation, "key") &&
+        !command_has(invocation, "request"))
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "a new node needs the agency's root key, which no backup folder has: give --key FILE with " DIR_ROOT_KEY
+                            ", or --request FILE to sign elsewhere. `comity backup --drill` tests a backup without it");
+    enum outcome outcome = setup_node_key(&restoring->there, &file, &adding->passphrase, restoring->old);
+    buf_free(&file);
+    if (outcome == OUTCOME_SUCCESS) outcome = adding_draft(invocation, adding, restoring->old->store_key);
+    if (outcome == OUTCOME_SUCCESS) outcome = ownchain_sign(&restoring->there, &adding->request, sealed);
+    if (outcome == OUTCOME_SUCCESS) restoring->lost = lost_find(&adding->request.agency, restoring->old);
+    return outcome == OUTCOME_SUCCESS ? files_bring(restoring) : outcome;
+}
+
+static void all_tell(const struct restoring *restoring, bool sealed) {
+    const struct invocation *invocation = restoring->invocation;
+    const struct adding *adding = &restoring->adding;
+    const struct restore_facts facts = {adding, &restoring->owner, restoring->lost, restoring->source.snapshot.time_ms,
+                                        introduces(restoring)};
+    node_told(invocation, "restored", adding->node.id, &adding->request.agency, sealed ? "stopped" : "request");
+    obsolete_tell(invocation, &restoring->there, &adding->card.card.agency);
+    age_tell(invocation, restoring->old);
+    restore_missing_tell(invocation, &adding->config);
+    if (sealed && !invocation->json) restore_next_tell(invocation, &facts);
+}
+
 static enum outcome run(const struct invocation *invocation) {
-    const char *path = invocation->arguments[0];
-    struct invocation there = *invocation; /* whose keys sign, and whose store key is kept */
-    struct adding adding = {0};
-    struct buf sealed_file = {0};
+    struct restoring restoring = {.invocation = invocation, .there = *invocation, .old = secret_new(sizeof *restoring.old)};
     bool sealed = false;
-    struct keyfile *old = secret_new(sizeof *old);
-    if (!old) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    enum outcome outcome = whole(invocation, path);
-    if (outcome == OUTCOME_SUCCESS && strlen(path) >= sizeof there.dir)
-        outcome =
-            command_fail(invocation, OUTCOME_REFUSED, "the path of the backup is longer than %zu bytes", sizeof there.dir - 1);
-    snprintf(there.dir, sizeof there.dir, "%s", path);
-    if (outcome == OUTCOME_SUCCESS) outcome = config_find(invocation, &there, &adding.config);
-    if (outcome == OUTCOME_SUCCESS) outcome = card_find(invocation, &there, &adding);
-    if (outcome == OUTCOME_SUCCESS) outcome = place_empty(invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_node_key(&there, &sealed_file, &adding.passphrase, old);
-    if (outcome == OUTCOME_SUCCESS) outcome = adding_draft(invocation, &adding, old->store_key);
-    if (outcome == OUTCOME_SUCCESS) outcome = ownchain_sign(&there, &adding.request, &sealed);
-    if (outcome == OUTCOME_SUCCESS) outcome = files_bring(invocation, &adding, old, path);
-    if (outcome == OUTCOME_SUCCESS)
-        node_told(invocation, "restored", adding.node.id, &adding.request.agency, sealed ? "stopped" : "request");
-    if (outcome == OUTCOME_SUCCESS) obsolete_tell(invocation, &there, &adding.card.card.agency);
-    if (outcome == OUTCOME_SUCCESS) age_tell(invocation, old);
-    if (outcome == OUTCOME_SUCCESS && sealed && !invocation->json) next_tell(invocation);
-    secret_free(old);
-    buf_free(&sealed_file);
-    adding_free(&adding);
-    return outcome;
+    if (!restoring.old) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    enum outcome outcome = backup_source_open(&restoring.source, invocation, invocation->arguments[0]);
+    if (outcome == OUTCOME_SUCCESS) outcome = owner_find(&restoring.owner, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = source_read(&restoring);
+    if (outcome == OUTCOME_SUCCESS) outcome = node_make(&restoring, &sealed);
+    if (outcome == OUTCOME_SUCCESS) all_tell(&restoring, sealed);
+    backup_source_close(&restoring.source);
+    const enum outcome given = owner_give(&restoring.owner, invocation);
+    secret_free(restoring.old);
+    adding_free(&restoring.adding);
+    return outcome == OUTCOME_SUCCESS ? given : outcome;
 }
 
 static const struct command_option options[] = {
@@ -260,6 +273,7 @@ static const struct command_option options[] = {
     {"advertise", "tcp://HOST:PORT", "the address that partners dial, if it has changed"},
     {"key", "FILE", "the root key file to sign with (default: the one in the backup); without a charter, an ops key will do"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
+    {"owner", "USER", "as root: the node's user (default: the directory's owner; for " DIR_SYSTEM ", comity)"},
     {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
     {"damaged", NULL, "restore even if the backup is damaged; `comity rebuild` then repairs what it can"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
@@ -268,13 +282,13 @@ static const struct command_option options[] = {
 
 const struct command cmd_restore = {
     .name = "restore",
-    .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--listen ...] [--offline] [--damaged]",
+    .synopsis = "PATH [--card FILE] [--key FILE | --request FILE] [--owner USER] [--listen ...] [--offline] [--damaged]",
     .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =
-        "The old log is never continued: the node gets a new key and log, certified by this agency's root key. The node\n"
-        "shows no object until a peer has reported the recalls since the backup. After restoring, revoke the lost node\n"
-        "(`comity node revoke`). If none of your nodes is running, give partners the new card (`comity card`), which they load\n"
-        "with `comity trust update`.",
+        "PATH is the backup folder, a node's subfolder in it, or what `comity backup PATH` has made. Run it with sudo: it gives\n"
+        "the node to its user, and says how to start it. The root key only signs, and is not copied.\n"
+        "The node gets a new key and log. It introduces itself to its partners, and shows no object until one has reported the\n"
+        "recalls since the backup. `comity status` then says when to revoke the lost node.",
     .arguments_min = 1,
     .arguments_max = 1,
     .prints_json = true,

@@ -30,6 +30,9 @@ enum outcome place_config(const struct invocation *invocation, const char *agenc
     if (live && (problem = config_web_problem(live)))
         return command_usage(invocation, "--live %s: %s; write HOST:PORT, such as 127.0.0.1:7448", live, problem);
     snprintf(config->live_listen, sizeof config->live_listen, "%s", live ? live : "");
+    const char *folder = command_value(invocation, "backup");
+    if (folder && (problem = config_folder_problem(folder))) return command_usage(invocation, "--backup %s: %s", folder, problem);
+    snprintf(config->backup_folder, sizeof config->backup_folder, "%s", folder ? folder : "");
     snprintf(config->agency_name, sizeof config->agency_name, "%s", agency);
     snprintf(config->listen, sizeof config->listen, "%s", listen ? listen : "");
     snprintf(config->advertise, sizeof config->advertise, "%s", advertise ? advertise : config->listen);

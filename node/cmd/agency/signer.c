@@ -42,7 +42,7 @@ static enum err key_open(struct signer *out, const struct invocation *invocation
     struct buf sealed = {0};
     problem[0] = 0;
     if (!out->keys) out->keys = secret_new(sizeof *out->keys);
-    enum err err = out->keys ? dir_read_path(&sealed, out->path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
+    enum err err = out->keys ? dir_read_given(&sealed, out->path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
     const char *file = out->next ? command_value(invocation, "next-passphrase-file") : NULL;
     if (err == OK && keyfile_needs_passphrase(bytes_of_buf(&sealed)) && !out->passphrase.text)
         err = passphrase_get(&out->passphrase, file ? file : command_value(invocation, "passphrase-file"),

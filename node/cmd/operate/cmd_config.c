@@ -22,7 +22,7 @@ static void config_json(struct json_out *json, const struct config *config) {
                   KEY("sync", config->sync), KEY("log_level", config->log_level), KEY("log_format", config->log_format),
                   KEY("allowance_disk_bytes", config->allowance_disk_bytes),
                   KEY("allowance_entries_bytes", config->allowance_entry_bytes),
-                  KEY("allowance_time_us", config->allowance_time_ms * 1000));
+                  KEY("allowance_time_us", config->allowance_time_ms * 1000), KEY("backup_folder", config->backup_folder));
 }
 
 static bool loopback(const char *host_port) {

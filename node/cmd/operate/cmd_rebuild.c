@@ -16,7 +16,7 @@ static void count_put(struct buf *out, uint64_t count, const char *what) {
 static void losses_put(struct buf *out, const struct rebuild_report *report) {
     count_put(out, report->damaged, "entries and payloads: the node fetches them again from peers that have them");
     count_put(out, report->items_lost,
-              "objects at most: they return with their payloads, unless those have expired or were recalled");
+              "objects at most: the node asks their authors, and a matter counts them until they are back");
     count_put(out, report->own_entries_lost, "entries of this node's own log: it signs nothing until a peer has sent them back");
     count_put(out, report->ledger_rows_lost, "rows of the ledger, for good: `comity ledger verify` will report the gap");
     if (report->state_lost)

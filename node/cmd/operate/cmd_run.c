@@ -6,6 +6,7 @@
 #include "node/base/clock.h"
 #include "node/base/dir.h"
 #include "node/base/endpoint.h"
+#include "node/control/backup_job.h"
 #include "node/engine/engine.h"
 #include "node/process/keyd.h"
 #include "node/process/laststop.h"
@@ -33,7 +34,7 @@
 
 /* The settings that proc_run borrows, one buffer for each role. The key role's buffer contains the passphrase and is guarded. */
 struct settings {
-    struct buf net, engine, key, web, live, hook, sso;
+    struct buf net, engine, key, web, live, hook, sso, backup;
     void *key_memory;
 };
 
@@ -48,6 +49,7 @@ static void settings_free(struct settings *settings) {
     buf_free(&settings->hook);
     if (settings->sso.data) secret_wipe(settings->sso.data, settings->sso.capacity);
     buf_free(&settings->sso);
+    buf_free(&settings->backup);
     secret_free(settings->key_memory);
 }
 
@@ -161,6 +163,14 @@ static enum outcome sso_make(const struct invocation *invocation, const char *di
     return command_fail(invocation, OUTCOME_REFUSED, "%s", why);
 }
 
+/* Nothing where the configuration names no backup folder. */
+static enum err backup_settings_make(const char *dir, const struct config *config, struct buf *out) {
+    struct backup_settings backup = {0};
+    snprintf(backup.dir, sizeof backup.dir, "%s", dir);
+    memcpy(backup.folder, config->backup_folder, sizeof backup.folder);
+    return backup.folder[0] ? backup_settings_write(out, &backup) : OK;
+}
+
 /* The settings needed to reload the hooks while the node runs. */
 struct again {
     const char *dir;
@@ -204,6 +214,7 @@ static enum outcome settings_make(const struct invocation *invocation, const cha
     if (err == OK) err = net_settings_write(&out->net, &net);
     secret_wipe(&net.proxy_login, sizeof net.proxy_login);
     if (err == OK) err = engine_settings_write(&out->engine, &engine);
+    if (err == OK) err = backup_settings_make(dir, config, &out->backup);
     if (err == OK) err = keyd_settings_write(&out->key, &key);
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_INTERNAL, "settings of the processes: %s", err_text(err));
 }
@@ -230,6 +241,7 @@ static enum outcome processes_run(const struct settings *settings, const struct 
     options.settings[ROLE_LIVE] = bytes_of_buf(&settings->live);
     options.settings[ROLE_HOOK] = bytes_of_buf(&settings->hook);
     options.settings[ROLE_SSO] = bytes_of_buf(&settings->sso);
+    options.settings[ROLE_BACKUP] = bytes_of_buf(&settings->backup);
     background_detach(background);
     int status = proc_run(&options);
     if (status != 0) laststop_write(dir, clock_wall_ms(), why[0] ? why : "it ended without a reason: see the log");

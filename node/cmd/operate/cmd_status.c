@@ -40,6 +40,17 @@ static enum outcome matters_add(const struct invocation *invocation, struct buf 
     return outcome;
 }
 
+/* And with the backup's age, if the running node knows the question. */
+static enum outcome backup_add(const struct invocation *invocation, struct buf *document) {
+    struct buf backup = {0};
+    struct link_end end;
+    const struct link_question question = {ASK(BACKUPS, ask_verb, asked_text("show")), .part = link_document, .context = &backup};
+    if (link_once(invocation->dir, &question, &end) != OK || end.err != OK) buf_clear(&backup);
+    const enum outcome outcome = document_add(invocation, document, bytes_of_buf(&backup));
+    buf_free(&backup);
+    return outcome;
+}
+
 static enum outcome page_print(struct bytes document) {
     struct buf page = {0};
     status_links_page(&page, document);
@@ -83,6 +94,7 @@ static enum outcome status_run(const struct invocation *invocation) {
     if (command_has(invocation, "alive")) return alive_run(invocation);
     enum outcome outcome = ask(invocation, FRAME_ASK_STATUS, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = matters_add(invocation, &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = backup_add(invocation, &document);
     if (outcome == OUTCOME_NOT_RUNNING) stopped_print(invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = invocation->json ? client_document_print(invocation, bytes_of_buf(&document), NULL)

@@ -293,6 +293,23 @@ static void store_show(struct page *page) {
     buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "web process on" : "web process off");
 }
 
+static void backup_show(struct page *page) {
+    char age[HUMAN_BYTES], folder[SAFE_BYTES];
+    uint64_t age_s;
+    const bool made = document_uint(&age_s, page->document, "backup_age_s");
+    if (!document_uint(&(uint64_t){0}, page->document, "backup_kept")) return; /* a node of an earlier release */
+    human_span(age, made ? age_s * 1000 : 0);
+    buf_put_format(page->out, "%-12s %s%s", "backup", made ? age : "none", made ? " ago" : "");
+    if (safe(folder, document_string(page->document, "backup_folder"))[0])
+        buf_put_format(page->out, "; every hour to %s%s%s\n", folder,
+                       document_flag(page->document, "backup_same_disk") ? ", on the node's own disk" : "",
+                       document_flag(page->document, "backup_failing") ? ", but that fails" : "");
+    else
+        buf_put_text(page->out, document_flag(page->document, "backup_other_means")
+                                    ? " by Comity; you have other means\n"
+                                    : "; backup.folder in comity.yaml is not set\n");
+}
+
 struct dates {
     struct buf *out;
     size_t shown, more;
@@ -344,6 +361,7 @@ size_t status_page(struct buf *out, struct bytes document) {
     buf_put_text(out, page.wrong ? "\n" : "All is well.\n\n");
     mesh_show(&page);
     store_show(&page);
+    backup_show(&page);
     never_block_show(&page);
     document_each(document, "fetched", fetched_show, &page);
     logs_show(&page);

@@ -4,6 +4,9 @@
 #define NODE_BACKUP_H
 
 #include "node/base/dir.h"
+#include "node/config/config.h"
+
+#include <sys/stat.h>
 
 #define BACKUP_MARK "comity-backup"
 #define BACKUP_TEXT "comity backup 1\n"
@@ -22,6 +25,32 @@ extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 /* Copies the files that exist, and MISP_EVENTS_FOLDER; with `restoring`, only the files marked `restored`. `name` reports the file
    that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const char **name) MUST_USE;
+
+/* The backup folder (backups.h) gets all of the above but the root keys, and these extras: the memory of MISP feeds, and the values
+   seen in logs. Both functions visit names in `dir`, which need not exist, until `visit` returns false. */
+enum backup_part { BACKUP_PART_NEEDED, BACKUP_PART_FILE, BACKUP_PART_FOLDER };
+typedef bool backup_part_visit(void *context, const char *name, enum backup_part part);
+bool backup_parts_each(const char *dir, backup_part_visit *visit, void *context);
+bool backup_extras_each(const char *dir, backup_part_visit *visit, void *context);
+bool backup_is_root_key(const char *name);
+
+/* A number that changes when the file is written or replaced; never 0, and below 2^56. */
+uint64_t backup_stamp(const struct stat *facts);
+/* One that changes with any file of settings, keys or pins. */
+uint64_t backup_parts_stamp(const char *dir);
+
+/* What a node remembers of its backup folder. It is outside the store, which a restore or repair may take back in time. */
+struct backup_state {
+    uint64_t serial;              /* of the last backup that it began */
+    char folder[CONFIG_TEXT_MAX]; /* that it used last; "": none */
+};
+void backup_state_read(struct backup_state *out, const char *dir); /* zeros if there is none */
+enum err backup_state_write(const struct backup_state *state, const char *dir) MUST_USE;
+
+/* After damage, the backup that is in the folder is to stay beside the next one. */
+enum err backup_keep_ask(const char *dir) MUST_USE;
+bool backup_keep_asked(const char *dir);
+enum err backup_keep_done(const char *dir) MUST_USE;
 
 /* Reads all of a backup's store, key files and cards. `dir`: the node's directory, which knows its key files; null: only
    the store. ERR_CORRUPT: `damaged` says which files are. */

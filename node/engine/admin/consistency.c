@@ -3,6 +3,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/admin/consistency.h"
+#include "node/engine/admin/losses.h"
 #include "node/engine/restoring/gaps.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/request_answers.h"
@@ -123,6 +124,15 @@ static void gap_reason(struct engine *engine, struct reasons *reasons, const cha
     reasons->notes += gap != GAP_CERTAIN;
 }
 
+/* Logs and payloads may be the same, and pages missing all the same. */
+static void loss_reason(struct engine *engine, struct reasons *reasons, const char *peer, const uint8_t *node_id) {
+    struct gossip_log_view log;
+    const uint64_t count = gossip_log_find(engine->gossip, node_id, &log) ? losses_count(engine, log.agency_id) : 0;
+    if (count > 0)
+        reason(reasons, "%s lacks up to %llu objects of %s that a repair has lost: see `comity matter`", engine->own_name,
+               (unsigned long long)count, peer);
+}
+
 /* No log has these objects yet. It is only a note, because the queue may hold what the peer has already. */
 static void queue_reason(struct engine *engine, struct reasons *reasons, const char *peer, const uint8_t *node_id) {
     struct gossip_log_view log;
@@ -147,6 +157,7 @@ static void reasons_of(struct engine *engine, struct reasons *reasons, const cha
     }
     if (there > 0) reason(reasons, "%s: %llu payloads are missing there and still requested", peer, (unsigned long long)there);
     gap_reason(engine, reasons, peer, action->verified.node_id);
+    loss_reason(engine, reasons, peer, action->verified.node_id);
     queue_reason(engine, reasons, peer, action->verified.node_id);
     if (engine->replaying) reason(reasons, "%s was restored, and is still catching up: try again later", engine->own_name);
     if (looking) reason(reasons, "%s is still scanning its store: try again later", engine->own_name);

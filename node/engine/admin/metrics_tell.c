@@ -10,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/delivery/delivery.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/admin/backups.h"
 #include "node/engine/admin/scrub.h"
 #include "node/engine/query/query.h"
 #include "node/engine/inquiries/inquiries.h"
@@ -322,6 +323,7 @@ enum err metrics_tell(struct engine *engine, struct client *client, const struct
         agencies_put(engine, &figures, sums);
         store_put(engine, &figures);
         scrub_metrics(engine, &figures);
+        backups_metrics(engine, &figures);
         publishing_put(engine, &figures);
         recalls_put(engine, &figures);
         matters_put(engine, &figures);

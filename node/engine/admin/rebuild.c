@@ -140,7 +140,10 @@ static enum err in_place(struct walk *walk, const struct store_options *options,
 
 static enum err pages_make(struct walk *walk) {
     struct block_codec *codec = block_codec_new();
-    struct rebuild_source source = {.store = walk->store, .now_ms = clock_wall_ms(), .block = codec ? block_new(codec) : NULL};
+    struct rebuild_source source = {.store = walk->store,
+                                    .now_ms = clock_wall_ms(),
+                                    .state_lost = walk->salvage->hurt[ROCKS_META],
+                                    .block = codec ? block_new(codec) : NULL};
     const enum err err = source.block ? salvage_pages(walk->salvage, walk->store, rebuild_source_find, &source) : ERR_MEMORY;
     if (source.row.data) secret_wipe(source.row.data, source.row.capacity);
     buf_free(&source.row);
@@ -154,7 +157,7 @@ static enum err pages_make(struct walk *walk) {
 static uint64_t fewer(uint64_t before, uint64_t now) { return before > now ? before - now : 0; }
 
 /* True if the old store may have something that the new one lacks. */
-static bool losses_count(struct walk *walk) {
+static bool report_fill(struct walk *walk) {
     const struct salvage *salvage = walk->salvage;
     struct rebuild_report *report = walk->report;
     struct store_counts counts;
@@ -182,7 +185,7 @@ static enum err copy_make(struct walk *walk, const char *from, const struct stor
     snprintf(why, 256, "the lost pages cannot be made again");
     err = pages_make(walk);
     if (err == OK) err = all_check(walk, why);
-    if (err == OK) *lossy = losses_count(walk);
+    if (err == OK) *lossy = report_fill(walk);
     if (err == OK) why[0] = 0;
     if (err == OK) err = salvage_finish(walk->store);
     store_close(walk->store);
@@ -214,6 +217,7 @@ static enum err repair(struct walk *walk, const char *dir, struct store_options 
     err = copy_make(walk, store, options, &lossy, why);
     options->path = store;
     if (err == OK && walk->report->state_lost && !accept_loss) err = ERR_UNCONFIRMED;
+    if (err == OK) err = backup_keep_ask(dir);
     if (err == OK && walk->report->recovers) err = dir_create(dir, DIR_RESTORED, bytes_of_text(BACKUP_TEXT), 0600);
     if (err == OK || err == ERR_EXISTS) err = folder_exchange(store, aside);
     const bool exchanged = err == OK;

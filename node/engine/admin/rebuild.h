@@ -33,10 +33,12 @@ struct rebuild_report {
 enum err rebuild_run(struct rebuild_report *out, const char *dir, const struct keyfile *keys, const struct rebuild_options *options,
                      char why[static 256]) MUST_USE;
 
-/* rebuild_source.c: finds the items of a block in its payload, or in that of the block which replaced it after a recall. */
+/* rebuild_source.c: finds the items of a block in its payload, or in that of the block which replaced it after a recall. It
+   notes what it does not find (losses.h). */
 struct rebuild_source {
     struct store *store;
     uint64_t now_ms;
+    bool state_lost; /* ends of objects may be missing */
     struct block *block;
     struct buf entry, payload, row;
     enum err err;

@@ -1,7 +1,9 @@
 #include "node/engine/admin/rebuild.h"
 
+#include "node/engine/admin/losses.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
 
 static bool row_get(struct rebuild_source *source, const char *prefix, const uint8_t *node_id, uint64_t seq) {
@@ -54,6 +56,72 @@ static bool items_take(struct rebuild_source *source, struct salvage_block *out,
     return true;
 }
 
+/* --- what is not found --- */
+
+/* Did this node make the row itself, when it removed some of the block's items? Then the author still has the payload. */
+static bool barred_here(struct rebuild_source *source, const uint8_t *node_id, const struct recall_row *row) {
+    struct recall recall;
+    struct entry entry;
+    bool verified;
+    buf_clear(&source->entry);
+    const bool by_author = store_entry(source->store, node_id, row->by, &source->entry, &verified) == OK &&
+                           entry_parse(&entry, bytes_of_buf(&source->entry)) == OK && entry.type == ENTRY_RECALL &&
+                           recall_read(&recall, entry.seq, entry.body) == OK && recall.block == row->recall.block;
+    return row->by == row->recall.block + 1 && !by_author;
+}
+
+/* Would all that this node has removed of the block be removed again? Not if ends are lost, or an earlier release kept none. Nor
+   after a limit of retention, which counts from the arrival. */
+static bool removals_repeat(struct rebuild_source *source, const struct salvage_block *block, const struct recall_row *row) {
+    uint64_t converted[3], limits_ms[TLP_RED + 1] = {0};
+    const enum err conversion = meta_numbers(source->store, META_CONVERTED, converted, 3);
+    const enum err retention = meta_numbers(source->store, META_RETENTION, limits_ms, TLP_RED + 1);
+    if (source->state_lost || row->reader == OURS_YES || (retention != OK && retention != ERR_NOT_FOUND)) return false;
+    for (size_t label = 0; label <= TLP_RED; label++)
+        if (limits_ms[label] != 0 && block->time_ms + limits_ms[label] <= source->now_ms) return false;
+    return conversion == ERR_NOT_FOUND || (conversion == OK && row->noted_ms >= converted[1]);
+}
+
+static uint64_t marked_count(const struct recall *recall) {
+    uint64_t count = 0;
+    for (size_t i = 0; i < recall->map_bytes; i++) count += (uint64_t)__builtin_popcount(recall->map[i]);
+    return count;
+}
+
+static uint64_t epoch_ms(struct rebuild_source *source, const struct salvage_block *block, uint64_t epoch) {
+    struct entry entry;
+    bool verified;
+    buf_clear(&source->entry);
+    const bool known = store_entry(source->store, block->node_id, epoch, &source->entry, &verified) == OK &&
+                       entry_parse(&entry, bytes_of_buf(&source->entry)) == OK;
+    return known ? entry.time_ms : block->time_ms;
+}
+
+/* The items are missing, and last stood in block `seq`. `body`: null if its entry is missing too. `row`: its bar, or null. */
+static enum salvage_answer loss_note(struct rebuild_source *source, const struct salvage_block *block, uint64_t seq,
+                                     const struct block_body *body, const struct recall_row *row) {
+    char name[RECALL_META_BYTES + 1];
+    const uint64_t removed = row ? marked_count(&row->recall) : 0;
+    if (removed >= block->count) return SALVAGE_GONE;
+    const bool fetched = (!body || body->expires_ms > source->now_ms) && (!row || (body && removals_repeat(source, block, row)));
+    struct loss loss = {.block = block->seq,
+                        .awaited = fetched ? seq : 0,
+                        .count = fetched ? block->count - removed : block->lacking,
+                        .written_ms = body ? epoch_ms(source, block, body->epoch_seq) : 0,
+                        .repaired_ms = source->now_ms};
+    memcpy(loss.node_id, block->node_id, NODE_ID_BYTES);
+    if (body) memcpy(loss.agency_id, block->agency_id, AGENCY_ID_BYTES);
+    if (row) loss.barred = bytes_of(row->recall.map, row->recall.map_bytes);
+    recall_meta_name(name, META_RECALL, block->node_id, seq);
+    struct store_batch *batch = store_batch_new(source->store);
+    if (batch) loss_put(batch, &loss);
+    if (batch && fetched) store_batch_payload_delete(batch, block->node_id, seq); /* only a payload that arrives is read */
+    if (batch && fetched && row) store_batch_meta_delete(batch, name);
+    const enum err err = salvage_commit(source->store, batch);
+    if (source->err == OK) source->err = err;
+    return fetched ? SALVAGE_FETCH : SALVAGE_GONE;
+}
+
 enum salvage_answer rebuild_source_find(void *context, struct salvage_block *out) {
     struct rebuild_source *source = context;
     struct block_body body;
@@ -66,14 +134,9 @@ enum salvage_answer rebuild_source_find(void *context, struct salvage_block *out
         if (seq != out->seq && store_block(source->store, out->node_id, seq, &cursor, &items)) return SALVAGE_HERE;
         const bool known = entry_get(source, out, seq, &body);
         if (known && payload_open(source, out->node_id, seq, &body) && items_take(source, out, seq)) return SALVAGE_HERE;
-        if (!row_get(source, META_RECALL, out->node_id, seq) || recall_row_read(&row, bytes_of_buf(&source->row)) != OK) {
-            if (known && body.expires_ms <= source->now_ms) return SALVAGE_GONE;
-            /* Only a payload that arrives is read. */
-            struct store_batch *batch = store_batch_new(source->store);
-            if (batch) store_batch_payload_delete(batch, out->node_id, seq);
-            if (source->err == OK) source->err = salvage_commit(source->store, batch);
-            return SALVAGE_FETCH;
-        }
-        if (row.recall.replacement <= seq) return SALVAGE_GONE;
+        if (!row_get(source, META_RECALL, out->node_id, seq) || recall_row_read(&row, bytes_of_buf(&source->row)) != OK)
+            return loss_note(source, out, seq, known ? &body : NULL, NULL);
+        if (row.recall.replacement > seq) continue;
+        return barred_here(source, out->node_id, &row) ? loss_note(source, out, seq, known ? &body : NULL, &row) : SALVAGE_GONE;
     }
 }

@@ -3,7 +3,6 @@
 
 #include "node/base/dir.h"
 #include "node/control/metrics.h"
-#include "node/engine/admin/backup.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/health.h"
 
@@ -73,6 +72,4 @@ void scrub_metrics(struct engine *engine, struct metrics *out) {
                 known.count + files);
     metrics_one(out, METRIC_GAUGE, "comity_scrub_timestamp_seconds", "When the last scrub that found no damage ended; 0: never.",
                 scrub->checked.scrubbed_ms / 1000);
-    metrics_one(out, METRIC_GAUGE, "comity_backup_timestamp_seconds", "When the last verified backup was made; 0: never.",
-                backup_last_ms(engine->settings.dir) / 1000);
 }

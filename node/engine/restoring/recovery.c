@@ -4,6 +4,7 @@
 #include "node/engine/restoring/backup_outbox.h"
 #include "node/engine/restoring/briefing.h"
 #include "node/engine/restoring/heirs.h"
+#include "node/engine/restoring/restored.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -47,6 +48,7 @@ void recovery_load(struct engine *engine) {
 
 void recovery_opened(struct engine *engine) {
     struct heir heir;
+    if (restored_of(engine)->is && restored_alone(engine)) gossip_own_unasked(engine->gossip);
     if (!engine->unbriefed) engine->unbriefed = briefing_of(engine)->waived = backup_outbox_noted(engine);
     if (!engine->unbriefed) return;
     /* The store names the lost node only at the first start. */
@@ -81,12 +83,12 @@ static bool payloads_here(struct engine *engine, uint64_t payloads, uint64_t mon
    objects are removed from the pages. */
 static bool all_here(struct engine *engine, uint64_t monotonic_ms) {
     uint64_t payloads;
-    if (!links_open(engine) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) {
+    if ((!links_open(engine) && !restored_alone(engine)) || gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY) {
         recovery_of(engine)->moved_ms = 0;
         return false;
     }
     if (!gossip_entries_here(engine->gossip, &payloads) || store_pending(engine->store) > 0 || memory_awaited(engine)) return false;
-    if (!payloads_here(engine, payloads, monotonic_ms)) return false;
+    if (!restored_alone(engine) && !payloads_here(engine, payloads, monotonic_ms)) return false;
     for (size_t i = 0; i < recalls_of(engine)->count; i++) {
         const struct recall_waiting *waiting = &recalls_of(engine)->waiting[i];
         /* If a recall was dated by a clock that runs ahead, every node shows the object until that date, unless a notice says that
@@ -136,7 +138,8 @@ void recovery_tick(struct engine *engine, uint64_t monotonic_ms) {
         return;
     }
     if (recovery_of(engine)->settled_ms == 0) recovery_of(engine)->settled_ms = monotonic_ms;
-    if (monotonic_ms - recovery_of(engine)->settled_ms < REPLAY_SETTLE_MS || lost_epochs_awaited(engine)) return;
+    const bool settling = monotonic_ms - recovery_of(engine)->settled_ms < REPLAY_SETTLE_MS;
+    if (!restored_alone(engine) && (settling || lost_epochs_awaited(engine))) return;
     if (recovery_of(engine)->asked_ms == 0) recovery_of(engine)->asked_ms = monotonic_ms;
     if (briefing_complete(engine, &linked)) briefing_end(engine);
     if (linked && monotonic_ms < recovery_of(engine)->asked_ms + BRIEFING_MS) return;

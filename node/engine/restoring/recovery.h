@@ -1,6 +1,7 @@
 /* recovery: the first steps of a node that was restored from a backup. Objects in the backup may have been recalled since the
    backup was made. So the node shows no object and publishes nothing until a peer and each sibling that it can reach have told it
-   what happened since, and the recalls are carried out. Disclosures may wait longer (briefing.h).
+   what happened since, and the recalls are carried out. Disclosures may wait longer (briefing.h). A node without
+   partners and siblings waits for nobody.
    The file DIR/restored marks a restored node, and is removed when the recovery is complete. */
 #ifndef NODE_RECOVERY_H
 #define NODE_RECOVERY_H

@@ -43,7 +43,8 @@ enum key_tag {
     /* The tag of a frame that the key process sends unasked, to say that the PKCS#11 token with the signing key was removed (the
        frame is then a refusal) or is back. See node/process/tokend.h. */
     KEY_TAG_TOKEN = 10,
-    KEY_TAG_FILTER = 11
+    KEY_TAG_FILTER = 11,
+    KEY_TAG_FORMER = 12
 };
 static inline uint64_t key_tag(enum key_tag purpose, uint64_t which) { return (uint64_t)purpose << 56 | which; }
 

@@ -23,6 +23,8 @@ struct engine_settings {
     char web_lacking[CONFIG_TEXT_MAX];   /* a name of this node that the authority may not certify; empty: none */
     enum tlp live_pub_max;               /* the strictest label on the live feed's PUB socket; TLP_NONE: there is no such socket */
     bool factor_optional;                /* console users may act without a second factor */
+    char backup_folder[CONFIG_TEXT_MAX]; /* as in struct config */
+    bool backup_other_means;
 };
 SCHEMA_FOR(engine_settings);
 void engine_settings_of_config(struct engine_settings *out, const struct config *config, const char *dir);

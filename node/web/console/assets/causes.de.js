@@ -28,6 +28,37 @@ export const sentences = {
   "allowance.work":
     "{1} hat ein Kontingent verbraucht (Rechenzeit je Tag; neue Objekte und Rückrufe kommen langsam). Fragen Sie dort nach, " +
     "oder erhöhen Sie {3} in comity.yaml und starten Sie neu",
+  "backup.absent": "Es wird nicht gesichert: Der Ordner {1} existiert nicht. Hängen Sie ihn ein, oder legen Sie ihn an",
+  "backup.damaged":
+    "Es wird nicht gesichert, weil Dateien dieses Knotens beschädigt sind: {1}. Die letzte gute Sicherung bleibt",
+  "backup.denied":
+    "Es wird nicht gesichert: Der Knoten darf nicht in {1} schreiben. Übergeben Sie den Ordner dem Benutzer des Knotens. " +
+    "Der Dienst braucht zudem ein Drop-in mit ReadWritePaths=, außer für /var/backups/comity",
+  "backup.failed": "Die Sicherung nach {1} ist fehlgeschlagen: {2}",
+  "backup.foreign":
+    "Es wird nicht gesichert: In {1} liegt eine spätere Sicherung dieses Knotens, als er kennt. Sein Verzeichnis wurde " +
+    "kopiert oder zurückgesetzt. Läuft keine Kopie, bewahrt `comity backup --init` jene Sicherung auf und sichert weiter",
+  "backup.full": "Es wird nicht gesichert: {1} ist voll. Dort muss Platz für den Speicher und seine Änderungen sein",
+  "backup.hangs": "Es wird nicht gesichert: {1} antwortet nicht, oder ein anderes Programm hält die Sperre",
+  "backup.kept":
+    "Die Sicherung vom {1} (UTC) wird neben der neuesten aufbewahrt (insgesamt {2}), nach einem Schaden, einer Reparatur " +
+    "oder einem neuen Speicherformat. Sie enthält noch, was seither gelöscht wurde: Verwerfen Sie sie, sobald der Knoten in " +
+    "Ordnung ist",
+  "backup.none":
+    "Dieser Knoten hat keine Sicherung: Mit seiner Festplatte gingen Fälle, Protokoll und Einstellungen für immer verloren. " +
+    "Setzen Sie backup.folder in comity.yaml und starten Sie den Knoten neu, oder setzen Sie backup.other_means",
+  "backup.old":
+    "Die letzte Sicherung dieses Knotens ist vom {1}. Setzen Sie backup.folder in comity.yaml und starten Sie den Knoten " +
+    "neu, dann sichert er sich selbst; oder setzen Sie backup.other_means",
+  "backup.retired":
+    "Im Sicherungsordner liegen Sicherungen widerrufener Knoten ({1}). Sie enthalten, was seither gelöscht wurde: Verwerfen " +
+    "Sie sie, wenn Sie deren Protokoll nicht brauchen",
+  "backup.same-disk":
+    "Der Sicherungsordner {1} liegt auf der Festplatte des Knotens und ginge mit ihr verloren. Nennen Sie einen Ordner auf " +
+    "einer anderen Platte oder Maschine, oder archivieren Sie diesen dort",
+  "backup.unmounted":
+    "Es wird nicht gesichert: {1} sieht aus wie ein leerer Einhängepunkt. Hängen Sie den Ordner ein. Ist er eingehängt und " +
+    "neu oder geleert, bestätigen Sie das mit `comity backup --init`",
   "case.ends":
     "Der Vorgang {1} wird am {2} mit seinen Datensätzen gelöscht. Wird er noch gebraucht, setzt „comity case open“ mit " +
     "--retain-until ein späteres Datum",
@@ -85,6 +116,10 @@ export const sentences = {
   "damage.kept":
     "Eine Reparatur hat den beschädigten Speicher in store.damaged im Verzeichnis des Knotens aufbewahrt. Solange er dort " +
     "liegt, gilt nichts als gelöscht: Entfernen Sie ihn, sobald die verlorenen Daten zurück oder aufgegeben sind",
+  "damage.lost":
+    "Bis zu {1} Objekte, die bei einer Reparatur verloren gingen, fehlen noch, von {2}. Der Knoten hat sie angefordert. " +
+    "Kommen sie nicht zurück, lassen Sie sie erneut veröffentlichen, oder stellen Sie eine Sicherung wieder her. Wer diese " +
+    "Aufgabe bestätigt, gibt sie auf",
   "damage.own-log":
     "{1} Einträge des eigenen Logs sind verloren. Der Knoten signiert nichts, bis ein anderer sie zurückgeschickt hat. Hat " +
     "sie keiner, geben Sie ihm einen neuen Schlüssel",
@@ -176,6 +211,12 @@ export const sentences = {
   "request.preserve.longer": "{1} bittet, Daten bis zum {2} weiter zu sichern",
   "request.unanswered": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig beantwortet",
   "request.unreceived": "{1} hat die Anfrage dieser Behörde nicht rechtzeitig erhalten",
+  "restored.access":
+    "Wiederhergestellt aus der Sicherung vom {1} (UTC). Zugang haben: Token {2}; Benutzer {3}; Live-Clients {4}; Partner " +
+    "{5}. Wiederholen Sie, was Sie seither entzogen haben, und bestätigen Sie dann diese Aufgabe",
+  "restored.card":
+    "Dieser wiederhergestellte Knoten kann sich bei {1} nicht selbst vorstellen. Senden Sie dorthin new.card, für `comity " +
+    "trust update new.card`",
   "restored.held-back":
     "Dieser wiederhergestellte Knoten sendet keine Objekte, bis Knoten {1} mitteilt, was sich seit der Sicherung geändert " +
     "hat. Starten Sie jenen Knoten, oder widerrufen Sie ihn, falls er verloren ist",
@@ -188,6 +229,14 @@ export const sentences = {
   "restored.may-lack":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte, die ein stillgelegter Knoten von {1} seit der Sicherung " +
     "gesendet hat. Kein anderer Knoten dieser Stelle hat dazu bisher Auskunft gegeben",
+  "restored.outdated":
+    "Knoten oder Schlüssel dieser Behörde haben sich seit der Sicherung geändert, wie {1} weiß; daher lässt niemand diesen " +
+    "Knoten zu. Halten Sie ihn an, verschieben Sie sein Verzeichnis nach OLD, und stellen Sie mit der neueren Karte wieder " +
+    "her, die er gespeichert hat",
+  "restored.revoke": "Der alte Knoten {1} ist nicht widerrufen, und kein Partner steht mehr aus: Widerrufen Sie ihn",
+  "restored.revoke-later":
+    "Der alte Knoten {1} ist nicht widerrufen. Noch nicht erreicht: {2}. Dort können seine letzten Rückrufe liegen, die ein " +
+    "Widerruf verbergen würde; warten Sie also. Wurde seine Festplatte gestohlen, widerrufen Sie ihn sofort, mit --stolen",
   "restored.unanswered":
     "Diesem wiederhergestellten Knoten fehlen vielleicht Objekte und neuere Versionen von {1}, bis deren Knoten {2} läuft und " +
     "diesen Knoten bestätigt hat",

@@ -1,10 +1,11 @@
 // Inbox: the morning's work. First what waits for somebody, then what arrived, by report. Beside it, what concerns this agency,
 // and the numbers of all arrivals.
 import "./inbox.words.js";
+import { request } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
 import { publication_list, publication_search, publications } from "./publications.js";
-import { address, badge, date, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
+import { address, badge, date, distance, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
 import { subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
 import { number, sentence, t } from "./words.js";
@@ -169,7 +170,13 @@ function arrivals([{ publications: rows, cursor }, { subjects: reports }], today
 
 // --- the page ---
 
-function draw([today, open, arrived, mesh], hours, since, page) {
+function backup_age({ backup_at, backup_failing, backup_other_means }) {
+  if (!backup_at && backup_other_means) return false;
+  const said = backup_at ? t("backup.made", { when: distance(backup_at) }) : t("backup.never");
+  return el("p", { class: "quiet" }, said, backup_failing && [" ", badge(t("backup.failing"), "warn")]);
+}
+
+function draw([today, open, arrived, mesh, backup], hours, since, page) {
   const period = (each) =>
     el("a", { href: address("inbox", { hours: each }), "aria-current": each === hours && "true" }, t("hours." + each));
   return [
@@ -186,7 +193,7 @@ function draw([today, open, arrived, mesh], hours, since, page) {
       "div",
       { class: "columns inbox" },
       el("div", { class: "column" }, waiting(open, mesh, page), arrivals(arrived, today, since)),
-      el("div", { class: "column" }, concerns(today), agencies(today)),
+      el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup.done)),
     ),
   ];
 }
@@ -199,17 +206,18 @@ export async function show(page) {
   let arrived = null;
   /** @type {() => Promise<any>} */
   const load = async () => {
-    const [today, open, mesh] = await Promise.all([
+    const [today, open, mesh, backup] = await Promise.all([
       ask("today", { hours }, signal),
       matters(signal, { limit: 500 }),
       user.role !== "reader" && ask("mesh", {}, signal),
+      user.role !== "reader" && request("backup show", {}, signal),
     ]);
     // Sorting objects into publications reads them, so it is repeated only when their number has changed.
     if (arrived?.count !== today.now) {
       const lists = [publications({ side: "received", limit: ARRIVED_SHOWN }, signal), subjects({ hours, limit: 20 }, signal)];
       arrived = { count: today.now, lists: await Promise.all(lists) };
     }
-    return [today, open, arrived.lists, mesh];
+    return [today, open, arrived.lists, mesh, backup];
   };
   put(main, draw(await load(), hours, since, page));
   fresh(load, (answers) => draw(answers, hours, since, page));

@@ -1,0 +1,82 @@
+#include "node/cmd/agency/restore_advice.h"
+
+#include "node/base/dir.h"
+#include "node/base/moment.h"
+#include "node/engine/policy/policy_file.h"
+
+#include <errno.h>
+#include <stdio.h>
+#include <string.h>
+#include <unistd.h>
+
+#define SERVICE_BACKUPS "/var/backups/comity" /* the one folder that the service may write to without a drop-in */
+
+static void missing_tell(const struct invocation *invocation, const char *setting, const char *path) {
+    if (path && path[0] && access(path, F_OK) != 0 && errno == ENOENT)
+        command_fail(invocation, OUTCOME_SUCCESS,
+                     "warning: %s names %s, which is not on this machine. A backup does not include it", setting, path);
+}
+
+void restore_missing_tell(const struct invocation *invocation, const struct config *config) {
+    static struct policy_settings policy;
+    char message[POLICY_FILE_ERROR_MAX];
+    bool found;
+    missing_tell(invocation, "web.certificate", config->web_certificate);
+    missing_tell(invocation, "web.key", config->web_key);
+    missing_tell(invocation, "web.client_ca", config->web_client_ca);
+    missing_tell(invocation, "proxy.login", config->proxy_login);
+    if (policy_file_read_dir(&policy, invocation->dir, &found, message) != OK) return;
+    missing_tell(invocation, "never_block.warninglists", policy.warninglists.folder);
+    policy_file_free(&policy);
+}
+
+/* "sudo -u USER comity COMMAND --dir DIR", as far as that is needed. */
+static void command_put(struct buf *out, const struct invocation *invocation, const struct owner *owner, const char *command) {
+    if (owner->uid != 0) buf_put_format(out, strchr(owner->name, '#') ? "sudo -u '%s' " : "sudo -u %s ", owner->name);
+    buf_put_format(out, "comity %s", command);
+    if (strcmp(invocation->dir, DIR_SYSTEM) != 0)
+        buf_put_format(out, strpbrk(invocation->dir, " \t\"$&;()*?<>|\\") ? " --dir '%s'" : " --dir %s", invocation->dir);
+}
+
+static void start_put(struct buf *out, const struct invocation *invocation, const struct restore_facts *facts) {
+    const char *folder = facts->adding->config.backup_folder;
+    const bool plain = !facts->adding->passphrase.text && (!folder[0] || strcmp(folder, SERVICE_BACKUPS) == 0);
+    buf_put_text(out, "  2. Start the node: ");
+    if (strcmp(invocation->dir, DIR_SYSTEM) != 0)
+        command_put(out, invocation, facts->owner, "run");
+    else
+        buf_put_text(out, plain ? "sudo systemctl enable --now comity" : "sudo comity-setup --restored");
+    buf_put_text(
+        out, facts->introduces
+                 ? "\n     It introduces itself to its partners. Only one that confirms new nodes by hand needs its card:\n     "
+                 : "\n     It cannot introduce itself, since the old node's key is revoked or in a token. Send your partners its "
+                   "card:\n     ");
+    command_put(out, invocation, facts->owner, "card");
+    buf_put_text(out, " > new.card, and there: comity trust update new.card\n");
+}
+
+void restore_next_tell(const struct invocation *invocation, const struct restore_facts *facts) {
+    char moment[MOMENT_TEXT_BYTES], hex[9] = "OLD", revoke[48], path[DIR_PATH_MAX];
+    struct buf out = {0};
+    moment_text(moment, facts->backup_ms);
+    if (facts->backup_ms != 0) buf_put_format(&out, "It has the state of %.19sZ.\n", moment);
+    if (facts->owner->uid != 0) buf_put_format(&out, "%s belongs to the user %s.\n", invocation->dir, facts->owner->name);
+    const bool root_here = dir_path(path, invocation->dir, DIR_ROOT_KEY) == OK && access(path, F_OK) == 0;
+    buf_put_text(&out, root_here ? "The backup had the root key, so the node's directory has it too: move it off this machine.\n"
+                                 : "The root key was not copied to this machine.\n");
+    buf_put_text(&out, "\nNext:\n  1. Make sure that the old node does not run any more.");
+    if (!facts->lost || !facts->lost->revoked) {
+        if (facts->lost) hex_encode(hex, bytes_of(facts->lost->id, 4));
+        (void)snprintf(revoke, sizeof revoke, "node revoke %s --stolen", hex);
+        buf_put_text(&out, " Only if its disk was stolen, revoke it first:\n     ");
+        command_put(&out, invocation, facts->owner, revoke);
+        buf_put_text(&out, " --key - < ROOT.KEY");
+    }
+    buf_put_text(&out, "\n");
+    start_put(&out, invocation, facts);
+    buf_put_text(&out, "  3. ");
+    command_put(&out, invocation, facts->owner, "status");
+    buf_put_text(&out, " lists who has access, and says when to revoke the old node.\n");
+    command_print_buf(&out);
+    buf_free(&out);
+}
