@@ -115,9 +115,10 @@ struct gossip {
     bool confirmed_only; /* of struct gossip_options */
     bool no_room;        /* payloads wait where they are */
     uint64_t now_ms, monotonic_ms;
-    struct clocks clocks; /* is now_ms right? */
-    bool clock_set;       /* somebody set it: partners were told another time */
-    uint64_t due_ms;      /* the earliest of all timers: gossip_due */
+    struct clocks clocks;   /* is now_ms right? */
+    bool clock_set;         /* somebody set it: partners were told another time */
+    uint64_t due_ms;        /* the earliest of all timers: gossip_due */
+    uint64_t held_asked_ms; /* gossip_delivery_ask */
     uint64_t sync_due_ms, overlay_due_ms, probe_due_ms, scan_due_ms, lacks_due_ms;
     bool allow_dirty;
     bool paths_dirty;  /* links or trust changed: is every log carried by enough links? */
@@ -185,6 +186,9 @@ bool dial_full(const struct gossip *gossip);              /* few enough nodes fo
 /* --- keep.c: which links stay --- */
 void keep_tick(struct gossip *gossip);
 
+/* delivery.c: an open link ends */
+void delivery_remember(struct gossip *gossip, struct link *link, struct peer *peer);
+
 /* --- tell.c: what a link is told of trust and heads --- */
 void tell_trust(struct gossip *gossip, struct link *link);
 void tell_trust_later(struct gossip *gossip, struct link *link, uint64_t delay_ms); /* at once, or so long after the last time */
@@ -197,7 +201,8 @@ bool tell_chain(struct gossip *gossip, struct link *link, const uint8_t agency_i
 void tell_digest(struct gossip *gossip, struct link *link, bool reply);
 /* Returns the sum of all heads. */
 uint64_t tell_digest_of(const struct gossip *gossip, const struct link *link, uint8_t out[static WIRE_DIGEST_BYTES]);
-void tell_sums(struct gossip *gossip, struct link *link);
+/* `asking`: the sum of the own log's bucket is made to differ, so that the peer answers with its heads of that bucket. */
+void tell_sums(struct gossip *gossip, struct link *link, bool asking);
 void tell_sums_of(struct gossip *gossip, struct link *link, uint8_t out[static WIRE_BUCKETS * WIRE_SUM_BYTES]);
 /* Tells the peer, once, where its own log ends here, if that log is in one of these buckets. */
 void tell_peer_end(struct gossip *gossip, struct link *link, uint64_t buckets);

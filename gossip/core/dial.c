@@ -119,11 +119,30 @@ static void dial_random(struct gossip *gossip, size_t count, bool probe, struct 
     }
 }
 
+bool gossip_mesh_full(const struct gossip *gossip) { return dial_full(gossip); }
+
+void gossip_probe(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]) {
+    struct peer *peer = peers_find(&gossip->peers, node_id);
+    if (peer && !dial_full(gossip)) peer->probe_wanted = gossip->wanted = true;
+}
+
+/* Probes that the node asked for wait while half of all places for links are taken. They do not wait for a back-off. */
+static void probe_start(struct gossip *gossip, struct peer *peer, struct dialling *state) {
+    if (gossip_link_count(gossip) + gossip->dials >= LIMIT_LINKS / 2) {
+        gossip->wanted = true;
+        return;
+    }
+    peer->probe_wanted = false;
+    peer->dial_next_ms = 0;
+    if (dialable(gossip, peer, true)) dial(gossip, peer, true, state);
+}
+
 /* Somebody holds a `direct` payload for us: nobody else can give it. */
 static void dial_wanted(struct gossip *gossip, struct dialling *state) {
     gossip->wanted = false;
     for (size_t i = 0; i < gossip->peers.count; i++) {
         struct peer *peer = gossip->peers.list[i];
+        if (peer->probe_wanted && !peer->wanted) probe_start(gossip, peer, state);
         if (!peer->wanted || state->open + state->under_way >= LIMIT_LINKS - 2) continue;
         peer->wanted = false; /* its payload asks again when the dial fails */
         if (dialable(gossip, peer, false)) dial(gossip, peer, false, state);

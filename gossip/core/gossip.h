@@ -105,6 +105,10 @@ uint64_t gossip_first_awaited(const struct gossip *gossip, const uint8_t node_id
 /* Ends the pause before this node's refused `direct` payloads are asked for again. */
 void gossip_direct_again(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
 
+/* Has this node dialled soon, as a probe, unless it has a link by then. A full mesh dials all nodes anyway. PROTOCOL.md 7.1 */
+void gossip_probe(struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES]);
+/* Are there so few nodes that each has a link to every other? */
+bool gossip_mesh_full(const struct gossip *gossip);
 /* Was this block recalled? */
 bool gossip_recalled(const struct gossip *gossip, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq);
 

@@ -63,6 +63,7 @@ struct link {
     uint64_t trust_due_ms;  /* when a later change of ours is to be told, 0: there is none */
     uint64_t heads_due_ms;  /* when to tell changed heads; 0: nothing to tell */
     uint64_t digest_due_ms; /* when to look once more whether digests differ under equal heads; 0: no need */
+    bool held_wanted;       /* gossip_delivery_ask */
     uint64_t messages_in, bytes_in, messages_out, bytes_out;
     struct bucket announcements, announces_out, bytes, signatures, suspects;
     uint64_t copies_in, announces_in; /* of the tree */

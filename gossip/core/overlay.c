@@ -22,7 +22,10 @@ static void links_counted(struct gossip *gossip) {
 static void forget(struct gossip *gossip, struct link *link) {
     unsigned slot = links_slot(&gossip->links, link);
     struct peer *peer = overlay_peer(gossip, link);
-    if (peer && peer->slot == (int)slot) peer->slot = -1;
+    if (peer && peer->slot == (int)slot) {
+        delivery_remember(gossip, link, peer);
+        peer->slot = -1;
+    }
     for (size_t k = 0; k < gossip->active_count; k++)
         log_link_gone(&gossip->peers.list[gossip->active[k]]->log, link->number, slot);
     for (size_t i = 0; i < gossip->question_places && gossip->question_count > 0; i++)

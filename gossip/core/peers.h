@@ -48,6 +48,7 @@ struct peer {
     bool prekey_known;
     int slot;           /* of the open link to it, -1: none */
     bool dial_probe;    /* the dial under way only looks whether there is news */
+    bool probe_wanted;  /* gossip_probe */
     bool pathless;      /* no link leads to anybody who holds its log */
     bool wanted;        /* a `direct` payload waits for a link to it */
     uint32_t dial_link; /* link number of a dial under way, 0: none */
@@ -65,6 +66,7 @@ struct peer {
     bool allowed;           /* its key stands in the allow list now */
     bool own_told;          /* it said where our own log ends, in this life of ours */
     uint64_t own_claim;     /* what it said our own log reaches; 0: no more than we have */
+    uint64_t own_held;      /* up to here it had our own log when its last link ended (delivery.h) */
 };
 
 struct peers {

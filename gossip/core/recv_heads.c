@@ -63,7 +63,7 @@ enum err recv_digest(struct gossip *gossip, struct link *link, struct message *m
     if (link->log_count <= SYNC_LOGS_PLAIN)
         tell_heads(gossip, link, WIRE_BUCKETS_ALL, 0);
     else if (total >= message->digest.total)
-        tell_sums(gossip, link);
+        tell_sums(gossip, link, false);
     else
         tell_digest(gossip, link, true);
     return OK;

@@ -407,6 +407,8 @@ void sync_tick(struct gossip *gossip) {
             if (due) link->digest_due_ms = 0, tell_digest(gossip, link, true);
             if (!due) gossip_due(gossip, link->digest_due_ms);
         }
+        if (link_open(link) && link->held_wanted && !link->trust_due_ms) tell_sums(gossip, link, true);
+        link->held_wanted = false;
         if (!link_open(link) || !link->heads_due_ms) continue;
         if (link->heads_due_ms <= gossip->monotonic_ms) tell_heads(gossip, link, 0, 0);
         if (link->heads_due_ms) gossip_due(gossip, link->heads_due_ms);

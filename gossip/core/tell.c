@@ -244,11 +244,12 @@ void tell_sums_of(struct gossip *gossip, struct link *link, uint8_t out[static W
     }
 }
 
-void tell_sums(struct gossip *gossip, struct link *link) {
+void tell_sums(struct gossip *gossip, struct link *link, bool asking) {
     uint8_t sums[WIRE_BUCKETS * WIRE_SUM_BYTES];
     struct buf *message = emit_buf(gossip);
     if (!message) return;
     tell_sums_of(gossip, link, sums);
+    if (asking) sums[bucket_of(gossip, link, gossip->self->index) * WIRE_SUM_BYTES] ^= 1;
     wire_sums(message, link->generation_told, link->generation_heard, sums);
     emit_send(gossip, link, message);
 }

@@ -34,6 +34,9 @@ struct policy_reader {
     const struct policy_agency *agency;
     bool suspended;          /* a stolen node pinned it, and no person has confirmed that: it gets no label at all */
     unsigned standing;       /* bits of enum policy_standing */
+    bool unlisted;           /* only a followed group pinned it, and none lists it now: it gets no label at all */
+    bool followed;           /* a followed group lists it, and may have TLP:GREEN: it counts as a member of a community */
+    bool by_roster;          /* `label_max` is the ceiling of a followed group */
     bool exception;          /* a person has given grounds for sending personal data to it without an agreement, this once */
     unsigned strength;       /* of an epoch for it: the weakest slot among its nodes and those of this node's agency */
     unsigned strength_there; /* of the weakest slot among its nodes alone */

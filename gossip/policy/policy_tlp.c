@@ -32,7 +32,7 @@ bool rule_label_named(struct policy_question *question) {
 
 bool rule_green_community(struct policy_question *question) {
     return policy_to_agency(question) && question->object->tlp == TLP_GREEN && question->settings->green_to_communities &&
-           !question->agency->community &&
+           !question->agency->community && !(question->reader->followed && !question->reader->agency) &&
            policy_deny(question, "%s is in no community of the policy file, and TLP:GREEN stays in the community",
                        policy_reader_name(question));
 }
@@ -45,6 +45,13 @@ bool rule_reader_label(struct policy_question *question) {
     if (question->reader->standing & STANDING_SUSPENDED)
         return policy_deny(question, "%s is suspended: `comity trust resume %s` ends that", policy_reader_name(question),
                            policy_reader_name(question));
+    if (question->reader->unlisted)
+        return policy_deny(question,
+                           "%s is suspended, because no followed group lists it: `comity trust accept %s` keeps it as a partner",
+                           policy_reader_name(question), policy_reader_name(question));
+    if (question->reader->by_roster && question->object->tlp > introduced)
+        return policy_deny(question, "%s was pinned by a group that is followed up to %s: `comity group follow` raises that",
+                           policy_reader_name(question), tlp_name(introduced));
     if (introduced != TLP_NONE && question->object->tlp > introduced)
         return policy_deny(question, "%s was only introduced, and may have labels up to %s: `comity trust accept %s` lifts that",
                            policy_reader_name(question), tlp_name(introduced), policy_reader_name(question));

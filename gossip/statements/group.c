@@ -74,8 +74,9 @@ static struct group_version *anchor(const struct group *group) {
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *version = group->versions[i];
         if (version->version <= group->roster.version) continue;
-        /* Something follows directly: the chain is not unknown, only not agreed on yet. */
-        if (version->version == group->roster.version + 1) return NULL;
+        /* Something follows directly. If several must sign it, a newcomer may never hear a signer that is gone by now. */
+        if (version->version == group->roster.version + 1 && group->roster.threshold == 1) return NULL;
+        if (version->version == group->roster.version + 1) continue;
         if (best && (version->version > best->version ||
                      (version->version == best->version && memcmp(version->hash, best->hash, HASH_BYTES) > 0)))
             continue;

@@ -42,6 +42,7 @@ enum access_file {
     ACCESS_FACTOR = 138,   /* the secrets of users' one-time codes (node/engine/admin/factors.h) */
     ACCESS_ANSWERER = 139, /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
     ACCESS_STANDING = 150, /* not a file: a partner's standing (node/engine/siblings/standings.h) */
+    ACCESS_FOLLOW = 160,   /* not a file: the decision to follow a group (node/engine/policy/follows.h) */
     ACCESS_PLAIN_END
 };
 

@@ -8,7 +8,7 @@ struct audience_rows audience_rows_of(struct bytes answer) {
     return rows;
 }
 
-SCHEMA_SHORT(audience_row, 2, NULL, STR(name), UINT(nodes), STR(away));
+SCHEMA_SHORT(audience_row, 2, NULL, STR(name), UINT(nodes), STR(away), UINT(notes, 0, 255));
 
 bool audience_rows_next(struct audience_rows *rows, struct audience_row *out) {
     if (rows->left == 0) return false;

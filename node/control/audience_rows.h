@@ -9,9 +9,15 @@ struct audience_rows {
     struct pack_reader reader;
     uint32_t left; /* number of rows, one per recipient agency, that remain to be read from the engine's reply */
 };
+enum audience_note {
+    AUDIENCE_NO_ML_KEM = 1, /* no ML-KEM key of one of its nodes is here, although its release may have one */
+    AUDIENCE_OPTIONAL = 2   /* an object that it may not have still goes to the others (node/engine/publish/omitted.h) */
+};
+
 struct audience_row {
     struct bytes name, away; /* away: why we cannot encrypt for this agency now; null if we can */
     uint64_t nodes;
+    unsigned notes; /* bits of enum audience_note */
 };
 SCHEMA_FOR(audience_row);
 

@@ -21,6 +21,25 @@ VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS
      group_ask_close)
 VERB(ASK_GROUP, "confirm", "group confirm", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES, group_ask_confirm)
+/* The following are in node/engine/community/. Reply to "follow" and "unfollow": {admins, fingerprint, member, name, problem,
+   suspended, threshold, tlp_max}. */
+VERB(ASK_GROUP, "follow", "group follow", TABLE(ask_group_follow), BY_LOGIN, CHANGES | NAME | WIDENS | DISCLOSES, following_ask)
+VERB(ASK_GROUP, "unfollow", "group unfollow", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, following_ask_end)
+/* Pins the card of an agency that an admin is about to add. Reply: {agency, place}; `place` is new, member or removed. */
+VERB(ASK_GROUP, "card", "group card", TABLE(ask_group_card), BY_LOGIN, CHANGES | NAME | WIDENS, following_ask_card)
+/* Reply: {file, fingerprint, name} (gossip/statements/group_file.h). */
+VERB(ASK_GROUP, "invite", "group invite", TABLE(ask_named), BY_LOGIN, 0, following_ask_file)
+/* Reply: {directory: [rows sorted by name], followed_up_to}; without `directory` for a hidden group. */
+VERB(ASK_GROUP, "directory", "group directory", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 0, directory_ask)
+/* The groups that list a partner. Reply: {groups: [{admin, name}...]}. */
+VERB(ASK_GROUP, "having", "group having", TABLE(ask_named), BY_LOGIN, 0, directory_ask_groups)
+VERB(ASK_GROUP, "profile", "group profile", TABLE(ask_group_profile), BY_LOGIN, CHANGES | NAME | DISCLOSES, profile_ask)
+/* `note` names the member; empty: this agency. */
+VERB(ASK_GROUP, "profile-show", "group profile show", TABLE(ask_noted), BY_LOGIN, 0, profile_ask_show)
+/* Reply: {claims: [rows, the narrowest first], overlap, profiles}. */
+VERB(ASK_GROUP, "who", "who", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 0, who_ask)
+/* Of the publication that is open on this connection. Reply: {left_out: [{agency, reason, rule}...]}. */
+VERB(ASK_GROUP, "left-out", "group left out", TABLE(ask_verb), BY_LOGIN, 0, publish_ask_left_out)
 
 VERBS(111, ASK_AGREEMENT)
 VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN, 0, agreement_ask_list)
@@ -111,6 +130,28 @@ struct ask_group_link {
     struct bytes case_ref;
 };
 SCHEMA_FOR(ask_group_link);
+
+/* With a `file` (gossip/statements/group_file.h), `name` is the fingerprint that the user gave. */
+struct ask_group_follow {
+    struct bytes name;
+    enum tlp label_max; /* TLP_NONE: as before */
+    struct bytes file;
+};
+SCHEMA_FOR(ask_group_follow);
+
+struct ask_group_card {
+    struct bytes name, card;
+};
+SCHEMA_FOR(ask_group_card);
+
+/* The fields of this agency's profile, as users type them; lists have commas or white space between their values. A null field
+   stays as it is. */
+struct ask_group_profile {
+    struct bytes name;
+    bool anew; /* begin with an empty profile */
+    struct bytes team, country, email, phone, release, networks, asns, domains;
+};
+SCHEMA_FOR(ask_group_profile);
 
 struct ask_agreement_propose {
     struct bytes text;

@@ -39,9 +39,4 @@ void engine_on_key(struct engine *engine, const struct frame *frame);
 /* engine_act.c: carries out the core's actions */
 void engine_act(struct engine *engine);
 
-/* For the log: "police.example", or, where that agency runs several nodes, "police.example's node 3f2a0c11". */
-#define NODE_NAME_BYTES (AGENCY_NAME_BYTES_MAX + 24)
-const char *engine_node_name(const struct engine *engine, char out[static NODE_NAME_BYTES],
-                             const uint8_t node_id[static NODE_ID_BYTES], const uint8_t agency_id[static AGENCY_ID_BYTES]);
-
 #endif

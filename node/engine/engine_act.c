@@ -18,10 +18,12 @@
 #include "node/engine/memory/copied.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/chains.h"
+#include "node/engine/runtime/health.h"
 
 #include <stdlib.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* Carries out the core's actions, in order. */
 
@@ -75,6 +77,12 @@ static void own_from_others(struct engine *engine, const struct entry *last) {
                           "copy of its directory runs elsewhere. Stop the copy before the log forks");
 }
 
+static void entry_heard(struct engine *engine, const struct entry *entry) {
+    const struct agency *agency = engine_agency(engine, entry->agency_id);
+    const struct agency_node *node = agency ? agency_node_find(agency, entry->node_id) : NULL;
+    if (node) attempts_entry(&engine->attempts, node->curve_public, MIN(entry->time_ms, engine_wall_ms(engine)));
+}
+
 static void entries_store(struct engine *engine, const struct action *action) {
     if (action->store_entries.own) {
         own_entry_store(engine, action);
@@ -94,6 +102,7 @@ static void entries_store(struct engine *engine, const struct action *action) {
         rest = bytes_of(rest.data + entry.size, rest.size - entry.size);
         store_batch_entry(batch, &entry, action->store_entries.all_verified || rest.size == 0);
         if (rest.size == 0) own_from_others(engine, &entry);
+        if (rest.size == 0) entry_heard(engine, &entry);
         if (entry.type == ENTRY_PREKEY && memcmp(entry.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
             own_prekey_seen(engine, bytes_of(rest.data - entry.size, entry.size));
     }
@@ -147,24 +156,13 @@ static void fork_notice(struct engine *engine, const char *who, const uint8_t *n
             who, number);
 }
 
-const char *engine_node_name(const struct engine *engine, char out[static NODE_NAME_BYTES],
-                             const uint8_t node_id[static NODE_ID_BYTES], const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    const char *name = engine_agency_name(engine, agency_id);
-    size_t count = 0;
-    char hex[9];
-    for (size_t i = 0; agency && i < agency->node_count; i++) count += !agency->nodes[i].revoked;
-    if (count < 2) return name;
-    hex_encode(hex, bytes_of(node_id, 4));
-    (void)snprintf(out, NODE_NAME_BYTES, "%s's node %s", name, hex);
-    return out;
-}
-
-static void link_opened(struct engine *engine, const struct action *action) {
+/* Returns whether the link is to be logged at once. In a large mesh it may be a probe: health.c logs it if it lasts. */
+static bool link_opened(struct engine *engine, const struct action *action) {
     struct gossip_log_view log;
-    if (!gossip_log_find(engine->gossip, action->notice.node_id, &log)) return;
+    if (!gossip_log_find(engine->gossip, action->notice.node_id, &log)) return false;
     const struct agency_node *node = agency_node_find(engine_agency(engine, log.agency_id), action->notice.node_id);
-    if (node) attempts_open(&engine->attempts, action->notice.link, node->curve_public);
+    if (node) attempts_open(&engine->attempts, action->notice.link, node->curve_public, engine_monotonic_ms(engine));
+    return node && gossip_mesh_full(engine->gossip) && attempts_log(&engine->attempts, node->curve_public);
 }
 
 /* Reports which field of the message is wrong or, if all fields can be read, why the whole message was refused. */
@@ -189,10 +187,9 @@ static void notice(struct engine *engine, const struct action *action) {
     const struct log_field *fields = LOG_FIELDS(LOG_TEXT("agency", agency), LOG_TEXT("node", hex));
     switch (action->notice.kind) {
     case NOTICE_LINK_OPEN:
-        link_opened(engine, action);
+        if (link_opened(engine, action)) engine_tell(engine, LOG_LINK_UP, fields, "linked with %s", who);
         announced_heard(engine, action->notice.node_id);
         say_linked(engine, action->notice.node_id);
-        engine_tell(engine, LOG_LINK_UP, fields, "linked with %s", who);
         break;
     case NOTICE_LINK_REFUSED:
         engine_event(engine, LOG_LINK_REFUSED, fields, "a link of %s was refused: %s", who, err_text(action->notice.why));

@@ -18,6 +18,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/server.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/engine/runtime/health.h"
 
 /* Handles frames from the other processes: the parent, the network process and the key process. */
 
@@ -36,14 +37,21 @@ static void link_cut(struct engine *engine, uint32_t number, struct bytes reason
     }
 }
 
-/* Logs the end of a link only if the link was open. */
+static bool was_logged(const struct engine *engine, const struct gossip_link_view *view) {
+    const struct agency *agency = engine_agency(engine, view->agency_id);
+    const struct agency_node *node = agency ? agency_node_find(agency, view->node_id) : NULL;
+    const struct attempt *attempt = node ? attempts_find(&engine->attempts, node->curve_public) : NULL;
+    return attempt && attempt->logged;
+}
+
+/* Logs the end of a link only if its start was logged. */
 static void link_down(struct engine *engine, uint32_t number, struct bytes reason) {
     struct gossip_link_view view;
     char name[NODE_NAME_BYTES], hex[2 * NODE_ID_BYTES + 1];
     log_debug("link %u is down: %.*s", number, (int)reason.size, (const char *)reason.data);
     for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
         gossip_link_view(engine->gossip, i, &view);
-        if (view.link != number || !view.open) continue;
+        if (view.link != number || !view.open || !was_logged(engine, &view)) continue;
         const char *who = engine_node_name(engine, name, view.node_id, view.agency_id);
         hex_encode(hex, bytes_of(view.node_id, NODE_ID_BYTES));
         engine_tell(engine, LOG_LINK_DOWN,

@@ -130,6 +130,12 @@
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/secondhand.h"
 #include "node/engine/passing/reshare.h"
+#include "node/engine/runtime/health.h"
+#include "node/engine/query/arrival.h"
+#include "node/engine/community/following.h"
+#include "node/engine/community/profiles.h"
+#include "node/engine/community/told.h"
+#include "node/engine/publish/omitted.h"
 
 /* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
 #define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
@@ -308,6 +314,7 @@ static const struct module list[] = {
      .withdrawn = traces_withdrawn},
     {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free},
     {.name = "suspended partners", STATE(suspended_partners)},
+    {.name = "followed groups", STATE(follows), .free = follows_free},
     {.name = "suspensions",
      STATE(suspensions),
      .load = suspensions_load,
@@ -470,6 +477,7 @@ static const struct module list[] = {
      .work = reader_work,
      .epoch_known = reader_released},
     {.name = "node", .matters = node_matters},
+    {.name = "partners' health", STATE(health_watch), .work = health_work, CLIENT(reach_asking)},
     {.name = "scrub",
      STATE(scrub),
      .load = scrub_load,
@@ -517,6 +525,15 @@ static const struct module list[] = {
      .free = introductions_free,
      .work = introductions_work,
      .matters = introductions_matters},
+    {.name = "profiles", STATE(profile_rows), .load = profiles_load, .free = profiles_free},
+    {.name = "what members were told", STATE(told_rows), .load = told_load, .free = told_free},
+    {.name = "following", STATE(following), .free = following_free, .work = following_work, .matters = community_matters},
+    {.name = "members left out",
+     STATE(omitted),
+     .load = omitted_load,
+     .free = omitted_free,
+     .work = omitted_work,
+     .matters = omitted_matters},
     {.name = "invitation", LATE_STATE(invitation), .work = invitation_work, .free = invitation_free, .matters = invitation_matters},
     {.name = "joining", STATE(joining), .work = joining_work, .free = joining_free},
     {.name = "questions to other nodes",
@@ -561,6 +578,7 @@ static const struct message_type messages[] = {
     {GROUPS_TYPE, group_hear, false},
     {GROUP_REPLY_TYPE, group_reply_take, false},
     {GROUP_LINK_TYPE, group_link_take, false},
+    {PROFILE_TYPE, profile_take, false},
     {AGREEMENTS_TYPE, agreements_hear, false},
     {COMMON_ASK_TYPE, common_hear_ask, false},
     {COMMON_RECORDS_TYPE, common_hear_records, false},

@@ -19,6 +19,8 @@
 #include "node/engine/sources/renewals.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/publish/outdated.h"
+#include "node/engine/publish/omitted.h"
+#include "node/engine/exchange/reply.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -415,4 +417,17 @@ void publish_look(struct engine *engine, struct client *client) {
        client is a command-line user, whose next request may come only much later. */
     if (asked || client->process == 0) server_error(client, asked ? client->tag : 0, ERR_CLOSED, "%s", why);
     stop(engine, client, why);
+}
+
+enum err publish_ask_left_out(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct buf *notes = &publishing_of(client)->publication.omitted;
+    struct document_rows rows = {0};
+    struct omitted_note note;
+    for (size_t at = 0; at < notes->size; at += sizeof note) {
+        memcpy(&note, notes->data + at, sizeof note);
+        document_row(&rows, KEY("agency", AGENCY(engine, note.agency_id)), KEY("reason", note.reason), KEY("rule", note.rule));
+    }
+    const enum err err = reply(client, frame, KEY("left_out", &rows));
+    buf_free(&rows.values);
+    return err;
 }

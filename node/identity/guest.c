@@ -51,8 +51,14 @@ enum err guest_other_admit(const struct guest *guest, struct guest_other *other,
     *out =
         (struct trust_admission){.dir = guest->dir, .name = other->name, .file = &other->file, .own_id = guest->own.card.agency.id};
     snprintf(out->origin.introducers, sizeof out->origin.introducers, "%s", guest->name);
-    const enum err err = trust_name_for(guest->dir, &other->file.card.agency, "", other->name);
-    return err == OK ? trust_admit(out) : err;
+    char own_name[TRUST_NAME_BYTES_MAX + 1];
+    trust_name_derive(own_name, other->file.card.agency.name);
+    enum err err = trust_name_for(guest->dir, &other->file.card.agency, "", other->name);
+    if (err == OK) err = trust_admit(out);
+    if (err != OK || out->change != TRUST_NEW || !trust_name_known(guest->dir, own_name)) return err;
+    snprintf(out->problem, sizeof out->problem,
+             "another agency is pinned as %s, so an introduction does not pin its namesake: see `comity trust accept`", own_name);
+    return ERR_REVOKED;
 }
 
 enum err guest_other_take(struct guest *guest, const struct invitation_message *message, struct trust_admission *out) {

@@ -170,30 +170,44 @@ enum err trust_compare(enum trust_change *out, const struct card *pinned, const 
     return err;
 }
 
-struct search {
-    const uint8_t *agency_id;
-    const char *except;
-    char found[TRUST_NAME_BYTES_MAX + 1];
-};
+/* Verifying a card takes time. Every certificate has its agency's id, so a card without these bytes is another agency's. */
+static bool may_be_of(const char *dir, const char *name, const uint8_t *agency_id) {
+    char folder[DIR_PATH_MAX], file_name[FILE_NAME_MAX];
+    struct buf text = {0}, binary = {0};
+    file_name_of(file_name, name);
+    bool may = dir_path(folder, dir, DIR_TRUST) != OK || dir_read(&text, folder, file_name, 2 * CARD_BYTES_MAX) != OK ||
+               card_dearmour(&binary, bytes_of_buf(&text)) != OK;
+    for (size_t at = 0; !may && at + AGENCY_ID_BYTES <= binary.size; at++)
+        may = memcmp(binary.data + at, agency_id, AGENCY_ID_BYTES) == 0;
+    buf_free(&text);
+    buf_free(&binary);
+    return may;
+}
 
-static bool search_visit(void *context, const char *name, enum err error, const struct card_file *file) {
-    struct search *search = context;
-    if (error != OK || strcmp(name, search->except) == 0) return true;
-    if (memcmp(file->card.agency.id, search->agency_id, AGENCY_ID_BYTES) != 0) return true;
-    snprintf(search->found, sizeof search->found, "%s", name);
-    return false;
+/* Finds a name other than `except` under which the agency is pinned; "": none. */
+static enum err name_search(const char *dir, const uint8_t *agency_id, const char *except,
+                            char found[static TRUST_NAME_BYTES_MAX + 1]) {
+    struct names names;
+    const enum err err = names_read(&names, dir);
+    found[0] = 0;
+    for (size_t i = 0; err == OK && !found[0] && i < names.count; i++) {
+        struct card_file file;
+        if (strcmp(names.list[i], except) == 0 || !may_be_of(dir, names.list[i], agency_id)) continue;
+        if (trust_file_read(&file, dir, names.list[i]) == OK && memcmp(file.card.agency.id, agency_id, AGENCY_ID_BYTES) == 0)
+            memcpy(found, names.list[i], sizeof *names.list);
+        card_file_free(&file);
+    }
+    free(names.list);
+    return err;
 }
 
 enum err trust_name_of(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES],
                        char name[static TRUST_NAME_BYTES_MAX + 1]) {
-    struct search search = {.agency_id = agency_id, .except = ""};
-    enum err err = trust_files_each(dir, search_visit, &search);
-    memcpy(name, search.found, sizeof search.found);
-    return err == OK && !search.found[0] ? ERR_NOT_FOUND : err;
+    const enum err err = name_search(dir, agency_id, "", name);
+    return err == OK && !name[0] ? ERR_NOT_FOUND : err;
 }
 
-/* Characters that are not allowed in a name become '-'. */
-static void name_derive(char out[static TRUST_NAME_BYTES_MAX + 1], const char *from) {
+void trust_name_derive(char out[static TRUST_NAME_BYTES_MAX + 1], const char *from) {
     size_t size = 0;
     for (; *from && size < TRUST_NAME_BYTES_MAX - 4; from++) {
         bool good = is_alphanumeric(*from) || (size > 0 && strchr("._-", *from));
@@ -213,7 +227,7 @@ enum err trust_name_for(const char *dir, const struct agency *agency, const char
         snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%s", wanted);
         return trust_name_known(dir, name) ? ERR_EXISTS : OK;
     }
-    name_derive(base, agency->name);
+    trust_name_derive(base, agency->name);
     snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%s", base);
     for (unsigned number = 2; (trust_name_known(dir, name) || strcmp(name, LIST_SELF) == 0) && number < TRUST_FILES_MAX; number++)
         snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%.59s-%u", base, number);
@@ -247,7 +261,7 @@ static enum err judge_pinned(enum trust_change *out, const char *dir, const char
 
 enum err trust_judge(enum trust_change *out, const char *dir, const char *name, const struct card *card,
                      const uint8_t own_id[static AGENCY_ID_BYTES], char problem[static TRUST_PROBLEM_MAX]) {
-    struct search search = {.agency_id = card->agency.id, .except = name};
+    char found[TRUST_NAME_BYTES_MAX + 1];
     problem[0] = 0;
     if (!trust_name_valid(name)) {
         snprintf(problem, TRUST_PROBLEM_MAX,
@@ -260,11 +274,10 @@ enum err trust_judge(enum trust_change *out, const char *dir, const char *name, 
     }
     enum err err = judge_pinned(out, dir, name, card, problem);
     if (err != OK) return err;
-    err = trust_files_each(dir, search_visit, &search);
-    if (err == OK && search.found[0]) {
+    err = name_search(dir, card->agency.id, name, found);
+    if (err == OK && found[0]) {
         snprintf(problem, TRUST_PROBLEM_MAX,
-                 "this agency is pinned already, as %s; use that name, or `comity trust remove %s` first", search.found,
-                 search.found);
+                 "this agency is pinned already, as %s; use that name, or `comity trust remove %s` first", found, found);
         return ERR_EXISTS;
     }
     if (err != OK) snprintf(problem, TRUST_PROBLEM_MAX, "%s/" DIR_TRUST ": %s", dir, err_text(err));

@@ -44,6 +44,8 @@ bool trust_name_known(const char *dir, const char *name);
 enum err trust_name_of(const char *dir, const uint8_t agency_id[static AGENCY_ID_BYTES],
                        char name[static TRUST_NAME_BYTES_MAX + 1]) MUST_USE;
 
+/* The name for an agency that calls itself `from`. Characters that are not allowed in a name become '-'. */
+void trust_name_derive(char out[static TRUST_NAME_BYTES_MAX + 1], const char *from);
 /* A name under which this agency can be pinned: the one that it has; else, where it is free, `wanted`, or (empty) what the agency calls itself, with
    a number behind it if that is another's. ERR_EXISTS: `wanted` is another's. Else as trust_files_each. */
 enum err trust_name_for(const char *dir, const struct agency *agency, const char *wanted,

@@ -50,3 +50,7 @@ enum err trust_origin_write(const char *dir, const char *name, const struct card
     buf_free(&text);
     return err;
 }
+
+bool trust_origin_by_roster(const struct trust_origin *origin) {
+    return origin->by_policy && strncmp(origin->introducers, TRUST_ORIGIN_GROUP, strlen(TRUST_ORIGIN_GROUP)) == 0;
+}

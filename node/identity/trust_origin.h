@@ -7,6 +7,9 @@
 
 #define TRUST_ORIGIN_BYTES 512
 
+/* Begins `introducers` if a followed group's roster pinned the agency; the group's name follows. No partner's name has a space. */
+#define TRUST_ORIGIN_GROUP "the group "
+
 struct trust_origin {
     char introducers[TRUST_ORIGIN_BYTES]; /* the introducers' local names, separated by ", "; "": not introduced */
     bool by_policy;                       /* the policy accepted the agency automatically, and no person has yet */
@@ -19,5 +22,7 @@ void trust_origin_put(struct buf *out, const struct trust_origin *origin);
 /* Writes the card like trust_file_write, with a new note on who introduced the agency. */
 enum err trust_origin_write(const char *dir, const char *name, const struct card_file *file,
                             const struct trust_origin *origin) MUST_USE;
+/* Did a followed group pin the agency, and no person has accepted it since? */
+bool trust_origin_by_roster(const struct trust_origin *origin);
 
 #endif

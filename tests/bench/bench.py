@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions costs backups released; all without one. Only if named: sizing
+                                           editions costs backups released; all without one. Only if named: sizing community
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -20,6 +20,7 @@ sys.path.insert(0, os.path.dirname(os.path.abspath(__file__)))
 import backups
 import busy
 import campaigns
+import community
 import costs
 import editions
 import exports
@@ -435,6 +436,10 @@ def figure_sizing(bench):
     costs.sizing(bench, int(os.environ.get("BENCH_SIZING_OBJECTS", 10_000_000)), say)
 
 
+def figure_community(bench):
+    community.figure(bench, int(os.environ.get("BENCH_COMMUNITY_NODES", 30)), int(os.environ.get("BENCH_COMMUNITY_IDLE_S", 120)), say)
+
+
 def figure_released(bench):
     released.figure(bench, lambda comity, name: Pair(comity, bench.path(name)), PUBLISH_ITEMS, 2 if QUICK else 15, publish_timed, say)
 
@@ -447,7 +452,8 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "console": figure_console, "backups": figure_backups,
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
-           "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing}
+           "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,
+           "community": figure_community}
 
 
 def main():
@@ -462,7 +468,7 @@ def main():
     bench = Bench(options.build)
     failed = False
     try:
-        for name in options.figures or [name for name in FIGURES if name != "sizing"]:
+        for name in options.figures or [name for name in FIGURES if name not in ("sizing", "community")]:
             try:
                 FIGURES[name](bench)
             except (RuntimeError, OSError, KeyError) as error:

@@ -78,15 +78,16 @@ class Relay:
 
 
 class Node:
-    def __init__(self, comity, folder, name, advertise=None):
+    def __init__(self, comity, folder, name, advertise=None, listen=True):
         self.comity, self.name = comity, name
         self.dir = os.path.join(folder, name)
         self.card = os.path.join(folder, name + ".card")
         self.log = os.path.join(folder, name + ".log")
         self.port = free_port()
         self.process = self.asked = None
-        more = ["--advertise", "tcp://127.0.0.1:%d" % advertise(self.port)] if advertise else []
-        self.must("init", "--agency", name, "--listen", "tcp://127.0.0.1:%d" % self.port, "--no-passphrase", *more)
+        more = ["--advertise", "tcp://127.0.0.1:%d" % advertise(self.port)] if advertise and listen else []
+        more += ["--listen", "tcp://127.0.0.1:%d" % self.port] if listen else []
+        self.must("init", "--agency", name, "--no-passphrase", *more)
         with open(self.card, "w", encoding="utf-8") as file:
             file.write(self.must("card"))
 

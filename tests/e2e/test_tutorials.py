@@ -4,14 +4,18 @@ import os
 import re
 import shutil
 import subprocess
+import sys
 import tempfile
 
-from lib import BUILD, PATIENCE, ROOT, check, check_equal, free_port, main, skip, story
+from lib import BUILD, PATIENCE, ROOT, check, check_equal, free_port, main, note, skip, story
+
+sys.path.append(os.path.join(ROOT, "tests"))
+import commits  # noqa: E402
 
 STOP = "for lock in */lock; do flock -n $lock true || kill $(cat $lock); flock $lock true; done"
 
 
-def follow(place, name):
+def follow(place, name, **environment):
     with open(os.path.join(ROOT, "deploy/manual/tutorials", name), encoding="utf-8") as file:
         text = file.read()
     check(len(text.split()) < 1000, "it has fewer than 1,000 words", len(text.split()))
@@ -21,7 +25,7 @@ def follow(place, name):
     script = "set -e\ntrap '%s' EXIT\n" % STOP + "".join(body + "echo; echo @@\n" for kind, body in blocks if kind == "sh")
     path = os.path.abspath(BUILD) + os.pathsep + os.environ["PATH"]
     done = subprocess.run(["timeout", str(120 * PATIENCE), "bash", "-c", script], cwd=tempfile.mkdtemp(dir=place.dir),
-                          env=dict(os.environ, PATH=path), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                          env=dict(os.environ, PATH=path, **environment), stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                           stderr=subprocess.STDOUT, text=True, check=False)
     check_equal(done.returncode, 0, "every command succeeds", done.stdout)
     outputs, said = iter(done.stdout.split("@@\n")), ""
@@ -50,6 +54,16 @@ def response_team(place):
 def first_case(place):
     """A case, a blind question, a request and its answer."""
     follow(place, "first-case.md")
+
+
+@story
+def community(place):
+    """A community is founded from cards, and expels a member. One member runs the last release."""
+    try:
+        old = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
+    except commits.Absent as reason:
+        skip(str(reason))
+    follow(place, "community.md", OLD_COMITY=old)
 
 
 main()

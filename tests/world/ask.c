@@ -26,7 +26,8 @@ static const struct command *const commands[] = {
     &cmd_token,    &cmd_ledger, &cmd_subscription, &cmd_client,    &cmd_sighting,  &cmd_held,    &cmd_verify,       &cmd_matter,
     &cmd_version,  &cmd_root,   &cmd_backup,       &cmd_restore,   &cmd_rebuild,   &cmd_scrub,   &cmd_check_config, &cmd_fetch,
     &cmd_hook,     &cmd_alert,  &cmd_neverblock,   &cmd_introduce, &cmd_evidence,  &cmd_user,    &cmd_today,        &cmd_match,
-    &cmd_observed, &cmd_source, &cmd_grant,        &cmd_case,      &cmd_hit,       &cmd_correct, &cmd_show,         NULL,
+    &cmd_observed, &cmd_source, &cmd_grant,        &cmd_case,      &cmd_hit,       &cmd_correct, &cmd_show,         &cmd_who,
+    NULL,
 };
 
 /* Splits at spaces, except between quotation marks '...'. */

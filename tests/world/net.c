@@ -76,7 +76,7 @@ static void dial(struct world *world, size_t from, const struct frame *frame) {
         end_up(world, link, 0);
         return;
     }
-    tell(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text("it does not answer"));
+    tell(&world->nodes[from], FRAME_NET_DOWN, (uint32_t)frame->tag, bytes_of_text(reach_text(REACH_SILENT)));
 }
 
 void net_node_ended(struct world *world, size_t node) {

@@ -76,7 +76,7 @@ static void test_a_title_makes_a_report(void **state) {
     assert_int_equal(count_of(text, "indicator--"), 2);
     world_run(world, MINUTE); /* until the nodes have compared their logs */
     assert_has(world_must(world, A, "publication show %s --json", id.text),
-               "{\"agency\":\"b\",\"linked\":true,\"received\":true,\"seen\":false,\"state\":\"sent\"}");
+               "\"b\",\"arrival\":\"received\",\"linked\":true,\"received\":true,\"seen\":false,\"state\":\"sent\"}");
     assert_has(world_must(world, A, "recall %s --reason 'a wrong title'", report.text), "2 other parts of its publication remain");
     assert_has(world_said(world), id.text);
     recall(world, A, id, "2 parts withdrawn");

@@ -135,6 +135,13 @@ size_t world_join(struct world *world, const char *how, ...) {
     return index;
 }
 
+size_t world_found_anew(struct world *world, const char *agency) {
+    const size_t index = node_place(world);
+    world_must(world, index, "init --agency %s --listen tcp://192.0.2.%zu:7000 --no-passphrase", agency, index + 1);
+    world_start(world, index);
+    return index;
+}
+
 static void pin(struct world *world, size_t by, size_t whom) {
     const char *name = world->nodes[whom].name;
     char fingerprint[256] = "";

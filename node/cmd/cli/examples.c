@@ -68,6 +68,8 @@ static const struct example examples[] = {
     {"See the hits, each with a drafted request", "hit found"},
     {"Begin a joint operation", "group create daybreak --tlp-max amber --until 90d"},
     {"Bring an agency in", "group add daybreak police.example"},
+    {"Let a community's roster pin its members", "group follow nightfall --tlp-max amber"},
+    {"Find whom to call about an address", "who 192.0.2.7"},
     {"Give a member a task", "group task nightfall --text 'Watch the harbour' --for police.example --deadline 2d"},
     {"Propose an agreement to its parties", "agreement propose treaty.yaml"},
     {"List the agreements, and who has signed", "agreement list"},

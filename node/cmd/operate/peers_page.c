@@ -46,9 +46,10 @@ static void out_cell(struct buf *out, struct bytes node, struct bytes document) 
 static void why_cell(struct buf *out, struct bytes node, struct bytes document) {
     uint64_t refused_s = document_number(node, "refused_for_s");
     struct bytes misdeed = document_string(node, "misdeed"), why = document_string(row_of(document, "unlinked", node), "why");
+    const char *other = document_flag(node, "unlisted") ? "trust list" : "grant list";
     if (document_flag(node, "suspended"))
         buf_put_format(out, "SUSPENDED, gets no new objects: `comity %s`%s",
-                       bytes_equal_text(document_string(node, "standing"), "suspended") ? "trust resume" : "grant list",
+                       bytes_equal_text(document_string(node, "standing"), "suspended") ? "trust resume" : other,
                        misdeed.size + why.size > 0 ? "; " : "");
     if (misdeed.size > 0) {
         buf_put(out, misdeed);

@@ -4,6 +4,8 @@
 #include "node/cmd/operate/status_page.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
+#include "node/cmd/cli/links_known.h"
+#include "node/net/reach.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -19,14 +21,25 @@ struct saying {
     void *context;
     struct bytes own; /* this agency's name */
     size_t links, waits;
+    bool many; /* the missing links with a common cause share a line */
+    struct name_list absent, refusing;
 };
+
+static struct name_list *line_of(struct saying *saying, struct bytes cause) {
+    static const char *const absent[] = {"refused", "no-route", "no-answer", "ended", "dialling", "waits", "dial-out"};
+    for (size_t i = 0; i < sizeof absent / sizeof *absent; i++)
+        if (bytes_equal_text(cause, absent[i])) return &saying->absent;
+    return bytes_equal_text(cause, reach_word(REACH_NOT_ADMITTED)) ? &saying->refusing : NULL;
+}
 
 static void link_say(void *context, struct bytes row) {
     struct saying *saying = context;
     char name[128], why[512], node[40] = "", text[740];
     const struct bytes agency = document_string(row, "agency"), id = document_string(row, "node");
-    if (saying->links++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, agency);
+    struct name_list *shared = saying->many ? line_of(saying, document_string(row, "cause")) : NULL;
+    if (shared) name_list_add(shared, name);
+    if (shared || saying->links++ >= ROWS_SHOWN_MAX) return;
     log_escape(why, sizeof why, document_string(row, "why"));
     /* Name the unlinked node too if the agency's name alone would mislead: another node of that agency is linked, or it is our own
        agency. */
@@ -58,6 +71,26 @@ static void more_say(const struct saying *saying, size_t count, const char *what
     saying->wrong(saying->context, text);
 }
 
+static void links_say(struct saying *saying, struct bytes document) {
+    struct links_trouble trouble;
+    char text[400];
+    links_trouble(&trouble, document, bytes_of(NULL, 0));
+    if (trouble.cut_off[0]) saying->wrong(saying->context, trouble.cut_off);
+    saying->many = document_count(document, "unlinked") > LINKS_LINES_MAX;
+    document_each(document, "unlinked", link_say, saying);
+    snprintf(text, sizeof text, "no link with %s: `comity peers` says why", saying->absent.text);
+    if (saying->absent.count > 0) saying->wrong(saying->context, text);
+    snprintf(text, sizeof text, "this node is not admitted by %s: they get nothing until they pin this agency (`comity card`)",
+             saying->refusing.text);
+    if (saying->refusing.count > 0) saying->wrong(saying->context, text);
+    snprintf(
+        text, sizeof text,
+        "TLP:AMBER+STRICT or TLP:RED waits for a link that cannot be made: this node and %s only dial out. One side needs a node "
+        "that listens",
+        trouble.indirect.text);
+    if (trouble.direct_waits) saying->wrong(saying->context, text);
+}
+
 void status_links(struct bytes document, status_say *wrong, void *context) {
     struct saying saying = {.wrong = wrong, .context = context, .own = document_string(document, "agency")};
     char text[256];
@@ -71,7 +104,7 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
                   ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"
                   : "no partner is pinned here: `comity invite` creates a code for one, or `comity trust add CARD --as NAME` pins "
                     "one");
-    document_each(document, "unlinked", link_say, &saying);
+    links_say(&saying, document);
     more_say(&saying, saying.links, "nodes without a link");
     document_each(document, "waiting_for", wait_say, &saying);
     more_say(&saying, saying.waits, "agencies with queued objects");

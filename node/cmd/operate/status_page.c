@@ -5,6 +5,7 @@
 #include "node/base/moment.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/cmd/cli/links_known.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -239,6 +240,17 @@ static void head_show(struct page *page) {
                    safe(version, document_string(page->document, "version")));
 }
 
+/* One partner's night off is no problem, but it is named. */
+static void partners_show(struct page *page) {
+    struct links_trouble trouble;
+    links_trouble(&trouble, page->document, bytes_of(NULL, 0));
+    if (trouble.silent.count > 0) buf_put_format(page->out, "%-12s %s\n", "not heard", trouble.silent.text);
+    if (trouble.unreached.count > 0)
+        buf_put_format(page->out, "%-12s %s: dials fail, but others relay\n", "not dialled", trouble.unreached.text);
+    if (trouble.indirect.count > 0)
+        buf_put_format(page->out, "%-12s %s: both sides only dial out\n", "never direct", trouble.indirect.text);
+}
+
 static void mesh_show(struct page *page) {
     const struct logs *logs = &page->logs;
     char behind[HUMAN_BYTES], missing[HUMAN_BYTES];
@@ -250,6 +262,7 @@ static void mesh_show(struct page *page) {
     if (number(page, "agencies_pinned") > 0 && number(page, "strangers_refused") > 0)
         buf_put_format(page->out, "%-12s %llu connections of nodes that are not pinned here were refused: `comity peers`\n", "",
                        (unsigned long long)number(page, "strangers_refused"));
+    partners_show(page);
     if (logs->behind + logs->missing == 0)
         buf_put_format(page->out, "%-12s %zu, and all known entries are here\n", "logs", logs->count);
     else

@@ -10,6 +10,7 @@
 #include "node/identity/card_text.h"
 #include "node/identity/guest.h"
 #include "node/identity/passphrase.h"
+#include "node/cmd/cli/links_known.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -108,6 +109,8 @@ static enum outcome others_pin(struct join *join) {
     for (uint32_t i = 0; i < join->guest.other_count; i++) {
         struct guest_other *other = &join->guest.others[i];
         enum err err = guest_other_admit(&join->guest, other, &admission);
+        if (err == ERR_REVOKED) command_fail(join->invocation, OUTCOME_SUCCESS, "%s", admission.problem);
+        if (err == ERR_REVOKED) continue;
         if (err == OK) err = trust_admitted_write(&admission);
         if (err != OK)
             return command_fail(join->invocation, OUTCOME_INTERNAL, "writing %s/trust: %s.\nTry the same code again", dir,
@@ -233,6 +236,8 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) outcome = newcomer_confirm(invocation, &join.guest.host.card, join.guest.name);
         if (outcome == OUTCOME_SUCCESS) outcome = agree(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = pin(&join);
+        /* With the link come the partner's newest keys, so a publication that follows at once is sealed with ML-KEM. */
+        if (outcome == OUTCOME_SUCCESS && join.running) links_wait(invocation, join.guest.name);
         if (outcome == OUTCOME_SUCCESS) done_print(&join);
         guest_link_end(&join.line);
     }

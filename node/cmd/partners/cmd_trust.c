@@ -19,12 +19,14 @@
 #include "node/cmd/partners/newcomer.h"
 #include "node/identity/trust_admission.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/control/requests_sharing.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <unistd.h>
 
-#define CARD_MS 10000 /* a question of the running node's memory */
+#define BRIEF_FROM 16    /* nodes; the long list would not fit a screen */
+#define CARD_MS    10000 /* a question of the running node's memory */
 
 /* --- add --- */
 
@@ -245,8 +247,8 @@ struct listing {
     struct buf out;
     struct json_out json;
     struct links_known links;
-    struct buf peers; /* the running node's answer to `comity peers`; empty: no node runs */
-    bool as_json;
+    struct buf peers;    /* the running node's answer to `comity peers`; empty: no node runs */
+    bool as_json, brief; /* brief: one line for a partner, unless something is wrong with its pin */
     uint64_t now_ms;
     size_t count;
     size_t stale; /* cards that are shown as they were pinned */
@@ -255,6 +257,7 @@ struct listing {
 struct standing_search {
     const char *name;
     bool suspended;        /* by its standing, or after the theft of a node */
+    bool unlisted;         /* a roster pinned it, and none that is followed lists it */
     struct bytes standing; /* empty: not known */
 };
 
@@ -262,6 +265,7 @@ static void standing_look(void *context, struct bytes node) {
     struct standing_search *search = context;
     if (!bytes_equal_text(document_string(node, "agency"), search->name)) return;
     search->suspended |= document_flag(node, "suspended");
+    search->unlisted |= document_flag(node, "unlisted");
     search->standing = document_string(node, "standing");
 }
 
@@ -308,16 +312,22 @@ static void list_text(struct listing *listing, const char *name, enum err error,
     const struct agency *agency = &card->agency;
     agency_fingerprint(fingerprint, agency->id);
     log_escape(safe, sizeof safe, bytes_of_text(agency->name));
-    buf_put_format(out, "%-20s %s  %s\n", name, fingerprint, safe);
+    struct trust_origin origin;
+    trust_origin_read(&origin, listing->dir, name);
+    const char *by = trust_origin_by_roster(&origin) ? " (by a roster)" : origin.by_policy ? " (by the policy)" : "";
+    buf_put_format(out, "%-20s %s  %s%s\n", name, fingerprint, safe, listing->brief ? by : "");
     const struct standing_search found = standing_of(listing, name);
     if (bytes_equal_text(found.standing, "third-country")) buf_put_format(out, "%-20s a third country\n", "");
     if (bytes_equal_text(found.standing, "suspended"))
         buf_put_format(out, "%-20s SUSPENDED, and gets no new objects until `comity trust resume`\n", "");
+    else if (found.unlisted)
+        buf_put_format(out, "%-20s SUSPENDED: no followed group lists it. `comity trust accept` keeps it as a partner\n", "");
     else if (found.suspended)
         buf_put_format(out, "%-20s SUSPENDED after the theft of a node, and gets no new objects: `comity grant list`\n", "");
     for (size_t i = 0; i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
         const char *problem = card_node_problem(card, node, listing->now_ms);
+        if (listing->brief && (!problem || node->revoked)) continue;
         buf_put_format(out, "%-20s node %02x%02x%02x%02x", "", node->id[0], node->id[1], node->id[2], node->id[3]);
         for (size_t j = 0; j < node->endpoint_count; j++) {
             log_escape(safe, sizeof safe, bytes_of_text(node->endpoints[j].text));
@@ -329,13 +339,11 @@ static void list_text(struct listing *listing, const char *name, enum err error,
                                  : ", by the pinned card: ",
                        problem ? problem : "");
     }
-    struct trust_origin origin;
-    trust_origin_read(&origin, listing->dir, name);
-    if (origin.introducers[0])
+    if (origin.introducers[0] && !listing->brief)
         buf_put_format(out, "%-20s introduced by %s%s\n", "", origin.introducers,
-                       origin.by_policy ? ", accepted by the policy file" : "");
+                       origin.by_policy && !trust_origin_by_roster(&origin) ? ", accepted by the policy file" : "");
     char why[LINKS_WHY_BYTES];
-    if (links_of(&listing->links, bytes_of_text(name), why) == LINKS_MISSING)
+    if (!listing->brief && links_of(&listing->links, bytes_of_text(name), why) == LINKS_MISSING)
         buf_put_format(out, "%-20s no link%s%s\n", "", why[0] ? ": " : "", why);
 }
 
@@ -360,6 +368,7 @@ static enum outcome list(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     links_ask(&listing.links, invocation, true);
     peers_ask(&listing);
+    listing.brief = document_count(bytes_of_buf(&listing.peers), "nodes") > BRIEF_FROM && !command_has(invocation, "verbose");
     listing.json = json_out_of(&listing.out);
     if (listing.as_json) json_out_array(&listing.json);
     enum err err = trust_files_each(invocation->dir, list_visit, &listing);
@@ -368,6 +377,8 @@ static enum outcome list(const struct invocation *invocation) {
         json_out_line(&listing.json);
     } else if (err == OK && listing.count == 0) {
         buf_put_text(&listing.out, "No agency is pinned: comity trust add FILE --as NAME\n");
+    } else if (listing.brief) {
+        buf_put_text(&listing.out, "--verbose adds nodes, introducers and links; `comity status` names the partners in trouble.\n");
     } else if (listing.stale > 0) {
         buf_put_text(&listing.out, "These cards are shown as they were pinned. Newer certificates, revocations and suspensions "
                                    "show while the node runs.\n");
@@ -384,10 +395,40 @@ static enum outcome list(const struct invocation *invocation) {
 
 /* --- remove --- */
 
-static enum outcome unpin(const struct invocation *invocation) {
+/* The groups that list a partner: unpinning it or suspending it changes no roster. */
+struct having {
+    const char *name;
+    struct buf text, names; /* for people; a JSON array's values */
+};
+
+static void having_put(void *context, struct bytes row) {
+    struct having *having = context;
+    const struct bytes group = document_string(row, "name");
+    struct json_out json = json_out_of(&having->names);
+    json.comma = having->names.size > 0;
+    json_out_string(&json, group);
+    buf_put_format(&having->text,
+                   "It is still in the group %.*s, whose other members go on sending to it. %s `comity group remove %.*s %s`.\n",
+                   (int)group.size, (const char *)group.data, document_flag(row, "admin") ? "Remove it there:" : "Ask an admin for",
+                   (int)group.size, (const char *)group.data, having->name);
+}
+
+static void having_ask(struct having *having, const char *dir) {
+    struct link_question question = *QUESTION(GROUP, ask_named, asked_text("having"), asked_text(having->name));
+    struct buf document = {0};
+    struct link_end end;
+    question.timeout_ms = CARD_MS;
+    question.part = link_document;
+    question.context = &document;
+    if (link_once(dir, &question, &end) == OK && end.err == OK)
+        document_each(bytes_of_buf(&document), "groups", having_put, having);
+    buf_free(&document);
+}
+
+static enum outcome pin_remove(const struct invocation *invocation, const struct having *having) {
     bool running = false;
     struct buf out = {0};
-    const char *name = invocation->arguments[1];
+    const char *name = having->name;
     enum err err = trust_file_remove(invocation->dir, name);
     if (err == ERR_NOT_FOUND) {
         trust_names(invocation->dir, &out);
@@ -402,15 +443,31 @@ static enum outcome unpin(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
-        json_out_map(&json, KEY("name", name), KEY("change", "removed"), KEY("running", running));
+        json_out_object(&json);
+        json_out_keys(&json, KEY("name", name), KEY("change", "removed"), KEY("running", running));
+        json_out_key(&json, "groups");
+        json_out_array(&json);
+        if (having->names.size > 0) json_out_raw(&json, bytes_of_buf(&having->names));
+        json_out_array_end(&json);
+        json_out_object_end(&json);
         buf_put_text(&out, "\n");
     } else {
         buf_put_format(&out, "%s is no longer pinned%s. It keeps all that it could read before.\n", name,
                        running ? "; the running node closed its links" : "");
+        buf_put(&out, bytes_of_buf(&having->text));
     }
     command_print_buf(&out);
     buf_free(&out);
     return OUTCOME_SUCCESS;
+}
+
+static enum outcome unpin(const struct invocation *invocation) {
+    struct having having = {.name = invocation->arguments[1]};
+    having_ask(&having, invocation->dir);
+    const enum outcome outcome = pin_remove(invocation, &having);
+    buf_free(&having.text);
+    buf_free(&having.names);
+    return outcome;
 }
 
 /* --- standing --- */
@@ -432,7 +489,14 @@ static enum err standing_words(struct buf *out, struct bytes document) {
 }
 
 static enum outcome standing_set(const struct invocation *invocation) {
-    return dealing_print(invocation, FRAME_ASK_GUARD, standing_words);
+    struct having having = {.name = invocation->arguments[1]};
+    const enum outcome outcome = dealing_print(invocation, FRAME_ASK_GUARD, standing_words);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && strcmp(invocation->arguments[0], "suspend") == 0)
+        having_ask(&having, invocation->dir);
+    command_print_buf(&having.text);
+    buf_free(&having.text);
+    buf_free(&having.names);
+    return outcome;
 }
 
 static const struct command_verb verbs[] = {{"add", "FILE", add},
@@ -454,6 +518,7 @@ static const struct command_option options[] = {
     {"fingerprint", "FP", "add: the fingerprint that your partner read to you; it must match the card"},
     {"yes", NULL, "add: pin without comparing fingerprints; accept: pin without asking"},
     {"named", NULL, "accept: all introduced agencies that wait only because the policy file mentions their name"},
+    {"verbose", NULL, "list: all lines, also with many partners"},
     {"create", "FILE", "psk: create a pre-shared key for this partner, and write it to FILE"},
     {"file", "FILE", "psk: the key that the partner created"},
     {"remove", NULL, "psk: stop sealing with the key"},

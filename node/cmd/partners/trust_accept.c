@@ -109,11 +109,18 @@ static enum outcome one_accept(struct accepting *accepting, const char *which) {
     struct wanted wanted = {.which = which};
     struct trust_origin origin = {0};
     trust_origin_read(&origin, invocation->dir, which);
-    if (origin.by_policy) return confirm(invocation, which, &origin);
+    if (origin.by_policy && !trust_origin_by_roster(&origin)) return confirm(invocation, which, &origin);
     enum outcome outcome = introductions_get(accepting);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     document_each(bytes_of_buf(&accepting->document), "introductions", look, &wanted);
-    if (wanted.count == 0)
+    if (origin.by_policy && wanted.count == 0) return confirm(invocation, which, &origin);
+    if (origin.by_policy)
+        outcome =
+            command_fail(invocation, OUTCOME_REFUSED,
+                         "%s is pinned, and other keys with that name wait: %s. If the agency was founded anew, `comity trust "
+                         "remove %s` first; if it is another one, accept that fingerprint with --as NAME",
+                         which, wanted.fingerprint, which);
+    else if (wanted.count == 0)
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
                                "nobody introduced %s, or it is pinned already; `comity trust accept` lists the candidates", which);
     else if (wanted.count > 1)

@@ -7,9 +7,11 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/identity/trust_files.h"
+#include "node/formats/text/name_list.h"
 
 #include <inttypes.h>
 #include <string.h>
+#include <stdlib.h>
 
 /* Only some commands have this option. */
 static enum outcome source_option(const struct invocation *invocation, const char **out) {
@@ -128,34 +130,78 @@ void audience_json(struct json_out *json, struct bytes audience) {
         json_out_object(json);
         json_out_keys(json, KEY("name", row.name), KEY("nodes", row.nodes));
         if (row.away.size > 0) json_out_key(json, "away"), json_out_string(json, row.away);
+        if (row.notes & AUDIENCE_NO_ML_KEM) json_out_keys(json, KEY("ml_kem", (bool)false));
         json_out_object_end(json);
     }
     json_out_array_end(json);
 }
 
-/* Each recipient that is away gets a line of its own. */
-static void away_text(struct buf *out, struct bytes audience) {
-    struct audience_rows rows = audience_rows_of(audience);
-    struct audience_row row;
+/* So many recipients are listed with their nodes. Of more, the line has the first names, and the warnings have lines of their own. */
+#define LISTED_MAX 6
+
+struct summary {
+    struct name_list all, away, weak;
+    struct buf aways, idle; /* a line for each recipient that is away, and for the first ones that get nothing */
+    size_t idle_count;
+    uint64_t nodes;
+};
+
+static int rows_order(const void *one, const void *other) {
+    return bytes_compare(((const struct audience_row *)one)->name, ((const struct audience_row *)other)->name);
+}
+
+static void summary_add(struct summary *summary, const struct audience_row *row) {
     char safe[256];
-    while (audience_rows_next(&rows, &row)) {
-        if (row.away.size == 0) continue;
-        log_escape(safe, sizeof safe, row.name);
-        buf_put_format(out, "%s is offline (%.*s): it receives this when it is back.\n", safe, (int)row.away.size,
-                       (const char *)row.away.data);
+    log_escape(safe, sizeof safe, row->name);
+    if (row->nodes == 0 && row->away.size == 0) {
+        if (summary->idle_count++ < LISTED_MAX) buf_put_format(&summary->idle, "Not to %s.\n", safe);
+        return;
     }
+    summary->nodes += row->nodes;
+    name_list_add(&summary->all, safe);
+    if (row->notes & AUDIENCE_NO_ML_KEM) name_list_add(&summary->weak, safe);
+    if (row->away.size == 0) return;
+    name_list_add(&summary->away, safe);
+    buf_put_format(&summary->aways, "%s is offline (%.*s): it receives this when it is back.\n", safe, (int)row->away.size,
+                   (const char *)row->away.data);
+}
+
+static void warnings_text(struct buf *out, const struct summary *summary) {
+    if (summary->away.count > LISTED_MAX)
+        buf_put_format(out, "%s are offline: they receive this when they are back. `comity status` says why.\n",
+                       summary->away.text);
+    else
+        buf_put(out, bytes_of_buf(&summary->aways));
+    if (summary->weak.count > 0)
+        buf_put_format(out, "note: no ML-KEM key of %s is here yet. What is sealed before it arrives has X25519 alone.\n",
+                       summary->weak.text);
 }
 
 void audience_text(struct buf *out, struct bytes audience, const struct audience_request *request) {
     struct audience_rows rows = audience_rows_of(audience);
-    struct audience_row row;
+    struct audience_row *sorted = calloc(rows.left + 1u, sizeof *sorted);
+    struct summary summary = {0};
+    size_t count = 0;
     char safe[256];
+    out->failed |= !sorted;
+    if (!sorted) return;
+    while (audience_rows_next(&rows, &sorted[count])) count++;
+    if (count > LISTED_MAX) qsort(sorted, count, sizeof *sorted, rows_order);
+    for (size_t i = 0; i < count; i++) summary_add(&summary, &sorted[i]);
     buf_put_text(out, request->to_all ? "To all agencies that are pinned now:" : "To:");
     if (request->kept) buf_put_format(out, " this agency's own nodes alone, as the list %s", request->list);
-    while (audience_rows_next(&rows, &row)) {
-        log_escape(safe, sizeof safe, row.name);
-        buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, row.nodes, row.nodes == 1 ? "" : "s", rows.left > 0 ? "," : "");
+    for (size_t i = 0; count <= LISTED_MAX && i < count; i++) {
+        log_escape(safe, sizeof safe, sorted[i].name);
+        buf_put_format(out, " %s (%" PRIu64 " node%s)%s", safe, sorted[i].nodes, sorted[i].nodes == 1 ? "" : "s",
+                       i + 1 < count ? "," : "");
     }
+    if (count > LISTED_MAX) buf_put_format(out, " %s (%" PRIu64 " nodes)", summary.all.text, summary.nodes);
     buf_put_text(out, "\n");
-    if (!request->lint) away_text(out, audience);
+    if (count > LISTED_MAX) buf_put(out, bytes_of_buf(&summary.idle));
+    if (summary.idle_count > LISTED_MAX)
+        buf_put_format(out, "%zu more get nothing: --json lists all.\n", summary.idle_count - LISTED_MAX);
+    if (!request->lint) warnings_text(out, &summary);
+    buf_free(&summary.aways);
+    buf_free(&summary.idle);
+    free(sorted);
 }

@@ -61,13 +61,21 @@ static enum outcome list_run(const struct invocation *invocation) {
     return client_print(invocation, QUESTION_OF(PUBLICATION, ask_publications, &ask), received ? received_words : own_words);
 }
 
+static void unknown_count(void *context, struct bytes reader) {
+    *(size_t *)context += bytes_equal_text(document_string(reader, "arrival"), "unknown");
+}
+
 static enum err show_words(struct buf *out, struct bytes document) {
     print_facts(
         out, document,
         "publication: id, title, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): recalled_ms, "
         "parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
-    (void)print_table(out, document, "readers", "reader: agency, state, linked", NULL);
+    (void)print_table(out, document, "readers", "reader: agency, state, arrival, linked", NULL);
+    size_t unknown = 0;
+    document_each(document, "readers", unknown_count, &unknown);
+    if (unknown > 0)
+        buf_put_text(out, "unknown: there was no link to that reader since. --ask dials the readers that have an address.\n");
     const size_t shown = print_table(out, document, "objects", "part: id, label, name", NULL);
     if (shown < document_number(document, "parts"))
         buf_put_format(out, "%zu of %" PRIu64 " parts; --offset and --limit show others.\n", shown,
@@ -79,6 +87,8 @@ static enum outcome show_run(const struct invocation *invocation) {
     struct ask_publication ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "from")), 0, 0};
     enum outcome outcome = number_option(invocation, "offset", &ask.offset);
     if (outcome == OUTCOME_SUCCESS) outcome = number_option(invocation, "limit", &ask.limit);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "ask"))
+        outcome = client_once(invocation, QUESTION(REACH, ask_verb, asked_text("probe")), NULL, 0);
     return outcome == OUTCOME_SUCCESS ? client_print(invocation, QUESTION_OF(PUBLICATION, ask_publication, &ask), show_words)
                                       : outcome;
 }
@@ -130,6 +140,7 @@ static const struct command_option options[] = {
     {"search", "WORDS", "list: only those with a part that has all these words"},
     {"before", "POSITION", "list: go on where an earlier list ended"},
     {"limit", "N", "list, show: so many publications or parts; 50 by default, 1,000 at most"},
+    {"ask", NULL, "show: first dial the partners that have no link, to learn whether they have received it"},
     {"offset", "N", "show: pass over so many parts"},
     {"from", "NAME", "show: the object's author, if several agencies have an object with that id"},
     {"reason", "TEXT", "recall: the reason, sealed to the readers; list, show: the reason for looking, for the ledger"},
@@ -140,7 +151,8 @@ static const struct command_option options[] = {
 
 const struct command cmd_publication = {
     .name = "publication",
-    .synopsis = "list [--received] [--search WORDS] | show PUBLICATION|OBJECT-ID | recall PUBLICATION|OBJECT-ID --reason TEXT",
+    .synopsis =
+        "list [--received] [--search WORDS] | show PUBLICATION|OBJECT-ID [--ask] | recall PUBLICATION|OBJECT-ID --reason TEXT",
     .summary = "list what was published or received, see who has it, and recall it as a whole",
     .details =
         "A publication is what one `comity publish`, one upload or one TAXII POST sent: a list, a bundle, a MISP event. An input\n"

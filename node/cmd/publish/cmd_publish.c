@@ -23,6 +23,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/still_recalled.h"
 #include "node/formats/values/stixid.h"
+#include "node/control/audience_rows.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -416,6 +417,15 @@ static void id_fetch(struct work *work, struct client *client) {
     if (work->task->continues && work->publication_id[0]) memcpy(work->task->continues, work->publication_id, PUBLISH_ID_BYTES);
 }
 
+/* Asks which members of a followed group the policy has excluded. */
+static void omitted_fetch(struct work *work, struct client *client, struct bytes audience) {
+    struct audience_rows rows = audience_rows_of(audience);
+    struct audience_row row;
+    bool any = false;
+    while (!any && audience_rows_next(&rows, &row)) any = row.notes & AUDIENCE_OPTIONAL;
+    if (any) (void)!client_document(client, QUESTION(GROUP, ask_verb, asked_text("left-out")), &work->omitted);
+}
+
 /* A node that still runs an earlier release does not know the request. A broken connection shows when the objects are sent. */
 static bool whole_ask(struct client *client) {
     struct link_end end = {0};
@@ -445,6 +455,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         if (whole) publication_whole(work->publication, work->complete && work->refused_here == 0);
         commit = publication_commit(work->publication, &work->counts);
         if (commit == OUTCOME_SUCCESS && !request->edition) id_fetch(work, client);
+        if (commit == OUTCOME_SUCCESS) omitted_fetch(work, client, bytes_of_buf(&audience));
         progress_end(&work->progress);
         if (outcome == OUTCOME_SUCCESS) outcome = commit;
         if (outcome == OUTCOME_SUCCESS) outcome = settle(work);
@@ -568,6 +579,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     survey_free(&work->survey);
     buf_free(&work->refusals);
     buf_free(&work->layout);
+    buf_free(&work->omitted);
     still_recalled_free(&work->recalled);
     misp_side_free(&work->misp);
     misp_side_free(&work->unsent);

@@ -6,6 +6,7 @@
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/links_known.h"
 #include "node/formats/table/list.h"
+#include "node/formats/json/document.h"
 
 #include <inttypes.h>
 
@@ -63,6 +64,18 @@ static void older_text(const struct work *work, struct buf *out) {
         work->older, work->older_example);
 }
 
+static void omitted_json(void *json, struct bytes row) {
+    json_out_map(json, KEY("agency", document_string(row, "agency")), KEY("reason", document_string(row, "reason")),
+                 KEY("rule", document_string(row, "rule")));
+}
+
+static void omitted_text(void *out, struct bytes row) {
+    const struct bytes agency = document_string(row, "agency"), reason = document_string(row, "reason");
+    const struct bytes rule = document_string(row, "rule");
+    buf_put_format(out, "LEFT OUT: %.*s: %.*s [%.*s]\n", (int)agency.size, (const char *)agency.data, (int)reason.size,
+                   (const char *)reason.data, (int)rule.size, (const char *)rule.data);
+}
+
 static void report_json(const struct work *work, struct bytes audience, bool committed) {
     const struct publish_part *part = work->task->part;
     struct buf out = {0};
@@ -82,7 +95,6 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     if (!work->lint) {
         json_out_keys(&json, KEY("cursor", work->counts.cursor), KEY("committed", committed),
                       KEY_IF(work->publication_id[0] != 0, KEY("publication", work->publication_id)));
-        json_out_key(&json, "waiting_for_link");
         links_awaited_json(&json, work->invocation, audience);
     }
     json_out_keys(&json, KEY("complete", work->complete), KEY("format", intake_format_name(work->format)));
@@ -99,6 +111,12 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     json_out_keys(&json, KEY("invalid", work->sound.invalid));
     json_out_key(&json, "audience");
     audience_json(&json, audience);
+    if (document_count(bytes_of_buf(&work->omitted), "left_out") > 0) {
+        json_out_key(&json, "recipients_left_out");
+        json_out_array(&json);
+        document_each(bytes_of_buf(&work->omitted), "left_out", omitted_json, &json);
+        json_out_array_end(&json);
+    }
     if (work->task->talk) {
         json_out_key(&json, "markings");
         marking_questions_json(&work->task->talk->questions, &json);
@@ -164,6 +182,7 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         buf_put_format(&out, "%" PRIu64 " events of the feed did not change since they were published last.\n",
                        misp_folder_unchanged(work->folder));
     if (!part) audience_text(&out, audience, work->task->request);
+    document_each(bytes_of_buf(&work->omitted), "left_out", omitted_text, &out);
     if (!part && work->counts.accepted + work->counts.known + work->counts.refused == 0 && work->refused_here > 0)
         input_format_prose(&out, work->format);
     if (work->lint && work->format == INTAKE_MISP && command_has(work->invocation, "dry-run"))
@@ -198,7 +217,8 @@ static void report_text(const struct work *work, struct bytes audience, bool com
         buf_put_text(&out, " Nothing was published: a file goes whole or not at all.\n");
     else if (committed && !part)
         buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
-    if (committed && !part && work->counts.accepted > 0) links_awaited_text(&out, work->invocation, audience);
+    if (committed && !part && work->counts.accepted > 0)
+        links_awaited_text(&out, work->invocation, audience, work->task->request->tlp >= TLP_AMBER_STRICT);
     if (work->cover.left_out > 0)
         buf_put_format(&out, "note: the report names the first %d objects; the publication has all.\n", COVER_PARTS_MAX);
     if (!committed)

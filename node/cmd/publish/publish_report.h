@@ -63,6 +63,7 @@ struct work {
     char older_example[2 * ITEM_ID_BYTES_MAX];
     struct cover cover;
     bool covering;                         /* the report is being sent */
+    struct buf omitted;                    /* the node's document of recipients that were left out; empty: none can be */
     char publication_id[PUBLISH_ID_BYTES]; /* "": nothing went out, or several publications did */
     const struct publish_task *task;
     struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */

@@ -9,6 +9,8 @@
 #include "node/control/requests_sharing.h"
 #include "node/base/clock.h"
 #include "node/formats/text/when.h"
+#include "node/cmd/sharing/group_community.h"
+#include "node/cmd/cli/synopsis.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -32,10 +34,15 @@ static enum err group_words(struct buf *out, struct bytes document) {
         print_line(out, "newcomers", "also get the group's earlier objects");
     if (document_flag(document, "hidden")) print_line(out, "members", "are known to the admins only");
     print_fact(out, "this agency", document, "membership");
+    if (document_flag(document, "community")) print_fact(out, "fingerprint", document, "fingerprint");
+    print_fact(out, "followed", document, "followed_up_to");
+    if (document_flag(document, "community") && !document_flag(document, "listed"))
+        print_line(out, "WAITING", "for a roster that lists this agency. Have the admins added its card? See `comity peers`");
     if (document_count(document, "changes_waiting") > 0) buf_put_u8(out, '\n');
     print_table(out, document, "changes_waiting",
                 "waits for signatures: change, proposed by: by, signed, of: needed, sign it by: command", NULL);
     if (document_count(document, "members") > 0) buf_put_u8(out, '\n');
+    if (group_directory_words(out, document)) return buf_result(out);
     print_table(out, document, "members",
                 "agency, is: state, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
                 "unreachable",
@@ -118,23 +125,83 @@ static enum outcome link_run(const struct invocation *invocation) {
 }
 
 /* "create: ..." begins what is said of an option that belongs elsewhere. */
-static enum outcome options_none(const struct invocation *invocation) {
+static enum outcome options_own(const struct invocation *invocation) {
+    const struct bytes verb = bytes_of_text(invocation->arguments[0]);
     for (const struct command_option *option = invocation->command->options; option->name; option++)
-        if (command_has(invocation, option->name))
+        if (command_has(invocation, option->name) && !synopsis_option_of(invocation->command, option, verb))
             return command_usage(invocation, "--%s applies to %.*s", option->name, (int)strcspn(option->help, ",:"), option->help);
     return OUTCOME_SUCCESS;
 }
 
 static enum outcome plain_run(const struct invocation *invocation) {
-    enum outcome outcome = options_none(invocation);
+    enum outcome outcome = options_own(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     return dealing_print(invocation, FRAME_ASK_GROUP, invocation->argument_count > 1 ? group_words : list_words);
 }
 
+/* Asks, and prints the group with its directory. */
+static enum outcome page_print(const struct invocation *invocation, const struct link_question *question) {
+    struct buf document = {0};
+    enum outcome outcome = client_fetch(invocation, question, &document);
+    if (outcome == OUTCOME_SUCCESS) group_directory_fetch(invocation, &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), group_words);
+    buf_free(&document);
+    return outcome;
+}
+
+static enum outcome show_run(const struct invocation *invocation) {
+    const enum outcome outcome = options_own(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    return page_print(invocation, QUESTION(GROUP, ask_named, asked_text("show"), asked_text(invocation->arguments[1])));
+}
+
 static enum outcome change_run(const struct invocation *invocation) {
-    enum outcome outcome = options_none(invocation);
+    enum outcome outcome = options_own(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = group_conflict(invocation);
     return outcome == OUTCOME_SUCCESS ? plain_run(invocation) : outcome;
+}
+
+/* Of "add" and "remove". */
+static enum outcome members_run(const struct invocation *invocation) {
+    const bool by_cards = command_has(invocation, "cards");
+    struct document_rows agencies = {0};
+    struct buf directory = {0};
+    enum outcome outcome = options_own(invocation);
+    if (outcome == OUTCOME_SUCCESS && (by_cards == (invocation->argument_count > 2) || (!by_cards && invocation->given_count > 0)))
+        outcome = command_usage(invocation, "give the agencies' names, or else --cards FOLDER --fingerprints FILE");
+    if (outcome == OUTCOME_SUCCESS) outcome = group_conflict(invocation);
+    if (outcome == OUTCOME_SUCCESS && by_cards) outcome = group_cards_pin(invocation, &agencies);
+    pack_write_map(&directory, 0);
+    if (outcome == OUTCOME_SUCCESS && !by_cards) group_directory_fetch(invocation, &directory);
+    for (size_t i = 2; i < invocation->argument_count; i++)
+        group_directory_member(&agencies, bytes_of_buf(&directory), invocation->arguments[i]);
+    const struct ask_group_members ask = {bytes_of_text(invocation->arguments[0]),
+                                          bytes_of_text(invocation->arguments[1]),
+                                          {.count = agencies.count, .values = bytes_of_buf(&agencies.values)}};
+    if (outcome == OUTCOME_SUCCESS && agencies.values.failed)
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (outcome == OUTCOME_SUCCESS && agencies.count == 0) {
+        command_fail(invocation, outcome, "note: no card here is new to the group; nothing was changed");
+        outcome = show_run(invocation);
+    } else if (outcome == OUTCOME_SUCCESS) {
+        outcome = page_print(invocation, QUESTION_OF(GROUP, ask_group_members, &ask));
+    }
+    buf_free(&agencies.values);
+    buf_free(&directory);
+    return outcome;
+}
+
+static enum outcome community_run(const struct invocation *invocation) {
+    const char *verb = invocation->arguments[0];
+    const enum outcome outcome = options_own(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (strcmp(verb, "follow") == 0) return group_follow(invocation);
+    if (strcmp(verb, "unfollow") == 0) return group_unfollow(invocation);
+    if (strcmp(verb, "invite") == 0) return group_invite(invocation);
+    if (strcmp(verb, "profile") == 0) return group_profile(invocation);
+    const char *name = invocation->arguments[1];
+    const bool by_file = invocation->given_count > 0 || strchr(name, '/') || strcmp(name, "-") == 0;
+    return by_file ? group_join_by_file(invocation) : plain_run(invocation);
 }
 
 static enum outcome close_run(const struct invocation *invocation) {
@@ -142,22 +209,28 @@ static enum outcome close_run(const struct invocation *invocation) {
 }
 
 static const struct command_verb verbs[] = {{"create", "NAME", create_run},
-                                            {"add", "NAME AGENCY...", change_run},
-                                            {"remove", "NAME AGENCY...", change_run},
-                                            {"join", "NAME", plain_run},
+                                            {"add", "NAME [AGENCY...]", members_run},
+                                            {"remove", "NAME AGENCY...", members_run},
+                                            {"join", "NAME", community_run},
+                                            {"follow", "NAME", community_run},
+                                            {"unfollow", "NAME", community_run},
+                                            {"invite", "NAME", community_run},
+                                            {"profile", "NAME [AGENCY]", community_run},
                                             {"leave", "NAME", plain_run},
                                             {"link", "NAME", link_run},
                                             {"task", "NAME", group_task},
                                             {"done", "NAME TASK-ID", group_done},
                                             {"plan", "NAME", group_plan},
-                                            {"show", "NAME", plain_run},
+                                            {"show", "NAME", show_run},
                                             {"confirm", "NAME", plain_run},
                                             {"close", "NAME", close_run},
                                             {"list", "", plain_run},
                                             {0}};
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "create: objects above this label do not go to the group; TLP:RED by default"},
+    {"tlp-max", "LABEL",
+     "create: objects above this label do not go to the group, TLP:RED by default; follow, join: the highest label for the "
+     "agencies that the roster pins"},
     {"hidden", NULL, "create: only the admins know the members; members contribute through the admins"},
     {"starts", "TIME", "create: nothing goes to the group before this time: 2026-01-31T12:00:00Z; now by default"},
     {"until", "TIME", "create: the group ends at this time, and its objects are recalled"},
@@ -166,6 +239,18 @@ static const struct command_option options[] = {
     {"history", "none|all", "create: whether new members receive the group's earlier objects; none by default"},
     {"admins", "NAME[,NAME...]", "create: admins besides this agency; their order resolves conflicts between them"},
     {"threshold", "M", "create: the number of admins that must sign a change; 1 by default"},
+    {"cards", "FOLDER", "add: pin and add the agencies whose files NAME.card are in this folder"},
+    {"fingerprints", "FILE", "add: the fingerprints that these agencies told you, one in a line"},
+    {"fingerprint", "FP", "join: the fingerprint of the group's file, as an admin told it to you"},
+    {"name", "TEXT", "profile: the team's full name"},
+    {"country", "CODE", "profile: its country, such as AT"},
+    {"email", "ADDRESS", "profile: the duty address"},
+    {"phone", "NUMBER", "profile: the duty telephone, such as '+43 1 5550100'"},
+    {"networks", "LIST", "profile: the constituency's networks: 192.0.2.0/24,2001:db8::/32"},
+    {"asns", "LIST", "profile: its AS numbers: AS64496,AS64497"},
+    {"domains", "LIST", "profile: its domains, each with all below it: gov.example,at"},
+    {"release", "yes|no", "profile: whether the members see which release this agency runs; no by default"},
+    {"remove", NULL, "profile: withdraw the profile; an empty value withdraws one field"},
     {"agreement", "ID", "link: the agreement that the group belongs to"},
     {"case", "TEXT", "link: the group's case; objects sent to the group get it unless they name another"},
     {"text", "TEXT", "task: the work to do; done: the result"},
@@ -187,11 +272,14 @@ static const struct command_option options[] = {
 
 const struct command cmd_group = {
     .name = "group",
-    .synopsis = "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--until T] [--purpose P] [--history none|all] |\n"
-                "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
-                "       task NAME --text TEXT [--for AGENCY] [--deadline TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
-                "       show NAME | confirm NAME | close NAME [--dry-run] | list",
-    .summary = "manage groups of agencies and joint operations: publish --to group:NAME",
+    .synopsis =
+        "create NAME [--tlp-max LABEL] [--hidden] [--starts T] [--until T] [--purpose P] [--history none|all] |\n"
+        "       add|remove NAME AGENCY... | join|leave NAME | link NAME [--agreement ID] [--case TEXT] |\n"
+        "       add NAME --cards FOLDER --fingerprints FILE | invite NAME | join FILE --fingerprint FP --tlp-max LABEL |\n"
+        "       follow NAME [--tlp-max LABEL] | unfollow NAME | profile NAME [AGENCY] [--country CODE] [--email ADDRESS] |\n"
+        "       task NAME --text TEXT [--for AGENCY] [--deadline TIME] [--at TIME] | done NAME TASK-ID | plan NAME |\n"
+        "       show NAME | confirm NAME | close NAME [--dry-run] | list",
+    .summary = "manage communities and joint operations: publish --to group:NAME",
     .details =
         "Only its admins can change a group. Once a member learns of a removal, it sends nothing more to the removed agency,\n"
         "whether or not it agrees. The removed agency keeps the objects that it has until they are recalled or the group ends.\n"
@@ -199,6 +287,9 @@ const struct command cmd_group = {
         "them first.\n"
         "An added agency can read objects sent to the group at once. `join` tells the others that it agrees to be a member.\n"
         "`leave` ends its membership, and needs no consent from the admins.\n"
+        "An agency that follows a group lets its roster pin new members and suspend removed ones. `invite` prints the file with\n"
+        "which an added agency joins and follows at once. `follow` again approves changes that wait because they were many.\n"
+        "`profile` signs whom to contact here, and for which networks; without options it shows a profile.\n"
         "Tasks and a common time of action are objects of the group: the members receive them, `plan` lists them, and they are\n"
         "deleted when the group ends.\n"
         "Members of a hidden group get no member list. An object can still reveal them to each other: its readers see its\n"

@@ -14,6 +14,7 @@
 #include "node/engine/admin/scrub.h"
 #include "node/engine/query/query.h"
 #include "node/engine/inquiries/inquiries.h"
+#include "node/engine/admin/missing.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -245,6 +246,7 @@ static void publishing_put(const struct engine *engine, struct metrics *out) {
     gauge(out, "comity_outbox_objects", "Objects that wait until this node's log can be written.", outbox_of(engine)->items);
     gauge(out, "comity_outbox_bytes", "Bytes of the objects in the outbox.", outbox_of(engine)->bytes);
     owed_figures(engine, out);
+    missing_figures(engine, out);
 }
 
 static void recalls_put(const struct engine *engine, struct metrics *out) {

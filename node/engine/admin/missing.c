@@ -12,9 +12,13 @@
 #include "node/engine/trust/own_chain.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/health.h"
+#include "node/control/metrics.h"
 
 #include <stdio.h>
 #include <string.h>
+
+#define STRANGER_MS 8000
 
 #define SAY(out, word, ...) ((out)->cause = (word), (void)snprintf((out)->text, sizeof(out)->text, __VA_ARGS__))
 
@@ -47,6 +51,11 @@ static void of_attempt(const struct engine *engine, const struct attempt *attemp
 }
 
 static bool told(const struct attempt *attempt) { return attempt && (attempt->reach != REACH_UNKNOWN || attempt->why[0]); }
+
+/* For some seconds after an invitation's guest has called, its network reaches the invitation's key (node/net/net_invite.c). */
+static bool may_pass(const struct attempt *attempt, uint64_t now_ms) {
+    return attempt->reach == REACH_STRANGER && now_ms < attempt->failing_ms + STRANGER_MS;
+}
 
 /* Explains a missing link by an expired certificate of this node or of the peer, if there is one. A link between the two then only
    delivers new certificates (PROTOCOL.md 6.1). */
@@ -100,10 +109,14 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
         SAY(out, "refused-here", "this node refuses it for %llu more minutes: %s", refused_minutes, err_text(view->misdeed));
     else if (of_certificates(self, node, attempt, now_ms, out))
         return;
-    else if (told(attempt))
+    else if (told(attempt) && !may_pass(attempt, monotonic_ms))
         of_attempt(engine, attempt, out);
     else if (view->reachable)
         SAY(out, "dialling", "%s: being dialled, without an answer so far", node->endpoints[0].text);
+    else if (self && self->endpoint_count == 0)
+        SAY(out, "dial-out",
+            "both nodes only dial out, so they can never have a link: all but TLP:AMBER+STRICT and TLP:RED passes "
+            "through other nodes");
     else
         SAY(out, "waits",
             "it only dials out, and has not connected since this node started. If this node has moved: give it the new `comity "
@@ -141,13 +154,15 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
 
 /* --- for status --- */
 
-/* Should this node have a link to the peer? In a large mesh, a link is expected only if the peer's log does not reach this node
-   through another node. */
-static bool expected(const struct engine *engine, const struct gossip_peer_view *view, size_t count) {
+/* Is it a problem that this node has no link to the peer? In a large mesh most healthy peers have none. */
+static bool expected(const struct engine *engine, const struct gossip_peer_view *view, bool cut_off) {
+    const struct health health = health_of_node(engine, view);
+    const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     struct gossip_log_view log;
-    if (view->revoked) return false;
-    if (count <= OVERLAY_FULL + 1) return true;
-    return gossip_log_find(engine->gossip, view->node_id, &log) && log.pathless;
+    if (view->revoked || health.settling) return false;
+    if (!gossip_log_find(engine->gossip, view->node_id, &log) || log.pathless) return true;
+    if (health.state == HEALTH_REFUSES || health.overdue || (cut_off && health.state == HEALTH_SILENT)) return true;
+    return gossip_mesh_full(engine->gossip) && (health.dialable || (self && self->endpoint_count > 0));
 }
 
 static bool agency_linked(const struct engine *engine, const uint8_t *agency_id, size_t count) {
@@ -159,7 +174,7 @@ static bool agency_linked(const struct engine *engine, const uint8_t *agency_id,
     return false;
 }
 
-static void rows_put(const struct engine *engine, struct buf *out, bool all) {
+static void rows_put(const struct engine *engine, struct buf *out, bool all, bool cut_off) {
     size_t count = gossip_log_count(engine->gossip);
     uint32_t rows = 0, more = 0;
     struct buf list = {0};
@@ -167,7 +182,7 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all) {
         struct gossip_peer_view view;
         struct missing missing;
         gossip_peer_view(engine->gossip, i, &view);
-        if (view.self || view.linked || (!all && !expected(engine, &view, count))) continue;
+        if (view.self || view.linked || (!all && !expected(engine, &view, cut_off))) continue;
         if (rows == MISSING_ROWS_MAX) {
             more++;
             continue;
@@ -184,6 +199,54 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all) {
     document_put_uint(out, "unlinked_more", more);
 }
 
+/* Does a `direct` block of this node wait for one of the agency's nodes? */
+static bool direct_waits(const struct engine *engine, const struct agency *agency) {
+    struct gossip_direct_view view;
+    uint64_t forgotten;
+    for (size_t i = 0; agency && i < gossip_direct_count(engine->gossip, &forgotten); i++) {
+        gossip_direct_view(engine->gossip, i, &view);
+        for (size_t k = 0; k < view.waiting; k++)
+            if (agency_node_find(agency, view.readers[k])) return true;
+    }
+    return false;
+}
+
+static void partners_put(const struct engine *engine, struct buf *out) {
+    struct document_rows rows = {0};
+    for (const struct name_of_agency *name = engine->names; name < engine->names + engine->name_count; name++) {
+        const struct health health = health_of(engine, name->agency_id);
+        if (health.state <= HEALTH_WELL && health.direct) continue;
+        document_row(&rows, KEY("agency", name->name), KEY("direct", health.direct),
+                     KEY("direct_waits", (bool)(!health.direct && direct_waits(engine, engine_agency(engine, name->agency_id)))),
+                     KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
+                     KEY("quiet_s", health.heard_ms ? (engine_wall_ms(engine) - health.heard_ms) / 1000 : 0));
+    }
+    document_keys(out, KEY("partners", &rows));
+    buf_free(&rows.values);
+}
+
+void missing_figures(const struct engine *engine, struct metrics *out) {
+    static const struct {
+        const char *name, *help;
+    } families[] = {
+        {"comity_partner_refuses", "1 for each partner that refuses this node."},
+        {"comity_partner_not_direct", "1 for each partner with which no link is possible, because both sides only dial out."},
+        {"comity_partner_silent_seconds", "For each partner that cannot be dialled and is not heard: the time since it was."},
+    };
+    for (size_t family = 0; family < sizeof families / sizeof *families; family++) {
+        metrics_family(out, METRIC_GAUGE, families[family].name, families[family].help);
+        for (size_t i = 0, named = 0; i < engine->name_count && named < OWED_FIGURES_MAX; i++) {
+            const struct health health = health_of(engine, engine->names[i].agency_id);
+            const bool is[] = {health.state == HEALTH_REFUSES, !health.direct, health.state == HEALTH_SILENT};
+            const uint64_t values[] = {1, 1, (engine_wall_ms(engine) - health.heard_ms) / 1000};
+            if (is[family]) metrics_put(out, "agency", engine->names[i].name, values[family]);
+            named += is[family];
+        }
+    }
+    metrics_one(out, METRIC_GAUGE, "comity_partners_cut_off", "1 if most partners cannot be dialled and are not heard.",
+                health_census(engine).cut_off);
+}
+
 enum err missing_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     /* The flag `all` asks for every node that has no link. Without it, the reply (for `comity status`) also has counts of objects
        of all labels. Only local Unix users (BY_LOGIN) may see those counts, so `all` is forced for everybody else. */
@@ -191,13 +254,18 @@ enum err missing_ask(struct engine *engine, struct client *client, const struct 
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine), web_ms = engine->settings.web_ends_ms;
     struct buf body = {0};
-    pack_write_map(&body, all ? 2 : 7);
+    const struct health_census census = health_census(engine);
+    pack_write_map(&body, all ? 2 : 11);
     if (!all) {
         document_keys(&body, KEY("forked_objects", forked_count(engine)),
                       KEY("moved", (bool)(self && own_address_moved(engine, self))),
                       KEY("publications_dropped", log_event_happened(LOG_OUTBOX_DROPPED)));
     }
-    rows_put(engine, &body, all);
+    if (!all)
+        document_keys(&body, KEY("partners_cut_off", census.cut_off), KEY("partners_dialable", census.known),
+                      KEY("partners_silent", census.silent));
+    if (!all) partners_put(engine, &body);
+    rows_put(engine, &body, all, census.cut_off);
     if (!all) {
         owed_status(engine, &body);
         document_keys(&body, web_ms ? KEY("web_certificate_days", web_ms > now_ms ? (web_ms - now_ms) / NEWNODE_DAY_MS : 0)

@@ -9,6 +9,7 @@ struct client;
 struct engine;
 struct frame;
 struct matter_visitor;
+struct metrics;
 
 struct missing {
     const char *cause; /* why there is no link, as a keyword for programs; "": no link is missing */
@@ -22,11 +23,16 @@ void missing_link(const struct engine *engine, const struct gossip_peer_view *vi
 /* Reports an open matter if this node has no link and is refused, as a revoked node is. */
 void missing_matters(const struct engine *engine, const struct matter_visitor *visitor);
 
+/* The metrics about partners that are not reached. */
+void missing_figures(const struct engine *engine, struct metrics *out);
+
 /* FRAME_ASK_LINKS: array of 1: all (bool). The reply is a document that supplements the status and peers documents:
    - "unlinked": an array of maps: agency, agency_linked (another node of that agency is linked), cause, node, why.
    - "unlinked_more": the number of rows that did not fit.
-   With `all`, it lists every node without a link. Otherwise it lists the nodes that should have a link (all nodes in a full mesh,
-   else the nodes whose log no peer carries here). It then adds the other causes that keep objects from their readers:
+   With `all`, it lists every node without a link. Otherwise it lists the nodes that should have one: in a full mesh all that can,
+   else those that refuse this node, are silent for days or with most others, or whose log no peer carries here. It then adds
+   "partners", the agencies that are not healthy or not direct (node/engine/runtime/health.h), and the other causes that keep
+   objects from their readers:
    "forked_objects", "moved", "publications_dropped", "waiting_for" (node/engine/owed/owed.h) and "web_certificate_days" (nil:
    there is no web certificate). */
 #define MISSING_ROWS_MAX 2048

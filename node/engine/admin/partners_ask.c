@@ -8,6 +8,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/sources/sources.h"
+#include "node/engine/runtime/health.h"
 
 #include <string.h>
 
@@ -77,6 +78,7 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
     const unsigned level =
         sources_level(engine, asker->role == BY_LOGIN ? POLICY_LOCAL : POLICY_CONSOLE, asker->labels, &asker->scope);
     const struct source_record *record = sources_record(engine, agency->id, level);
+    const struct health health = health_of(engine, agency->id);
     struct document_rows agreements = {0}, groups = {0}, carriers = {0};
     struct buf document = {0};
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
@@ -87,7 +89,8 @@ static void partner_send(struct engine *engine, struct client *client, uint64_t 
     document_map(&document, KEY("agency", engine_agency_name(engine, agency->id)), KEY_IF(inside, KEY("agreements", &agreements)),
                  KEY("carriers", &carriers), KEY("confirmed", record ? record->right : 0),
                  KEY_TIME("contact", contact_ms(engine, agency)), KEY("contradicted", record ? record->wrong : 0),
-                 KEY("fingerprint", fingerprint), KEY("groups", &groups),
+                 KEY("fingerprint", fingerprint), KEY("groups", &groups), KEY("direct", health.direct),
+                 KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
                  KEY("standing", partner_standing_name(partner_standing(engine, agency->id))),
                  KEY("suspended", partner_suspended(engine, agency->id)), KEY("taken_back", record ? record->taken_back : 0),
                  KEY("title", agency->name), KEY("trust", record ? record->trust : 100));

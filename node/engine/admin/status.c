@@ -25,6 +25,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <stdlib.h>
 
 /* Status and peers as documents: maps with their keys in order, printed by the client. */
 
@@ -335,7 +336,32 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
                  KEY("refused_for_s", refused ? (view.refused_until_ms - monotonic_ms) / 1000 : 0),
                  KEY("standing", partner_standing_name(partner_standing(engine, view.agency_id))),
                  KEY("state", node_state(&view, now_ms, monotonic_ms)), KEY("suspended", partner_suspended(engine, view.agency_id)),
-                 KEY("valid_until", until));
+                 KEY("unlisted", follows_tie(engine, view.agency_id).unlisted), KEY("valid_until", until));
+}
+
+struct named_node {
+    const char *name; /* "" for this agency, which comes first */
+    size_t index;
+};
+
+static int nodes_order(const void *a, const void *b) {
+    const struct named_node *one = a, *other = b;
+    const int order = strcmp(one->name, other->name);
+    return order != 0 ? order : (one->index > other->index) - (one->index < other->index);
+}
+
+static void nodes_put(struct engine *engine, struct buf *out, size_t count) {
+    struct named_node *nodes = calloc(count + 1, sizeof *nodes);
+    struct gossip_peer_view view;
+    out->failed |= !nodes;
+    for (size_t i = 0; nodes && i < count; i++) {
+        gossip_peer_view(engine->gossip, i, &view);
+        const bool own = memcmp(view.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
+        nodes[i] = (struct named_node){own ? "" : engine_agency_name(engine, view.agency_id), i};
+    }
+    if (nodes) qsort(nodes, count, sizeof *nodes, nodes_order);
+    for (size_t i = 0; nodes && i < count; i++) put_node(engine, out, nodes[i].index);
+    free(nodes);
 }
 
 enum err status_peers(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -348,7 +374,7 @@ enum err status_peers(struct engine *engine, struct client *client, const struct
     document_put_array(&body, "links", count);
     for (size_t i = 0; i < count; i++) (login ? put_link : put_link_state)(engine, &body, i);
     document_put_array(&body, "nodes", nodes);
-    for (size_t i = 0; i < nodes; i++) put_node(engine, &body, i);
+    nodes_put(engine, &body, nodes);
     if (login) put_notices(engine, &body); /* a notice has no label, and may tell of anything */
     document_put_uint(&body, "strangers_refused", engine->net_counts.refused);
     return server_document(client, frame->tag, &body);

@@ -6,6 +6,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/runtime/records.h"
+#include "node/engine/policy/follows.h"
 
 #include <string.h>
 
@@ -61,6 +62,7 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return refused(rule, "group.member");
     /* Refuse an object that is past its retention time, even though it has not been removed from the store yet. */
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
+    if (facts->reader.exit == POLICY_BLOCKING && follows_unblocks(engine, leaving->author)) return refused(rule, "group.expelled");
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);

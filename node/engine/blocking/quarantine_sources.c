@@ -8,6 +8,7 @@
 #include "node/store/keys.h"
 #include "node/engine/blocking/claims.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/policy/follows.h"
 
 #include <string.h>
 
@@ -33,6 +34,7 @@ static unsigned weight_of(const struct engine *engine, const uint8_t *agency_id)
     const struct policy_settings *policy = &engine->policy;
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return policy->own.counts_said ? policy->own.counts_as : policy->min_sources;
+    if (follows_unblocks(engine, agency_id)) return 0;
     const struct policy_agency *agency = policy_settings_agency(policy, engine_agency_name(engine, agency_id));
     return agency && agency->counts_said ? agency->counts_as : 1;
 }
@@ -76,6 +78,7 @@ enum err quarantine_terms(struct engine *engine) {
     if (err == ERR_NOT_FOUND) err = OK;
     terms_put(&now, &engine->policy);
     stale_terms_put(&now, engine);
+    buf_put(&now, follows_unblocking(engine));
     if (now.failed) err = ERR_MEMORY;
     if (err == OK && !bytes_equal(bytes_of_buf(&told), bytes_of_buf(&now))) {
         struct store_batch *batch = store_batch_new(engine->store);

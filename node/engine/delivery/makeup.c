@@ -16,6 +16,7 @@
 #include "node/identity/newnode.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/announced.h"
+#include "node/identity/trust_admission.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -24,10 +25,25 @@
 #define HEARING_MS   120000
 #define LAPSED_BYTES (NODE_ID_BYTES + 8)
 
-SCHEMA(makeup_reader, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed), UINT(nodes));
+SCHEMA_SHORT(makeup_reader, 6, NULL, IS(1), FIXED(agency_id), UINT(terms), UINT(unpinned_ms), BIN(lapsed), UINT(nodes),
+             BOOL(first));
+
+static enum err floor_load(struct engine *engine) {
+    uint64_t *floor = &makeup_of(engine)->history_floor;
+    const enum err err = meta_numbers(engine->store, META_HISTORY_FLOOR, floor, 1);
+    if (err != ERR_NOT_FOUND && err != ERR_CORRUPT) return err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    *floor = store_cursor_next(engine->store);
+    meta_numbers_put(batch, META_HISTORY_FLOOR, floor, 1);
+    store_commit(engine->store, batch, 0);
+    return OK;
+}
 
 enum err makeup_load(struct engine *engine) {
-    const enum err err = records_load(&makeup_of(engine)->readers, engine->store, META_MADE_UP, engine->agency_id);
+    enum err err = records_load(&makeup_of(engine)->readers, engine->store, META_MADE_UP, engine->agency_id);
+    if (err == OK) err = floor_load(engine);
+    makeup_of(engine)->any_first = true;
     makeup_of(engine)->changes = UINT64_MAX;
     return err == OK ? makeup_review_load(engine) : err;
 }
@@ -166,6 +182,8 @@ static enum err reader_compare(struct engine *engine, struct store_batch *batch,
             makeup_reachable(engine, batch, agency, node->id, unknown_since(engine, node));
     }
     if (now.terms == 0) now.unpinned_ms = before.unpinned_ms;
+    now.first = at == SIZE_MAX ? index > 0 && !trust_was_removed(engine->settings.dir, agency->id) : before.first;
+    makeup_of(engine)->any_first |= now.first;
     return records_keep(readers, batch, at, makeup_reader_schema(), &now, &(struct records_cause){.agency_id = agency->id});
 }
 
@@ -178,6 +196,7 @@ static enum err unpinned_note(struct engine *engine, struct store_batch *batch) 
         if (engine_agency(engine, reader.agency_id)) continue;
         reader.terms = 0;
         reader.unpinned_ms = engine_wall_ms(engine);
+        reader.first = false;
         err = records_keep(readers, batch, i, makeup_reader_schema(), &reader, NULL);
     }
     return err;
@@ -207,6 +226,23 @@ static void readers_compare(struct engine *engine) {
         store_commit(engine->store, batch, 0);
     else
         store_batch_free(batch);
+}
+
+/* Gives the agencies that were pinned for the first time the history of their groups. */
+static void firsts_serve(struct engine *engine) {
+    struct records *readers = &makeup_of(engine)->readers;
+    struct makeup_reader reader;
+    for (size_t i = 0; makeup_of(engine)->any_first && i < readers->count; i++) {
+        if (!makeup_reader_read(&reader, records_at(readers, i)) || !reader.first) continue;
+        struct store_batch *batch = store_batch_new(engine->store);
+        if (!batch) return;
+        makeup_first_pin(engine, batch, reader.agency_id);
+        reader.first = false;
+        if (records_keep(readers, batch, i, makeup_reader_schema(), &reader, NULL) != OK)
+            engine_fail(engine, "out of memory for what a new partner has missed");
+        store_commit(engine->store, batch, 0);
+    }
+    makeup_of(engine)->any_first = false;
 }
 
 /* --- the round --- */
@@ -247,6 +283,9 @@ void makeup_work(struct engine *engine) {
     changes_look(engine);
     if (!makeup_review(engine)) return;
     const bool published = outbox_of(engine)->first >= makeup->outbox_end && publisher_of(engine)->durable >= makeup->log_end;
-    if (published && makeup->retry_ms == 0) makeup_groups(engine); /* a group's history is whole */
+    if (published && makeup->retry_ms == 0) { /* a group's history is whole */
+        firsts_serve(engine);
+        makeup_groups(engine);
+    }
     if (!siblings_awaited(engine) && !roster_awaited(engine)) owed_pump(engine);
 }

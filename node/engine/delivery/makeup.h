@@ -27,6 +27,7 @@ struct makeup_reader {
     /* Its nodes that are left out because their keys have lapsed or not come yet: for each, its id and since when (8 bytes). */
     struct bytes lapsed;
     size_t nodes; /* in its chain, to which new ones are appended */
+    bool first;   /* it has never been pinned before, and is yet to get the history of its groups */
 };
 SCHEMA_FOR(makeup_reader);
 
@@ -42,9 +43,11 @@ struct makeup {
     struct makeup_return *returns; /* the last of each node */
     size_t return_count, return_capacity;
     struct records readers;
-    uint64_t changes; /* the engine's counters of changed facts and recipients at the last comparison, added up */
-    uint64_t terms;   /* a hash of all readers' terms at the last complete comparison */
-    uint64_t look_ms; /* monotonic time of the next comparison; keys lapse and return without an event */
+    bool any_first;
+    uint64_t history_floor; /* the first cursor of the release that gives history at a first pin; an upgrade discloses nothing */
+    uint64_t changes;       /* the engine's counters of changed facts and recipients at the last comparison, added up */
+    uint64_t terms;         /* a hash of all readers' terms at the last complete comparison */
+    uint64_t look_ms;       /* monotonic time of the next comparison; keys lapse and return without an event */
     /* Publications up to this outbox record and this log entry chose their recipients before the last change. */
     uint64_t outbox_end, log_end;
     struct spans unreviewed; /* cursors */
@@ -76,6 +79,8 @@ bool makeup_review(struct engine *engine);
 /* Queues the history of their groups for the new members that are pinned here. The others stay new until they are. If this
    agency was removed from a group, tells the operator what the group did not get. */
 void makeup_groups(struct engine *engine);
+/* Queues for a member that was not pinned what its groups with a history got meanwhile. */
+void makeup_first_pin(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Take over what a retired node had to do with a page, and with a group's objects in it. */
 void makeup_page_adopt(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                        const struct address *address);

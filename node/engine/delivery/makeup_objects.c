@@ -41,6 +41,7 @@ struct history_queue {
     struct engine *engine;
     struct store_batch *batch;
     const uint8_t *agency_id;
+    uint64_t floor; /* the first cursor that it gets */
 };
 
 static enum err history_row(void *context, const char *key, struct bytes value) {
@@ -51,7 +52,8 @@ static enum err history_row(void *context, const char *key, struct bytes value) 
     while (row.runs.left > 0 && exclusion_lets(row.terms.withheld, queue->agency_id)) {
         struct span run = {.from = cursor_u64(&row.runs)};
         run.until = cursor_u64(&row.runs);
-        owed_add(queue->engine, queue->batch, queue->agency_id, AS_HISTORY, &run, 1);
+        run.from = MAX(run.from, queue->floor);
+        if (run.from < run.until) owed_add(queue->engine, queue->batch, queue->agency_id, AS_HISTORY, &run, 1);
     }
     return OK;
 }
@@ -66,7 +68,7 @@ static bool can_be_served(struct engine *engine, const struct group_known *known
 }
 
 static void newcomer_serve(struct engine *engine, struct group_known *known, size_t at) {
-    struct history_queue queue = {engine, store_batch_new(engine->store), known->newcomers[at]};
+    struct history_queue queue = {engine, store_batch_new(engine->store), known->newcomers[at], 0};
     char prefix[STORE_META_KEY_BYTES_MAX + 1];
     enum err err = queue.batch ? OK : ERR_MEMORY;
     if (err == OK && is_member(engine, known, queue.agency_id)) {
@@ -82,6 +84,23 @@ static void newcomer_serve(struct engine *engine, struct group_known *known, siz
     memmove(known->newcomers[at], known->newcomers[--known->newcomer_count], AGENCY_ID_BYTES);
     if (group_keep(queue.batch, known) != OK) engine_fail(engine, "out of memory for a group");
     store_commit(engine->store, queue.batch, 0);
+}
+
+void makeup_first_pin(struct engine *engine, struct store_batch *batch, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct history_queue queue = {engine, batch, agency_id, makeup_of(engine)->history_floor};
+    char prefix[STORE_META_KEY_BYTES_MAX + 1];
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        struct group_known *known = groups_of(engine)->list[i];
+        if (group_hidden(known) || known->group->roster.history != ROSTER_HISTORY_ALL || !owed_list_of(engine, known->id)) continue;
+        if (!is_member(engine, known, agency_id) || !can_be_served(engine, known, agency_id)) continue;
+        if (ids_have(bytes_of(known->newcomers, known->newcomer_count * AGENCY_ID_BYTES), agency_id, AGENCY_ID_BYTES)) continue;
+        store_wait(engine->store); /* for the rows that were filed last */
+        owed_prefix(prefix, known->id);
+        const enum err err = meta_load(engine->store, prefix, history_row, &queue);
+        if (err != OK)
+            engine_notice(engine, "group %s: a member gets only part of its history: %s", group_name(known), err_text(err));
+        owed_of(engine)->look_ms = 0;
+    }
 }
 
 /* --- what has crossed this agency's removal from a group --- */

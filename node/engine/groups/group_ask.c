@@ -30,15 +30,19 @@ static struct document_rows names_of(const struct engine *engine, const uint8_t 
     return names;
 }
 
+const char *group_member_state(const struct engine *engine, const struct group_known *known, const struct roster_member *member) {
+    if (member->removed_ms) return "removed";
+    if (group_place(known->group, member->agency_id) == ROSTER_REMOVED) return "contested";
+    return group_standing(engine, known, member->agency_id) == ROSTER_REMOVED ? "leaving" : "member";
+}
+
 static struct document_rows members_of(const struct engine *engine, const struct group_known *known) {
     const struct group *group = known->group;
     struct document_rows members = {0};
     for (size_t i = 0; i < group->roster.member_count; i++) {
         const struct roster_member *member = &group->roster.members[i];
-        bool contested = !member->removed_ms && group_place(group, member->agency_id) == ROSTER_REMOVED;
         const char *unreachable = member->removed_ms ? NULL : recipients_unreachable(engine, member->agency_id);
-        bool leaving = !member->removed_ms && !contested && group_standing(engine, known, member->agency_id) == ROSTER_REMOVED;
-        const char *state = contested ? "contested" : leaving ? "leaving" : member->removed_ms ? "removed" : "member";
+        const char *state = group_member_state(engine, known, member);
         document_row(&members, KEY("agency", AGENCY(engine, member->agency_id)),
                      KEY_TIME("agreed", group_agreed_ms(known, member->agency_id)), KEY_TIME("removed", member->removed_ms),
                      KEY_TIME("since", member->since_ms), KEY("state", state), KEY("unreachable", unreachable ? unreachable : ""));
@@ -125,8 +129,8 @@ static enum err ceiling_within(struct client *client, enum tlp ceiling) {
     return server_refuse(client, ERR_DENIED, "the group reaches up to %s, which is stricter than your label", tlp_name(ceiling));
 }
 
-/* The group that a client names. Groups outside a user's own do not exist for that user. */
-static enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
+/* Groups outside a user's own do not exist for that user. */
+enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
     enum err err = groups_named(engine, name, out);
     if (!client->principal.scope.any && (err != OK || !group_seen(client, *out))) err = ERR_NOT_FOUND;
     if (err == OK) return OK;

@@ -4,6 +4,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/reply.h"
+#include "node/formats/text/name_list.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -51,21 +52,31 @@ void group_change_words(const struct engine *engine, const struct group *group, 
                         char words[static MATTER_CAUSE_BYTES], char command[static MATTER_COMMAND_BYTES]) {
     static const char *const verbs[] = {"leave as it is", "add", "remove", "close"};
     struct buf said = {0}, typed = {0};
+    struct name_list names = {0};
+    bool strangers = false;
     const char *name = group->roster.name;
     buf_put_text(&said, verbs[change->kind]);
     buf_put_format(&typed, "comity group %s %s", change->kind == GROUP_SAME ? "show" : verbs[change->kind], name);
     for (size_t i = 0; i < change->count; i++) {
+        char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
         const char *agency = engine_agency_name(engine, change->ids[i]);
-        buf_put_format(&said, "%s %s", i > 0 ? "," : "", agency);
+        if (strcmp(agency, CONTROL_NAMELESS) == 0) {
+            agency_fingerprint(fingerprint, change->ids[i]);
+            agency = fingerprint;
+            strangers = true;
+        }
         buf_put_format(&typed, " %s", agency);
+        name_list_add(&names, agency);
     }
+    if (names.count > 0) buf_put_format(&said, " %s", names.text);
     buf_put_format(&said, " %s%s", change->kind == GROUP_ADD ? "to " : change->kind == GROUP_REMOVE ? "from " : "", name);
     snprintf(words, MATTER_CAUSE_BYTES, "%.*s", (int)said.size, said.data ? (const char *)said.data : "");
     /* If the command is too long, suggest `comity group show` instead: a truncated command would make a different change to the
        group. */
-    if (typed.size >= MATTER_COMMAND_BYTES) {
+    const bool by_cards = strangers && change->kind == GROUP_ADD; /* the admin compares their fingerprints itself */
+    if (typed.size >= MATTER_COMMAND_BYTES || by_cards) {
         buf_clear(&typed);
-        buf_put_format(&typed, "comity group show %s", name);
+        buf_put_format(&typed, by_cards ? "comity group add %s --cards FOLDER --fingerprints FILE" : "comity group show %s", name);
     }
     snprintf(command, MATTER_COMMAND_BYTES, "%.*s", (int)typed.size, typed.data ? (const char *)typed.data : "");
     buf_free(&said);

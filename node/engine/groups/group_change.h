@@ -64,6 +64,8 @@ enum err group_tell_again(struct engine *engine, struct store_batch *batch, cons
 enum err group_leave_again(struct engine *engine, struct store_batch *batch, const struct group_known *known,
                            const uint8_t agency_id[static AGENCY_ID_BYTES]) MUST_USE;
 
+/* group_reply.c: tells the members that this agency agrees to belong to the group. */
+enum err group_agree(struct engine *engine, struct group_known *known) MUST_USE;
 /* group_reply.c: handles a member's statement that it joins or leaves. */
 void group_reply_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 /* Reports an open matter if this agency was added to the group and has not yet agreed to join it. */
@@ -77,6 +79,10 @@ enum err group_link_say(struct engine *engine, struct store_batch *batch, const 
 /* Reports an open matter if the group is still running although its linked agreement has ended. */
 void group_link_matter(const struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known);
 
+/* group_ask.c: finds the group that a client names, if the client may see it. An error sets a message for the client. */
+enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
+/* "member", "removed", "contested" or "leaving". */
+const char *group_member_state(const struct engine *engine, const struct group_known *known, const struct roster_member *member);
 /* group_ask.c: finds the named group for a change that a client requests. An error sets a message for the client. */
 enum err group_to_change(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) MUST_USE;
 /* Finishes a client's change of a group: stores the group, commits the batch, and answers with a document that describes the group.

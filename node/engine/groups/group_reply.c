@@ -9,6 +9,7 @@
 #include "node/engine/policy/agreements.h"
 #include "node/engine/recall/inherited.h"
 #include "node/engine/memory/siblings.h"
+#include "node/engine/policy/follows.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -77,6 +78,18 @@ static void left(struct engine *engine, struct group_known *known, uint64_t at_m
     group_again(engine, known);
 }
 
+enum err group_agree(struct engine *engine, struct group_known *known) {
+    struct group_reply reply = {.answer = GROUP_JOINS, .at_ms = engine_wall_ms(engine)};
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    memcpy(reply.group_id, known->id, HASH_BYTES);
+    enum err err = say(engine, batch, known, &reply);
+    if (err == OK) agreed_set(known, engine->agency_id, reply.at_ms);
+    if (err == OK) err = group_keep(batch, known);
+    store_commit(engine->store, batch, 0);
+    return err;
+}
+
 enum err group_ask_reply(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     const bool leaves = bytes_equal_text(ask->verb, "leave");
@@ -137,7 +150,8 @@ void group_reply_take(struct engine *engine, struct store_batch *batch, const st
     else
         agreed_set(known, seen->agency_id, reply.at_ms);
     if (err == OK) err = group_keep(batch, known);
-    if (!own)
+    /* The members of a community all agree at once, and would push every other notice out of `status`. */
+    if (!own && (leaves || err != OK || !follows_group(engine, known->id, NULL)))
         engine_notice(engine, "group %s: %s %s%s%s", group_name(known), engine_agency_name(engine, seen->agency_id),
                       leaves ? "leaves it" : "agreed to belong to it",
                       err == OK ? "" : ", which cannot be recorded: ", err == OK ? "" : err_text(err));
@@ -153,7 +167,7 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
     if (made_here || group_agreed_ms(known, engine->agency_id) != 0 || matter.since_ms < agreements_of(engine)->lapse_since_ms)
         return;
     if (group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER) return;
-    if (group_phase(known, visitor->now_ms) == ROSTER_OVER) return;
+    if (group_phase(known, visitor->now_ms) == ROSTER_OVER || follows_group(engine, known->id, NULL)) return;
     memcpy(matter.agency_id, known->introducer, AGENCY_ID_BYTES);
     secrecy_join(&matter.source, secrecy_of_group(known->id));
     hex_encode(hash, bytes_of(known->id, 4));

@@ -6,6 +6,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/groups/group_errands.h"
+#include "node/formats/text/name_list.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -243,14 +244,22 @@ enum err group_tell_again(struct engine *engine, struct store_batch *batch, cons
 /* --- effects of a new roster --- */
 
 static void notice_changes(struct engine *engine, const struct group_known *known, const struct roster *before) {
+    struct name_list added = {0}, removed = {0};
     const struct roster *roster = &known->group->roster;
     for (size_t i = 0; i < roster->member_count; i++) {
         const uint8_t *id = roster->members[i].agency_id;
         enum roster_place was = roster_place(before, id), is = roster_place(roster, id);
-        if (was == is) continue;
-        engine_notice(engine, "group %s: %s %s", roster->name, engine_agency_name(engine, id),
-                      is == ROSTER_MEMBER ? "is a member now" : "was removed");
+        char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+        agency_fingerprint(fingerprint, id);
+        fingerprint[9] = 0;
+        if (was != is)
+            name_list_add(is == ROSTER_MEMBER ? &added : &removed,
+                          engine_agency(engine, id) ? engine_agency_name(engine, id) : fingerprint);
     }
+    if (added.count > 0)
+        engine_notice(engine, "group %s: %s %s now", roster->name, added.text, added.count == 1 ? "is a member" : "are members");
+    if (removed.count > 0)
+        engine_notice(engine, "group %s: %s %s removed", roster->name, removed.text, removed.count == 1 ? "was" : "were");
     if (known->group->contradicted == roster->version)
         engine_notice(engine,
                       "group %s: two of its admins contradict each other in version %llu; the one listed first is followed, and "

@@ -41,6 +41,7 @@ static bool put(struct engine *engine, const uint8_t *node_id, uint32_t features
     }
     memcpy(node->node_id, node_id, NODE_ID_BYTES);
     node->features = features;
+    announced->changes++;
     return true;
 }
 

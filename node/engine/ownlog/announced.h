@@ -19,6 +19,7 @@ struct announced_node {
 struct announced {
     struct announced_node *nodes;
     size_t count, capacity;
+    uint64_t changes; /* counts the nodes whose features have become known, or others */
 };
 MODULE_STATE(announced);
 

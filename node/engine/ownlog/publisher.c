@@ -315,6 +315,8 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
     buf_free(&publication->box);
     buf_free(&publication->away);
     buf_free(&publication->lacks);
+    buf_free(&publication->by_name);
+    buf_free(&publication->omitted);
     buf_free(&publication->owing);
     buf_free(&publication->answers_told);
     *publication = (struct publication){0};

@@ -199,7 +199,9 @@ struct publication {
     /* ids of the recipients that do not have the item yet, if only some of them got it in an earlier publication; empty if all
        recipients lack it, or none does */
     struct buf lacks;
-    struct buf owing; /* already stored items that some recipients must still get (struct owed_note) */
+    struct buf by_name; /* ids of the recipients that the publisher named one by one */
+    struct buf omitted; /* struct omitted_note (publish/omitted.h) */
+    struct buf owing;   /* already stored items that some recipients must still get (struct owed_note) */
     /* accepted items that have yet to be written to the outbox on disk; for each: flags (1 byte), length (4), encoded item */
     struct buf box;
     uint64_t box_items;

@@ -12,6 +12,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/policy/sealing.h"
+#include "node/engine/ownlog/pairs.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -57,9 +58,24 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
     return found;
 }
 
-static void row(struct publication *publication, struct buf *rows, struct bytes name, uint64_t nodes, const char *away) {
-    audience_row_write(rows, &(struct audience_row){name, away ? bytes_of_text(away) : bytes_of(NULL, 0), nodes});
+static void row(struct publication *publication, struct buf *rows, struct bytes name, uint64_t nodes, const char *away,
+                unsigned notes) {
+    audience_row_write(rows, &(struct audience_row){name, away ? bytes_of_text(away) : bytes_of(NULL, 0), nodes, notes});
     publication->rows++;
+}
+
+/* Of the agency whose nodes stand in the audience from `first` on. Only the first release, which announces nothing, has no ML-KEM. */
+static unsigned notes_of(struct engine *engine, const struct publication *publication, size_t index, size_t first) {
+    const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
+    unsigned notes = follows_tie(engine, agency_id).label_max != TLP_NONE ? AUDIENCE_OPTIONAL : 0;
+    for (size_t i = first; i < publication->audience.count; i++) {
+        struct epoch_reader reader = publication->audience.readers[i];
+        uint32_t features;
+        if (announced_find(announced_of(engine), reader.node_id, &features) && features == 0) continue;
+        pairs_prekey_before(engine, &reader);
+        if (!sealing_kem_known(engine, reader.node_id, reader.prekey_id)) notes |= AUDIENCE_NO_ML_KEM;
+    }
+    return notes;
 }
 
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) {
@@ -68,7 +84,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     if (index > 0 && partner_suspended(engine, agency->id)) {
         char text[TRUST_NAME_BYTES_MAX + 32];
         snprintf(text, sizeof text, "%s (suspended: it gets nothing)", engine_agency_name(engine, agency->id));
-        if (rows) row(publication, rows, bytes_of_text(text), 0, NULL);
+        if (rows) row(publication, rows, bytes_of_text(text), 0, NULL, 0);
         return OK;
     }
     enum err err = audience_add(&publication->audience, engine->gossip, index, engine_wall_ms(engine));
@@ -80,7 +96,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     if (index == 0) return OK; /* this agency's nodes are in every audience and are not listed */
     if (rows)
         row(publication, rows, bytes_of_text(engine_agency_name(engine, agency->id)), publication->audience.count - before,
-            away ? away_reason(agency, err) : NULL);
+            away ? away_reason(agency, err) : NULL, away ? 0 : notes_of(engine, publication, index, before));
     publication->recipients++;
     return OK;
 }
@@ -210,8 +226,10 @@ static bool atom(void *context, const struct setexpr_step *step, struct setexpr_
         return fail(resolving, ERR_NOT_FOUND, "recipient", step->name, "has a card that was not accepted");
     if (partner_suspended(engine, id) && !resolving->limits && !resolving->supposed)
         return fail(resolving, ERR_DENIED, "recipient", step->name,
-                    partner_pinned_by_thief(engine, id) ? "is suspended: see `comity grant list`"
-                                                        : "is suspended: `comity trust resume` ends that");
+                    follows_tie(engine, id).unlisted      ? "is suspended, because no followed group lists it: see `comity matter`"
+                    : partner_pinned_by_thief(engine, id) ? "is suspended: see `comity grant list`"
+                                                          : "is suspended: `comity trust resume` ends that");
+    if (!resolving->supposed) buf_put_raw(&resolving->publication->by_name, id, AGENCY_ID_BYTES);
     return put(resolving, set, id);
 }
 
@@ -231,7 +249,7 @@ static enum err readers_add(struct resolving *resolving, const struct setexpr_se
         if (!setexpr_has(set, LIMIT_AGENCIES + i)) continue;
         hex_encode(hex, bytes_of(resolving->strangers[i], 8));
         snprintf(text, sizeof text, "%s... (a member, not pinned here: it gets nothing)", hex);
-        row(publication, rows, bytes_of_text(text), 0, NULL);
+        row(publication, rows, bytes_of_text(text), 0, NULL, 0);
     }
     return OK;
 }

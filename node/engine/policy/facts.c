@@ -10,6 +10,7 @@
 #include "node/formats/stix/roles.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 /* indexes of two buffers: one for the agreements with the recipient, one for those with the object's author */
 enum { SLOT_READER, SLOT_AUTHOR };
@@ -24,6 +25,19 @@ static void strength_fill(struct policy_facts *facts, struct engine *engine) {
     else if (sealing_weak_nodes(engine, reader->agency_id, STRENGTH_PRESHARED, facts->keyless) ||
              sealing_weak_nodes(engine, engine->agency_id, STRENGTH_PRESHARED, facts->keyless))
         reader->keyless = facts->keyless;
+}
+
+/* The limits of a partner that no person has accepted. One that the policy file pinned has the wider of its two. */
+static void limits_fill(struct policy_reader *reader, const struct engine *engine) {
+    const struct follow_tie tie = follows_tie(engine, reader->agency_id);
+    const enum tlp introduced = engine->policy.introductions.label_max;
+    reader->unlisted = tie.unlisted;
+    reader->followed = tie.label_max >= TLP_GREEN;
+    reader->by_roster = tie.by_roster;
+    if (tie.by_roster)
+        reader->label_max = tie.label_max;
+    else if (engine_agency_by_policy(engine, reader->agency_id) && introduced != TLP_NONE)
+        reader->label_max = MAX(introduced, tie.label_max);
 }
 
 static uint64_t serials;
@@ -43,7 +57,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
         reader->suspended = partner_pinned_by_thief(engine, agency_id);
         reader->standing = partner_standing(engine, agency_id);
         reader->exception = acting_of(engine)->exception;
-        if (engine_agency_by_policy(engine, agency_id)) reader->label_max = engine->policy.introductions.label_max;
+        limits_fill(reader, engine);
         if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE) strength_fill(out, engine);
         reader->agreement_count = agreements_facts(engine, SLOT_READER, agency_id, &reader->agreements);
     }
@@ -54,7 +68,8 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
 void policy_context_hits(struct policy_facts *out, struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     policy_context_fill(out, engine, POLICY_PUBLISH, agency_id);
     out->reader.strength = out->reader.strength_there = STRENGTH_ALL;
-    out->reader.suspended = false;
+    out->reader.suspended = out->reader.unlisted = false;
+    out->reader.by_roster = out->reader.by_roster && out->reader.label_max != TLP_NONE;
     out->reader.standing = 0;
     out->reader.agreement_count = agreements_hit_facts(engine, agency_id, &out->reader.agreements);
 }

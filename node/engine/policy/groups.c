@@ -4,9 +4,11 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/follows.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define AGREED_BYTES (AGENCY_ID_BYTES + 8)
 #define KEY_ID_BYTES 16
@@ -106,6 +108,28 @@ bool group_is_named(const struct group_known *known, struct bytes name) {
     return bytes_equal_text(name, group_name(known)) || meta_id_begins(known->id, name);
 }
 
+/* Any partner can make a group with a name that is in use here. The name then stays with the group that this agency has chosen: the
+   one that it follows, or else the running one that it made or joined. */
+static struct group_known *chosen_named(const struct engine *engine, struct bytes name) {
+    struct group_known *chosen = NULL;
+    unsigned best = 0;
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        struct group_known *known = groups_of(engine)->list[i];
+        if (!bytes_equal_text(name, group_name(known))) continue;
+        const bool runs = group_phase(known, engine_wall_ms(engine)) != ROSTER_OVER;
+        const unsigned rank = follows_group(engine, known->id, NULL) ? 2u + runs : runs && group_chosen(engine, known);
+        if (rank > 0 && rank >= best) chosen = rank > best ? known : NULL;
+        best = MAX(best, rank);
+    }
+    return chosen;
+}
+
+bool group_chosen(const struct engine *engine, const struct group_known *known) {
+    const bool made = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
+    return group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER &&
+           (made || group_agreed_ms(known, engine->agency_id) != 0);
+}
+
 enum err groups_named(const struct engine *engine, struct bytes name, struct group_known **out) {
     size_t count = 0, running = 0;
     for (size_t i = 0; i < groups_of(engine)->count && name.size == 2 * HASH_BYTES; i++) {
@@ -122,8 +146,10 @@ enum err groups_named(const struct engine *engine, struct bytes name, struct gro
         count++;
     }
     if (count == 0) return ERR_NOT_FOUND;
+    struct group_known *chosen = count > 1 ? chosen_named(engine, name) : NULL;
+    if (chosen) *out = chosen;
     /* A name may be reused once its group has ended, so several matches are fine if only one is active. */
-    return count == 1 || running == 1 ? OK : ERR_EXISTS;
+    return count == 1 || running == 1 || chosen ? OK : ERR_EXISTS;
 }
 
 /* --- storage --- */

@@ -116,9 +116,12 @@ struct group_known *groups_find(const struct engine *engine, const uint8_t id[st
 /* Is `name` the group's name, or at least 8 digits of its id? */
 bool group_is_named(const struct group_known *known, struct bytes name);
 /* Finds a group by its name, or by at least 8 digits of its id. A whole id matches only that group, whatever other groups are
-   called. ERR_NOT_FOUND; ERR_EXISTS: several groups have that name, and none or more than one is active. */
+   called. ERR_NOT_FOUND; ERR_EXISTS: several groups have that name, and
+   this agency follows or has joined no single one, nor is a single one active. */
 enum err groups_named(const struct engine *engine, struct bytes name, struct group_known **out) MUST_USE;
 
+/* Is this agency a member by its own act: it has made the group, or joined it? */
+bool group_chosen(const struct engine *engine, const struct group_known *known);
 /* When the agency agreed to join the group; 0: it has not, or this node does not know. */
 uint64_t group_agreed_ms(const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Adds the writing of a group's state to the store batch, under the group's store key. */

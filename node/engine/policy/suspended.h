@@ -6,6 +6,7 @@
 
 #include "gossip/policy/policy.h"
 #include "node/engine/runtime/state.h"
+#include "node/engine/policy/follows.h"
 
 #include <string.h>
 
@@ -32,9 +33,10 @@ static inline bool partner_pinned_by_thief(const struct engine *engine, const ui
     return (partner_bits(engine, agency_id) & STANDING_PINNED_BY_THIEF) != 0;
 }
 
-/* For either reason. */
+/* For either reason, or because the group that pinned it lists it no more (follows.h). */
 static inline bool partner_suspended(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    return (partner_bits(engine, agency_id) & (STANDING_SUSPENDED | STANDING_PINNED_BY_THIEF)) != 0;
+    return (partner_bits(engine, agency_id) & (STANDING_SUSPENDED | STANDING_PINNED_BY_THIEF)) != 0 ||
+           follows_tie(engine, agency_id).unlisted;
 }
 
 static inline const char *partner_standing_name(unsigned standing) {

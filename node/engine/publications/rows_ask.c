@@ -21,6 +21,7 @@
 #include "node/formats/values/observable.h"
 #include "node/engine/query/why.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/query/arrival.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -240,7 +241,8 @@ struct answers {
     uint64_t id;
     struct buf blocks; /* struct own_block */
     struct answer_of {
-        const char *state; /* of its node that is furthest behind; null: nothing was recalled from it */
+        const char *arrival; /* query/arrival.h; null: the publication was recalled */
+        const char *state;   /* of its node that is furthest behind; null: nothing was recalled from it */
         enum recall_outlook outlook;
         enum recall_state reached;
         const char *sent; /* as why_sent says of the newest part; null: no part is stored */
@@ -346,6 +348,7 @@ static enum err progress_note(struct answers *answers, const struct sorting *sor
         const struct sent sent = why_sent(engine, agency_id, name, &view);
         answers->by_name[i].received = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
         answers->by_name[i].sent = sent.state;
+        answers->by_name[i].arrival = reach_arrival(engine, agency_id, &sent, answers->by_name[i].seen);
     }
     return err;
 }
@@ -379,7 +382,8 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
         if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
         if (!state && recalled) state = "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
-        document_row(out, KEY("agency", engine->names[i].name),
+        const char *arrival = strcmp(state, "waits") == 0 ? "not yet" : answers.by_name[i].arrival;
+        document_row(out, KEY("agency", engine->names[i].name), KEY("arrival", arrival ? arrival : ""),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
                      KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state));
     }

@@ -5,6 +5,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/formats/stix/about.h"
+#include "node/engine/publish/omitted.h"
 
 #include <string.h>
 
@@ -43,6 +44,7 @@ static void decide_each(struct engine *engine, struct publication *publication, 
     bool excepted = false;
     bool barred = false; /* an agency that the block would be sealed to is refused */
     struct verdict each;
+    struct buf notes = {0};
     memset(publication->decision.clauses, 0, sizeof publication->decision.clauses);
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *id = publication->agencies.data + at;
@@ -58,17 +60,22 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         }
         policy_decide(&each, object, &facts->reader, &facts->context);
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
-        if (!barred && (each.allow || !waits || allowed == 0)) *out = each;
-        barred |= !each.allow && !waits;
+        const bool spared = waits || (!each.allow && omitted_may(engine, publication, id));
+        if (spared && !waits) omitted_note(&notes, id, &each);
+        if (!barred && (each.allow || !spared || allowed == 0)) *out = each;
+        barred |= !each.allow && !spared;
         asked++;
-        if (barred && !publication->acknowledged) return;
+        if (barred && !publication->acknowledged) break;
         if (!each.allow) continue;
         if (each.carriage == CARRIAGE_DIRECT) carriage = CARRIAGE_DIRECT;
         if (strcmp(each.rule, POLICY_RULE_EXCEPTION) == 0) excepted = true;
         ledger_clause_add(publication->decision.clauses, &each);
         allowed++;
     }
-    publication->decision.split = barred && allowed > 0;
+    if (!barred && allowed > 0) omitted_apply(engine, publication, &notes);
+    if (notes.failed) *out = (struct verdict){.rule = "default", .reason = "out of memory"};
+    buf_free(&notes);
+    publication->decision.split = barred && allowed > 0 && publication->acknowledged;
     if (asked > 0 && !out->allow) return;
     if (asked == 0) {
         /* What is for this agency's own nodes discloses nothing. Any other publication needs a recipient, but stays with its
@@ -81,6 +88,25 @@ static void decide_each(struct engine *engine, struct publication *publication, 
     }
     out->carriage = carriage;
     if (excepted) out->rule = POLICY_RULE_EXCEPTION;
+}
+
+/* Can the recipients open the item, but for those that may be left out? */
+static bool readers_open(struct engine *engine, struct publication *publication, const struct item *item, struct verdict *refusal) {
+    if (readers_support_item(engine, bytes_of_buf(&publication->agencies), item, refusal)) return true;
+    struct buf notes = {0};
+    bool barred = false, some = false;
+    for (size_t at = 0; !barred && at < publication->agencies.size; at += AGENCY_ID_BYTES) {
+        const uint8_t *id = publication->agencies.data + at;
+        if (readers_support_item(engine, bytes_of(id, AGENCY_ID_BYTES), item, refusal)) {
+            some |= memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+        } else {
+            omitted_note(&notes, id, refusal);
+            barred = notes.failed || !omitted_may(engine, publication, id);
+        }
+    }
+    if (!barred && some) omitted_apply(engine, publication, &notes);
+    buf_free(&notes);
+    return !barred && some;
 }
 
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item) {
@@ -100,7 +126,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
-    if (!readers_support_item(engine, bytes_of_buf(&publication->agencies), item, &unreadable)) return &unreadable;
+    if (!readers_open(engine, publication, item, &unreadable)) return &unreadable;
     const bool by_text = (engine->policy.protected_roles.count > 0 && item->marks.size > 0) ||
                          (suspended_partners_of(engine)->rows.size > 0 && about_type_may_be_person(item->type));
     if (!by_text && decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;

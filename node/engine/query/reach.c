@@ -19,13 +19,17 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/topic.h"
 #include "node/store/keys.h"
+#include "node/engine/runtime/health.h"
+#include "node/engine/query/arrival.h"
 
 #include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
-#define RECEIPTS_MAX 2048 /* most receipts that are listed for one object; all count as waiting */
+#define PROBES_MS      12000 /* a dial that is not answered has failed by then */
+#define PROBES_LOOK_MS 100
+#define RECEIPTS_MAX   2048 /* most receipts that are listed for one object; all count as waiting */
 
 static bool linked(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     return gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED;
@@ -96,6 +100,43 @@ enum err reach_ask_planned(struct engine *engine, struct client *client, const s
     return err;
 }
 
+/* --- asking the partners --- */
+
+static enum err probes_go_on(struct engine *engine, struct client *client) {
+    const uint64_t since_ms = reach_asking_of(client)->since_ms, now_ms = engine_monotonic_ms(engine);
+    struct gossip_peer_view view;
+    uint64_t open = 0;
+    for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
+        gossip_peer_view(engine->gossip, i, &view);
+        open += !health_tried(engine, &view, since_ms);
+    }
+    if (open == 0 || now_ms >= since_ms + PROBES_MS) return server_counts(client, client->tag, &open, 1);
+    engine_wake_at(engine, now_ms + PROBES_LOOK_MS);
+    return OK;
+}
+
+/* All partners are probed, whoever the recipients are: an observer of the dials learns no audience. */
+enum err reach_ask_probe(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct gossip_peer_view view;
+    reach_asking_of(client)->since_ms = engine_monotonic_ms(engine);
+    for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
+        gossip_peer_view(engine->gossip, i, &view);
+        health_probe(engine, view.node_id, 0);
+    }
+    gossip_delivery_ask(engine->gossip);
+    server_later(client, frame->tag, probes_go_on);
+    engine_wake_at(engine, 0);
+    return OK;
+}
+
+const char *reach_arrival(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct sent *sent,
+                          bool answered) {
+    if (answered) return "received";
+    if (strcmp(sent->state, "no") == 0) return "";
+    const char *arrival = health_arrival(engine, agency_id, sent->block);
+    return strcmp(sent->state, "waits") == 0 && strcmp(arrival, "unknown") == 0 ? "not yet" : arrival;
+}
+
 /* --- a stored object --- */
 
 struct stored {
@@ -143,14 +184,15 @@ static void stored_put(const struct stored *stored, struct why *why, struct docu
     struct sent sent = {.state = stored->own ? "" : foreign_state(stored, &view, agency_id)};
     if (stored->own) sent = why_sent(engine, agency_id, stored->id, &view);
     if (!sent.state[0] || (stored->hidden && strcmp(sent.state, "no") == 0)) sent.state = "unknown";
-    const enum delivery delivery = gossip_delivery(engine->gossip, agency_id, sent.block);
+    const bool confirmed = gossip_delivery(engine->gossip, agency_id, sent.block) == DELIVERY_CONFIRMED;
     uint64_t seen_ms = 0;
     const bool receipt = stored->own && alert_receipt_of(engine, stored->id, agency_id, &seen_ms);
     const uint64_t sightings = sightings_by(stored, name);
-    document_row(rows, KEY("agency", name), KEY("linked", (bool)(delivery != DELIVERY_UNLINKED)), KEY("may", verdict.allow),
-                 KEY("passed_by", passed_by(stored, agency_id)), KEY("reason", verdict.reason),
-                 KEY("received", (bool)(delivery == DELIVERY_CONFIRMED || receipt || sightings > 0)), KEY("rule", verdict.rule),
-                 KEY("seen_ms", seen_ms), KEY("sent", sent.state), KEY("sightings", sightings));
+    const bool received = confirmed || receipt || sightings > 0;
+    document_row(rows, KEY("agency", name), KEY("arrival", stored->own ? reach_arrival(engine, agency_id, &sent, received) : ""),
+                 KEY("linked", linked(engine, agency_id)), KEY("may", verdict.allow),
+                 KEY("passed_by", passed_by(stored, agency_id)), KEY("reason", verdict.reason), KEY("received", received),
+                 KEY("rule", verdict.rule), KEY("seen_ms", seen_ms), KEY("sent", sent.state), KEY("sightings", sightings));
 }
 
 static void object_put(struct engine *engine, struct buf *out, struct bytes id, const struct object_view *view) {

@@ -3,6 +3,7 @@
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/recall/passed_on.h"
+#include "node/engine/runtime/health.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -11,12 +12,14 @@
 /* Tracks this agency's recalls that some reader has not answered yet: how many, and since when. A receipt triggers a check of its
    block. Readers that are revoked or no longer pinned are not waited for, so all blocks are also checked in turn. */
 
-#define LOOK_EACH  32 /* blocks checked in one pass */
-#define LOOK_MS    50
-#define STORED_MS  500 /* a receipt is on disk by then; if not, the periodic check finds it */
-#define AGAIN_MS   60000
-#define AGAIN_EACH 256
-#define ASK_MS     30000 /* a missing receipt is asked for after this time; the pause doubles up to a day */
+#define LOOK_EACH     32 /* blocks checked in one pass */
+#define LOOK_MS       50
+#define STORED_MS     500 /* a receipt is on disk by then; if not, the periodic check finds it */
+#define AGAIN_MS      60000
+#define AGAIN_EACH    256
+#define DIAL_LEAST_MS 5000
+#define DIAL_MOST_MS  3600000
+#define ASK_MS        30000 /* a missing receipt is asked for after this time; the pause doubles up to a day */
 
 static void due_append(struct engine *engine, struct own_block block, const struct own_recall *recalled, bool before) {
     struct recalls *recalls = recalls_of(engine);
@@ -105,6 +108,7 @@ struct counting {
     struct own_block block;
     uint32_t waiting;
     bool asks, asked, doubted;
+    uint64_t dial_pause_ms; /* between dials of an awaited reader; 0: this node listens, so the readers dial it */
 };
 
 static void reader_count(void *context, const struct recall_reader *reader) {
@@ -113,6 +117,8 @@ static void reader_count(void *context, const struct recall_reader *reader) {
     /* The author may never hear from a reader that keeps a share. Of this agency's own holds it is told directly. */
     const bool own = agency_node_find(gossip_agency(counting->engine->gossip, 0), reader->receipt.node_id) != NULL;
     counting->doubted |= reader->outlook == OUTLOOK_DOUBTED || (reader->outlook == OUTLOOK_KEPT && !own);
+    if (counting->dial_pause_ms != 0 && reader->outlook == OUTLOOK_AWAITED && !reader->unknown)
+        health_probe(counting->engine, reader->receipt.node_id, counting->dial_pause_ms);
     if (counting->asks && reader->outlook == OUTLOOK_AWAITED && !reader->unknown)
         counting->asked |= recall_receipt_ask(counting->engine, counting->block, &reader->receipt);
 }
@@ -131,6 +137,10 @@ static void overdue_say(struct engine *engine, struct recall_due *due, uint64_t 
 /* True when no receipt is outstanding any more. */
 static bool block_look(struct engine *engine, struct recall_due *due, uint64_t now_ms) {
     struct counting counting = {.engine = engine, .block = due->block, .asks = engine_monotonic_ms(engine) >= due->ask_ms};
+    const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
+    const uint64_t age_ms = now_ms > due->noted_ms ? now_ms - due->noted_ms : 0;
+    /* PROTOCOL.md 6.9: a node without an address collects its receipts by dialling the readers. */
+    if (self && self->endpoint_count == 0) counting.dial_pause_ms = MIN(MAX(age_ms / 4, DIAL_LEAST_MS), DIAL_MOST_MS);
     due->look_ms = 0;
     if (recall_is_void(engine, due->block)) return true;
     if (recall_readers(engine, due->block, reader_count, &counting) != OK) counting.waiting++;
@@ -141,6 +151,7 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
     }
     if (due->waiting > 0) {
         overdue_say(engine, due, now_ms);
+        if (counting.dial_pause_ms != 0 && age_ms < AGAIN_MS) due->look_ms = engine_monotonic_ms(engine) + DIAL_LEAST_MS;
         return false;
     }
     if (due->passed_on && counting.doubted) passed_on_doubt(engine, due->noted_ms);

@@ -55,11 +55,26 @@ void attempts_up(struct attempts *attempts, uint32_t link, const uint8_t curve_p
     attempt->up = true;
 }
 
-void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]) {
+void attempts_entry(struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES], uint64_t written_ms) {
+    struct attempt *attempt = take(attempts, curve_public);
+    if (attempt && written_ms > attempt->entry_ms) attempt->entry_ms = written_ms;
+}
+
+bool attempts_log(struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES]) {
+    struct attempt *attempt = take(attempts, curve_public);
+    if (!attempt || attempt->logged) return false;
+    attempt->logged = true;
+    return true;
+}
+
+void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES], uint64_t now_ms) {
     struct attempt *attempt = take(attempts, curve_public);
     if (!attempt) return;
     if (attempt->trying == link) attempt->trying = 0;
     attempt->open = link;
+    attempt->opened_ms = now_ms;
+    attempt->failing_ms = 0;
+    attempt->logged = false;
     attempt->reach = REACH_UNKNOWN;
     attempt->why[0] = 0;
 }
@@ -78,6 +93,9 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
         attempt->ended = was_open;
         attempt->ended_ms = now_ms;
         if (was_open) attempt->linked_ms = now_ms;
+        /* A node that has answered under its key is there, whatever became of the link. */
+        const bool failed = !was_open && reach != REACH_UNKNOWN && reach != REACH_FULL && reach != REACH_HANDSHAKE;
+        if (failed && attempt->failing_ms == 0) attempt->failing_ms = now_ms;
         attempt->reach = reach;
         text_set(attempt->why, sizeof attempt->why, why);
         return;
@@ -103,5 +121,6 @@ void attempts_forget(struct attempts *attempts, const struct agency *agency) {
             if (memcmp(attempt->curve_public, agency->nodes[i].curve_public, CURVE_KEY_BYTES) != 0) continue;
             attempt->reach = REACH_UNKNOWN;
             attempt->why[0] = 0;
+            attempt->failing_ms = 0;
         }
 }

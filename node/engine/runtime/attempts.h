@@ -23,6 +23,10 @@ struct attempt {
     char endpoint[AGENCY_ENDPOINT_BYTES_MAX + 1]; /* the address last dialled, as the node's certificate gives it; "": none */
     uint64_t ended_ms;                            /* monotonic time at which the last attempt or link ended; 0: none has */
     uint64_t linked_ms;                           /* monotonic time at which the last open link ended; 0: none has */
+    uint64_t opened_ms;                           /* monotonic time at which the newest link opened */
+    uint64_t failing_ms;                          /* monotonic time since which every dial has failed; 0: the last one did not */
+    uint64_t entry_ms; /* wall time of the newest entry of its log that has arrived since the start; 0: none has */
+    bool logged;       /* the log has a line for the open link */
 };
 
 struct attempts {
@@ -40,7 +44,11 @@ void attempts_dial(struct attempts *attempts, uint32_t link, const uint8_t curve
 /* Records that the CURVE handshake is complete, on an inbound or outbound link. */
 void attempts_up(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 /* Records that the link is open: both sides have authenticated. */
-void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]);
+void attempts_open(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES], uint64_t now_ms);
+/* Records that an entry of the node's log, written at this wall time, has arrived by any way. */
+void attempts_entry(struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES], uint64_t written_ms);
+/* Marks the node's open link as logged. False: it was marked already. */
+bool attempts_log(struct attempts *attempts, const uint8_t curve_public[static CURVE_KEY_BYTES]);
 /* A link or a dial ended: this node closed it, or the network process reported it down. The first reason given is kept. */
 void attempts_close(struct attempts *attempts, uint32_t link, const char *why, uint64_t now_ms);
 void attempts_down(struct attempts *attempts, uint32_t link, struct bytes why, uint64_t now_ms);

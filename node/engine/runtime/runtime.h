@@ -56,6 +56,8 @@ struct name_of_agency {
     unsigned address_kinds;
     /* a partner introduced the agency, and the policy pinned it automatically; no person has approved it yet */
     bool by_policy;
+    bool by_roster;     /* by_policy, and it was a followed group that listed the agency (policy/follows.h) */
+    uint64_t pinned_ms; /* monotonic; 0: it was pinned before this start */
 };
 
 struct link_address {

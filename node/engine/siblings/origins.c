@@ -14,6 +14,7 @@
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/siblings/standings.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/groups.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -108,6 +109,7 @@ const char *origin_kind_name(uint64_t kind) {
     case ACCESS_STANDING: return "standing";
     case ACCESS_LISTING: return "listing";
     case ACCESS_POLICY: return "policy";
+    case ACCESS_FOLLOW: return "followed-group";
     default: return "";
     }
 }
@@ -116,6 +118,7 @@ bool origin_kind_recorded(uint64_t kind) { return origin_kind_name(kind)[0] != 0
 
 bool origin_key_fits(uint64_t kind, struct bytes key) {
     if (kind == ACCESS_LISTING) return key.size == sizeof(struct listing_key);
+    if (kind == ACCESS_FOLLOW) return key.size == HASH_BYTES;
     return !origin_kind_of_partner(kind) || key.size == AGENCY_ID_BYTES;
 }
 
@@ -129,6 +132,8 @@ void origin_grant_name(char out[static ORIGIN_NAME_BYTES], const struct engine *
     const bool partner = origin_kind_of_partner(kind) && key.size == AGENCY_ID_BYTES;
     if (partner) name = pin_find(engine, key.data, &pin) != SIZE_MAX ? pin.name : bytes_of(NULL, 0);
     if (partner && engine_agency(engine, key.data)) name = bytes_of_text(engine_agency_name(engine, key.data));
+    const struct group_known *group = kind == ACCESS_FOLLOW && key.size == HASH_BYTES ? groups_find(engine, key.data) : NULL;
+    if (group) name = bytes_of_text(group_name(group));
     if (fields_name_valid(name))
         snprintf(out, ORIGIN_NAME_BYTES, "%.*s", (int)name.size, (const char *)name.data);
     else

@@ -123,6 +123,7 @@ static enum err rivals_settle(struct engine *engine, struct store_batch *batch, 
 static bool well_formed(const struct access_line *line, const struct access_kind *kind) {
     if (origin_kind_of_partner(line->file)) return line->key.size == AGENCY_ID_BYTES && line->text.size < TRUST_ORIGIN_BYTES;
     if (line->file == ACCESS_POLICY) return bytes_equal_text(line->key, DIR_POLICY);
+    if (line->file == ACCESS_FOLLOW) return line->key.size == HASH_BYTES;
     if (!kind || line->text.size == 0) return true;
     return !memchr(line->text.data, '\n', line->text.size) && bytes_equal(access_key(line->text, kind->key_fields), line->key);
 }

@@ -44,6 +44,10 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
     if (resumes && partner_pinned_by_thief(engine, id))
         return server_refuse(client, ERR_DENIED,
                              "a stolen node pinned this partner: decide about that first, see `comity grant list`");
+    if (resumes && !(partner_standing(engine, id) & STANDING_SUSPENDED) && follows_tie(engine, id).unlisted)
+        return server_refuse(client, ERR_DENIED,
+                             "only a followed group pinned this partner, and none lists it now: `comity trust accept %s` keeps it",
+                             engine_agency_name(engine, id));
     const unsigned before = partner_standing(engine, id), after = sets ? before | bit : before & ~bit;
     if (after != before) {
         origins_asked_by(engine, ACCESS_STANDING, client);

@@ -31,8 +31,8 @@ static bool judged(const struct engine *engine, struct bytes key) {
 
 bool introduced_unchecked(const struct engine *engine, const uint8_t *stolen_id, const struct name_of_agency *partner) {
     const struct bytes key = bytes_of(partner->agency_id, AGENCY_ID_BYTES);
-    return partner->by_policy && !partner_pinned_by_thief(engine, partner->agency_id) && !judged(engine, key) &&
-           !pinned_after_review(engine, stolen_id, key);
+    return partner->by_policy && !partner->by_roster && !partner_pinned_by_thief(engine, partner->agency_id) &&
+           !judged(engine, key) && !pinned_after_review(engine, stolen_id, key);
 }
 
 /* Would the current policy refuse to pin this partner, which was pinned automatically on an introduction? Nodes may run different

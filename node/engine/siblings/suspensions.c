@@ -59,14 +59,15 @@ static void partner_put(struct buf *rows, struct bytes agency_id, unsigned bits)
 
 void suspensions_partners_list(struct engine *engine) {
     struct buf *known = &suspended_partners_of(engine)->rows;
-    struct buf rows = {0};
+    struct buf rows = {0}, followed = {0};
     struct access_line line;
     struct suspension suspension;
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
         if (suspension.kind == ACCESS_PIN) partner_put(&rows, suspension.key, STANDING_PINNED_BY_THIEF);
     for (size_t i = 0; access_each(engine, ACCESS_STANDING, &i, &line); i++) partner_put(&rows, line.key, standing_bits(line.text));
     if (rows.failed) engine_fail(engine, "out of memory for suspended partners");
-    if (!bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
+    for (size_t i = 0; access_each(engine, ACCESS_FOLLOW, &i, &line); i++) follows_row_put(&followed, line.key, line.text);
+    if (follows_set(engine, &followed) || !bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
         engine->facts_changes++;
         engine->recipients_changes++;
         engine->recipients_changed = "a partner's standing changed while publishing: publish the rest again";

@@ -73,6 +73,7 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_POLICY:
     case ACCESS_LIMIT:
     case ACCESS_STANDING:
+    case ACCESS_FOLLOW:
     case ACCESS_MATTER:
     case ACCESS_SUSPENDED:
     case ACCESS_STOLEN: return GRANT;

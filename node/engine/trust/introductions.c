@@ -14,6 +14,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
+#include "node/engine/policy/follows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -75,6 +76,7 @@ void introduction_take(struct engine *engine, struct store_batch *batch, const s
     if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = mark_of(row.agency_id);
     exchange_kept(engine, seen->agency_id, err);
     introductions_of(engine)->due = true;
+    introductions_of(engine)->taken++;
 }
 
 void introductions_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
@@ -187,7 +189,43 @@ static const char *name_awaited(const struct engine *engine, const struct newcom
     return "";
 }
 
+static bool newcomer_of(const struct engine *engine, const uint8_t *agency_id, struct newcomer *out) {
+    const struct records *rows = &introductions_of(engine)->rows;
+    for (size_t i = 0; i < rows->count; i++) {
+        if (rows->rows[i].mark != mark_of(agency_id) || !newcomer_at(engine, i, out)) continue;
+        if (memcmp(out->agency_id, agency_id, AGENCY_ID_BYTES) == 0) return true;
+        newcomer_free(out);
+    }
+    return false;
+}
+
+bool introduced_card(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                     char name[static AGENCY_NAME_BYTES_MAX + 1], struct buf *card) {
+    struct newcomer newcomer;
+    if (!newcomer_of(engine, agency_id, &newcomer)) return false;
+    memcpy(name, newcomer.name, sizeof newcomer.name);
+    if (card) buf_put(card, bytes_of_buf(&newcomer.file.binary));
+    newcomer_free(&newcomer);
+    return true;
+}
+
+uint64_t introductions_pinned_ms(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct records *rows = &introductions_of(engine)->rows;
+    struct introduction_row row;
+    for (size_t i = 0; i < rows->count; i++)
+        if (rows->rows[i].mark == mark_of(agency_id) && own_at(engine, i) && row_at(engine, i, &row) &&
+            memcmp(row.agency_id, agency_id, AGENCY_ID_BYTES) == 0)
+            return row.at_ms;
+    return 0;
+}
+
+/* A followed group's members are pinned, or wait, by the rules of following. */
+static bool is_followed(const struct engine *engine, const struct newcomer *newcomer) {
+    return follows_tie(engine, newcomer->agency_id).label_max != TLP_NONE;
+}
+
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    char other[TRUST_NAME_BYTES_MAX + 1];
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct newcomer newcomer;
     for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
@@ -206,8 +244,14 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
             matter_cause(&matter, newcomer.note[0] ? "trust.introduced.note" : "trust.introduced", "%s %s %s%s%s", newcomer.names,
                          strchr(newcomer.names, ',') ? "introduce" : "introduces", newcomer.name, newcomer.note[0] ? ": " : "",
                          newcomer.note);
+        if (pin_namesake(engine, newcomer.agency_id, newcomer.name, other))
+            matter_cause(
+                &matter, "trust.introduced.namesake",
+                "%s introduced %s with the fingerprint %s, and other keys have or had that name here. If it was founded anew, "
+                "first `comity trust remove %s`",
+                newcomer.names, newcomer.name, fingerprint, other);
         matter_command(&matter, "comity trust accept %s", fingerprint);
-        visitor->visit(visitor->context, &matter);
+        if (!is_followed(engine, &newcomer)) visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);
     }
 }
@@ -232,7 +276,8 @@ void introductions_work(struct engine *engine) {
     buf_clear(&introductions_of(engine)->named);
     for (size_t i = 0; rule->accept > 0 && i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_words(engine, i, &newcomer)) continue;
-        if (newcomer.listed >= rule->accept && !newcomer.removed && newcomer_read(&newcomer)) {
+        if (newcomer.listed >= rule->accept && !newcomer.removed && !is_followed(engine, &newcomer) && newcomer_read(&newcomer) &&
+            !pin_namesake(engine, newcomer.agency_id, newcomer.file.card.agency.name, name)) {
             enum err err = accept(engine, NULL, &newcomer, "", name, problem);
             if (err == ERR_UNCONFIRMED) {
                 buf_put_raw(&introductions_of(engine)->named, newcomer.agency_id, AGENCY_ID_BYTES);
@@ -249,7 +294,7 @@ void introductions_work(struct engine *engine) {
 
 /* --- introducing --- */
 
-static enum err say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
+enum err introduction_say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
     struct card_file file;
     enum err err = trust_file_read(&file, engine->settings.dir, name);
     struct introduction introduction = {.card = bytes_of_buf(&file.binary), .note = note};
@@ -280,9 +325,9 @@ static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to
 enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
     uint8_t id[AGENCY_ID_BYTES];
     if (!engine_agency_of_name(engine, bytes_of_text(name), id)) return ERR_NOT_FOUND;
-    enum err err = say(engine, name, to, count, note);
+    enum err err = introduction_say(engine, name, to, count, note);
     for (size_t i = 0; err == OK && i < count; i++)
-        err = say(engine, engine_agency_name(engine, to + i * AGENCY_ID_BYTES), id, 1, bytes_of(NULL, 0));
+        err = introduction_say(engine, engine_agency_name(engine, to + i * AGENCY_ID_BYTES), id, 1, bytes_of(NULL, 0));
     if (err == OK) deaf_tell(engine, name, to, count);
     return err;
 }
@@ -325,12 +370,16 @@ enum err introduction_ask_send(struct engine *engine, struct client *client, con
 
 static void newcomer_put(struct buf *out, const struct engine *engine, const struct newcomer *newcomer) {
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    char name[TRUST_NAME_BYTES_MAX + 1];
     struct buf card = {0};
+    trust_name_derive(name, newcomer->name);
+    const bool named = is_followed(engine, newcomer) && introductions_pinned_ms(engine, newcomer->agency_id) == 0 &&
+                       pin_name_reserved(engine, name);
     agency_fingerprint(fingerprint, newcomer->agency_id);
     if (card_armour(&card, bytes_of_buf(&newcomer->file.binary)) != OK) buf_clear(&card);
     document_map(out, KEY("agency", newcomer->name), KEY("card", bytes_of_buf(&card)), KEY("fingerprint", fingerprint),
                  KEY("introduced_by", newcomer->names), KEY("note", newcomer->note),
-                 KEY("policy_name", name_awaited(engine, newcomer)), KEY_TIME("since", newcomer->since_ms));
+                 KEY("policy_name", named ? name : name_awaited(engine, newcomer)), KEY_TIME("since", newcomer->since_ms));
     buf_free(&card);
 }
 

@@ -36,6 +36,7 @@ struct named_newcomer {
 
 struct introductions {
     struct records rows;
+    uint64_t taken;   /* counts the introductions that have arrived since the start */
     struct buf named; /* struct named_newcomer: those that the policy would have pinned, but for their name */
     bool due;         /* introductions have changed: check whether the policy now accepts an agency automatically */
 };
@@ -51,5 +52,14 @@ void introductions_pinned(struct engine *engine, const uint8_t agency_id[static 
 /* Sends the card pinned as NAME to these agencies (concatenated ids), and their cards to NAME. ERR_NOT_FOUND: NAME is not pinned;
    ERR_TOO_BIG: a card does not fit into a statement. */
 enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) MUST_USE;
+/* Sends them the card pinned as NAME, and nothing to NAME. */
+enum err introduction_say(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) MUST_USE;
+
+/* Gets the name that an introduced agency gives itself, and appends its newest card unless `card` is null. False: it is pinned, or
+   no partner has introduced it. */
+bool introduced_card(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                     char name[static AGENCY_NAME_BYTES_MAX + 1], struct buf *card);
+/* When the agency was first pinned at this node; 0: never. */
+uint64_t introductions_pinned_ms(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

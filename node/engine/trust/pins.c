@@ -7,9 +7,36 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/siblings/origins.h"
 #include "node/identity/trust_admission.h"
+#include "node/engine/exchange/topic.h"
 
 #include <stdio.h>
 #include <string.h>
+#include <strings.h>
+
+static bool is_alike(const char *name, const char *other) {
+    char derived[TRUST_NAME_BYTES_MAX + 1];
+    trust_name_derive(derived, other);
+    return strcasecmp(name, derived) == 0;
+}
+
+const char *pin_namesake(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const char *own_name,
+                         char name[static TRUST_NAME_BYTES_MAX + 1]) {
+    char wanted[TRUST_NAME_BYTES_MAX + 1];
+    struct pin pin;
+    trust_name_derive(wanted, own_name);
+    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%s", engine_agency_name(engine, agency->id));
+        if (memcmp(agency->id, agency_id, AGENCY_ID_BYTES) != 0 && (is_alike(wanted, name) || is_alike(wanted, agency->name)))
+            return name;
+    }
+    for (size_t i = 0; (i = topic_next(engine, &topic_pins, i, NULL, 0, &pin)) != SIZE_MAX; i++) {
+        if (pin.name.size == 0 || memcmp(pin.agency_id, agency_id, AGENCY_ID_BYTES) == 0) continue;
+        snprintf(name, TRUST_NAME_BYTES_MAX + 1, "%.*s", (int)pin.name.size, (const char *)pin.name.data);
+        if (is_alike(wanted, name)) return name;
+    }
+    return NULL;
+}
 
 /* The policy in force may still have a name that was taken out of the file. */
 static bool name_in_force(const struct policy_settings *policy, const char *name) {
@@ -33,6 +60,13 @@ enum err pin_card(struct engine *engine, struct pinner pinner, const char *name,
                                         .chosen = !origin->by_policy,
                                         .origin = *origin};
     char about[REQUEST_ABOUT_BYTES];
+    char other[TRUST_NAME_BYTES_MAX + 1];
+    if (origin->by_policy && !pinner.client && !engine_agency(engine, file->card.agency.id) &&
+        pin_namesake(engine, file->card.agency.id, file->card.agency.name, other)) {
+        snprintf(problem, TRUST_PROBLEM_MAX, "other keys have or had the name %s here. Ask the agency whether it was founded anew",
+                 other);
+        return ERR_EXISTS;
+    }
     enum err err = trust_admit(&admission);
     memcpy(problem, admission.problem, TRUST_PROBLEM_MAX);
     if (err != OK || admission.change == TRUST_SAME) return err;

@@ -56,13 +56,14 @@ static enum err card_take(struct engine *engine, const char *name, const struct 
     event.trust.chain = file->card.chain;
     event.trust.prekeys = file->card.prekeys;
     enum err err = engine_step(engine, &event);
-    if (!entry) entry = &engine->names[engine->name_count++];
+    if (!entry) *(entry = &engine->names[engine->name_count++]) = (struct name_of_agency){0};
     memcpy(entry->agency_id, file->card.agency.id, AGENCY_ID_BYTES);
     snprintf(entry->name, sizeof entry->name, "%s", name);
     entry->address_kinds = address_kinds(&file->card.agency);
     struct trust_origin origin;
     trust_origin_read(&origin, engine->settings.dir, name);
     entry->by_policy = origin.by_policy;
+    entry->by_roster = trust_origin_by_roster(&origin);
     introductions_pinned(engine, entry->agency_id);
     return err;
 }
@@ -106,6 +107,13 @@ size_t trust_load_all(struct engine *engine) {
 
 /* --- one card --- */
 
+static int names_order(const void *one, const void *other) {
+    return strcmp(((const struct name_of_agency *)one)->name, ((const struct name_of_agency *)other)->name);
+}
+
+/* Every list of partners is made in this order. */
+static void names_sort(struct engine *engine) { qsort(engine->names, engine->name_count, sizeof *engine->names, names_order); }
+
 enum err trust_load_one(struct engine *engine, const char *name) {
     struct card_file file;
     uint8_t before[AGENCY_ID_BYTES] = {0};
@@ -115,8 +123,11 @@ enum err trust_load_one(struct engine *engine, const char *name) {
     enum err err = trust_file_read(&file, engine->settings.dir, name);
     if (err == OK) {
         err = card_take(engine, name, &file);
+        if (!named && (entry = name_find(engine, name)) != NULL) entry->pinned_ms = engine_monotonic_ms(engine);
+        names_sort(engine);
     } else if (err == ERR_NOT_FOUND) {
         if (entry) *entry = engine->names[--engine->name_count];
+        names_sort(engine);
         err = OK;
     }
     if (named) distrust(engine, before);

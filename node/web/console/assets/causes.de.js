@@ -133,6 +133,40 @@ export const sentences = {
   "disk.full": "Auf dem Datenträger des Speichers sind nur {1} MiB frei: Veröffentlichungen werden abgelehnt, und Sendungen warten",
   "disk.low":
     "Auf dem Datenträger des Speichers sind nur {1} MiB frei: Schaffen Sie Platz, sonst werden Veröffentlichungen abgelehnt",
+  "follow.expelled":
+    "Die Gruppe {1} hat {2} entfernt: hier ausgesetzt und nicht mehr in den Sperrlisten. " +
+    "Entfernen Sie den Partner, oder behalten Sie ihn mit `comity trust accept`",
+  "follow.expelled.many":
+    "Die Gruppe {1} hat an einem Tag mehr als {2} Mitglieder entfernt: {3}. Sie sind ausgesetzt, aber ihre Werte " +
+    "sperren weiter, bis eine Person zustimmt. `comity trust accept` behält eines",
+  "follow.many":
+    "Die Gruppe {1} hat an einem Tag mehr als {2} Mitglieder aufgenommen. Diese warten auf eine Person: {3}",
+  "follow.no-card":
+    "Für {1} aus der Gruppe {2} kam keine Karte. Die Leitung sendet die Karten, sobald auch sie der Gruppe folgt",
+  "follow.over":
+    "Diese Behörde folgt der Gruppe {1}, die beendet ist oder sie nicht mehr als Mitglied führt. Die Partner bleiben, " +
+    "Ausschlüsse kommen nicht mehr an. Nehmen Sie die Partner an, die bleiben sollen, und folgen Sie dann nicht mehr",
+  "follow.refused":
+    "Die Gruppe {1} führt {2} mit dem Fingerabdruck {3}; das kann nur eine Person annehmen: {4:en}",
+  "follow.sibling":
+    "Die Gruppe {1} nimmt hier niemanden auf, bis der eigene Knoten {2} verbunden ist und diese Version hat. " +
+    "Eine ältere setzt ausgeschlossene Mitglieder nicht aus",
+  "follow.stays":
+    "Die Gruppe {1} hat {2} entfernt. Diese Behörde hat den Partner selbst aufgenommen: Er bleibt und erhält, " +
+    "was an alle oder an seinen Namen geht",
+  "follow.unlisted":
+    "Ausgesetzt, weil nur eine Gruppe sie aufnahm und keine gefolgte Gruppe sie führt: {1}. " +
+    "Folgen Sie der Gruppe wieder, nehmen Sie sie an, oder entfernen Sie sie",
+  "group.left-out":
+    "Die eigene Richtlinie hat {1} von einer Veröffentlichung ausgenommen, die die anderen erhielten [{2}]: {3:en}",
+  "group.newcomer":
+    "Eine Veröffentlichung an {1}{2} wird unter {3} jetzt ganz abgelehnt, weil die eigene Richtlinie {4} ausschließt. " +
+    "Lassen Sie diese Behörde dort zu, oder nehmen Sie sie in --to aus",
+  "group.rows":
+    "Die Mitgliederliste von {1} hat {2} ihrer {3} Zeilen belegt, und frühere Mitglieder behalten ihre. " +
+    "Gründen Sie die Nachfolgerin, bevor sie voll ist",
+  "group.unpinned":
+    "Hier entfernt, aber noch in der Gruppe {1}, deren andere Mitglieder weiter senden: {2}",
   "group.joined": "{1} hat diese Behörde in die Gruppe {2} aufgenommen: Stimmen Sie zu, oder treten Sie aus",
   "group.lapsed": "Die Änderung „{1:en}“ dieser Behörde ist verfallen, weil eine andere zuvorkam: Wiederholen Sie sie bei Bedarf",
   "group.to-sign": "Ein Vorschlag von {1} wartet auf die Unterschrift dieser Behörde: {2:en}",
@@ -331,6 +365,9 @@ export const sentences = {
     "{1} würde als {2} aufgenommen, doch die Richtlinie nennt diesen Namen. Prüfen Sie den Fingerabdruck: Jede Behörde " +
     "wählt ihren Namen selbst",
   "trust.introduced.note": "{3} wird vorgestellt, von {1}: {5}",
+  "trust.introduced.namesake":
+    "{1} stellt {2} mit dem Fingerabdruck {3} vor; diesen Namen haben oder hatten hier andere Schlüssel. " +
+    "Wurde die Behörde neu gegründet, dann zuerst `comity trust remove {4}`",
   "trust.invited": "{1} ({2}) hat eine Einladung eingelöst und wartet auf die Aufnahme",
   "trust.new-node": "{1} hat einen neuen Knoten, {2} unter {3}",
   "trust.new-node.waits":

@@ -4,7 +4,7 @@ import { may, request } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
 import { button, check, dialog, field, toast } from "./forms.js";
 import { filter_text } from "./newest.js";
-import { address, badge, card, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
+import { address, badge, card, distance, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
 import { t, t_or } from "./words.js";
 
 const send = async (name, body) => (await explained("groups", request(name, body))).documents[0];
@@ -78,6 +78,9 @@ async function all_show({ main, signal, user }) {
 
 // --- one group ---
 
+// Only a pinned member has a name that the node knows.
+const by_name = (row) => !["no", "removed"].includes(row.pinned);
+
 function changes(group, name, { user, reload }) {
   const within = labels.includes(group.tlp_max) && labels.indexOf(group.tlp_max) <= labels.indexOf(user.label),
     open = may("groups") && group.state !== "over";
@@ -121,9 +124,43 @@ function changes(group, name, { user, reload }) {
     ],
     remove: (row) =>
       leads && row.state === "member" && row !== own
-        ? button(t("groups.remove"), sure("remove", { name, agencies: [row.agency] }, row.agency), "link")
+        ? button(t("groups.remove"), sure("remove", { name, agencies: [by_name(row) ? row.agency : row.id] }, row.agency), "link")
         : null,
   };
+}
+
+// A community's page: who is who, and who is there.
+function directory(rows, remove) {
+  const small = (text) => (text ? el("p", { class: "quiet" }, foreign(text, 128)) : null),
+    mark = (shown, key, tone) => (shown ? [" ", badge(t_or(key, key), tone)] : null);
+  const name = (row) => [
+    el("strong", {}, foreign(row.agency)),
+    mark(row.admin, "groups.admin"),
+    mark(row.state !== "member", "groups.member." + row.state, "warn"),
+    mark(row.state === "member" && ["no", "removed"].includes(row.pinned), "groups.unpinned", "bad"),
+    mark(row.suspended, "groups.suspended", "bad"),
+    small(row.name),
+  ];
+  const heard = (row) =>
+    !row.health ? "" : row.health === "linked" ? t("groups.heard.now") : row.heard ? distance(row.heard) : t("groups.heard.never");
+  const admits = (row) =>
+    !row.direct
+      ? badge(t("groups.indirect"))
+      : row.admits_us && badge(t("groups.admits." + row.admits_us), { yes: "good", no: "bad" }[row.admits_us]);
+  const columns = [
+    { head: t("groups.member.member"), cell: name, class: "name" },
+    { head: t("groups.country"), cell: (row) => foreign(row.country), class: "tight" },
+    { head: t("groups.contact"), cell: (row) => [foreign(row.email, 128), small(row.phone)] },
+    { head: t("groups.heard"), cell: heard, class: "tight" },
+    { head: t("groups.release"), cell: (row) => foreign(row.release, 20), class: "tight" },
+    { head: t("groups.admits"), cell: admits, class: "tight" },
+    {
+      head: el("span", { class: "unseen" }, t("agency.actions")),
+      cell: (row) => el("div", { class: "buttons" }, row.pinned === "self" ? null : remove(row)),
+      class: "acts",
+    },
+  ];
+  return table(t("groups.members"), columns, rows);
 }
 
 function members(group, remove) {
@@ -154,6 +191,7 @@ async function one_show(page) {
   // The ledger records a group as it was named, so the id is used only where the name would mean another group.
   const namesake = await send("group show", { name: group.name }).catch(() => null);
   const { buttons, remove } = changes(group, namesake?.id === group.id ? group.name : group.id, page);
+  const community = await send("group directory", { name: group.id });
   const about = facts([
     [t("label"), tlp(group.tlp_max)],
     [t("groups.starts"), when(group.starts)],
@@ -161,6 +199,7 @@ async function one_show(page) {
     [t("groups.admins"), foreign(group.admins.join(", "))],
     [t("groups.known"), group.hidden ? t("groups.known.admins") : t("groups.known.all")],
     [t("groups.history"), group.history && t("groups.history." + group.history)],
+    [t("groups.followed"), community.followed_up_to && tlp(community.followed_up_to)],
     [t("groups.case"), group.case && foreign(group.case)],
   ]);
   put(
@@ -171,7 +210,7 @@ async function one_show(page) {
       about,
       group.change_waiting ? el("p", {}, badge(t("groups.waiting"), "warn")) : null,
     ),
-    section(t("groups.members"), members(group, remove)),
+    section(t("groups.members"), community.community ? directory(community.directory, remove) : members(group, remove)),
     el("p", {}, objects_link(group)),
   );
 }

@@ -225,6 +225,7 @@ words({
   "ledger.grant.user": ["the account of {name}", "das Konto von {name}"],
   "ledger.grant.user-rights": ["the rights of {name}", "die Rechte von {name}"],
   "ledger.grant.partner": ["the partner {name}", "der Partner {name}"],
+  "ledger.grant.followed-group": ["following the group {name}", "das Folgen der Gruppe {name}"],
   "ledger.grant.label-limit": ["the highest label for {name}", "die höchste Stufe für {name}"],
   "ledger.grant.policy": ["the policy", "die Richtlinie"],
 

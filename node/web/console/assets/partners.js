@@ -30,28 +30,34 @@ const RATED_LEAST = 10; // judged reports, below which a percentage would mislea
 
 const is_officer = (user) => ["officer", "operator"].includes(user.role);
 
+const is_well = (partner) => ["linked", "well"].includes(partner.state);
+
 async function load(signal) {
   const [{ documents }, { peers, links }] = await Promise.all([request("partners", {}, signal), ask("mesh", {}, signal)]);
   const partners = documents.map((partner) => {
     const own = (rows) => rows.filter((each) => each.agency === partner.agency);
     const nodes = own(peers.nodes).filter((each) => each.state !== "revoked"),
       open = own(peers.links).filter((each) => each.state === "open");
-    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : "cut";
+    // In a large mesh most partners have no link, and that is no trouble.
+    const unlinked = !partner.direct ? "indirect" : partner.health === "well" && partner.heard ? "well" : "cut";
+    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : partner.health === "refuses" ? "refuses" : unlinked;
     return {
       ...partner,
       key: partner.agency,
+      contact: partner.heard ?? partner.contact,
       state,
       nodes,
       open,
       reasons: own(links.unlinked).filter((each) => each.cause !== "revoked"),
     };
   });
-  return partners.sort((a, b) => Number(a.state === "linked") - Number(b.state === "linked") || a.agency.localeCompare(b.agency));
+  return partners.sort((a, b) => Number(is_well(a)) - Number(is_well(b)) || a.agency.localeCompare(b.agency));
 }
 
 // --- one partner ---
 
-const state_badge = (partner) => badge(t("partners.state." + partner.state), partner.state === "linked" ? "good" : "bad");
+const state_badge = (partner) => 
+  badge(t("partners.state." + partner.state), is_well(partner) ? "good" : partner.state === "indirect" ? "warn" : "bad");
 
 function contact({ open, nodes, contact: last }) {
   if (open.length === 0) return last ? distance(last) : t("partners.contact.none");
@@ -107,7 +113,7 @@ function partner_card(partner, user) {
       partner.agreements ? [t("partners.agreements"), list(partner.agreements, agreement)] : null,
       [t("agency.groups"), list(partner.groups, (name) => el("a", { href: address("groups", { name }) }, foreign(name)))],
     ]),
-    partner.state === "linked" ? null : partner.reasons.map(reason),
+    is_well(partner) ? null : partner.reasons.map(reason),
     el("small", {}, t("partners.fingerprint"), " ", el("span", { class: "foreign" }, partner.fingerprint)),
   );
   node.dataset.key = partner.key;

@@ -1,8 +1,9 @@
 // reach: who has an object. One picture serves before sending, after it and during a recall; what was sent and what may be sent
 // are shown apart.
 import "./reach.words.js";
-import { told } from "./act.js";
+import { request, told } from "./act.js";
 import { ask, asker } from "./ask.js";
+import { button } from "./forms.js";
 import { badge, el, empty, facts, foreign, line, picture, plain, problem, put, style, svg, table, when } from "./show.js";
 import { has, language, t } from "./words.js";
 
@@ -23,6 +24,7 @@ await style("act.css");
 const STATES = {
   refused: ["bad", "stopped", 0, "no"],
   "not reached": ["bad", "solid", 1, "yes"],
+  "refuses us": ["bad", "solid", 1, "yes"],
   "revoked: may still have it": ["bad", "solid", 1, "yes"],
   "not pinned: may still have it": ["bad", "solid", 1, "yes"],
   "new node: may still have it": ["warn", "solid", 1, "yes"],
@@ -108,8 +110,11 @@ function stored_row(each, own) {
   if (["author", "via", "waits"].includes(each.sent)) return row(each.sent);
   if (each.seen || each.sightings > 0)
     return row("seen", each.seen ? t("reach.seen.person") : t("reach.sightings", { count: each.sightings }));
-  if (each.sent === "yes")
-    return each.received ? row("received") : row("sent", !own ? "" : t(each.linked ? "reach.unconfirmed" : "reach.unlinked"));
+  if (each.arrival === "refuses us") return row("refuses us");
+  if (each.sent === "yes") {
+    const why_not = each.linked || each.arrival === "not yet" ? "reach.unconfirmed" : "reach.unlinked";
+    return each.received ? row("received") : row("sent", own ? t(why_not) : "");
+  }
   if (each.passed_by) return row("passed", t("reach.passed.by", { agency: plain(each.passed_by, 60) }));
   return each.sent === "no" ? row("unsent") : row("unknown", t(own ? "reach.unknown.own" : "reach.unknown.foreign"));
 }
@@ -125,12 +130,15 @@ export function object_rows(answer) {
   return [...rows.values()];
 }
 
+const sent_state = (each) =>
+  each.seen ? "seen" : each.received ? "received" : each.arrival === "refuses us" ? "refuses us" : "sent";
+
 /** @param {any} whole an answer of "publication show" @returns {Row[]} */
 export const reader_rows = (whole) =>
   whole.readers.map((each) => ({
     ...each,
-    state: each.state !== "sent" ? each.state : each.seen ? "seen" : each.received ? "received" : "sent",
-    detail: each.linked || each.state === "erased" ? "" : t("reach.no.link"),
+    state: each.state !== "sent" ? each.state : sent_state(each),
+    detail: each.linked || each.received || each.state === "erased" ? "" : t("reach.no.link"),
   }));
 
 // --- the picture ---
@@ -312,8 +320,20 @@ export function publication_reach(id, signal) {
   const settled = (row) =>
     ["erased", "nothing recalled", "unsent"].includes(row.state) ||
     (row.state === "sent" && (row.received || !row.linked));
-  const draw = (whole) => [reach_picture(t("reach.whole"), reader_rows(whole)), !whole.readers.every(settled)];
-  return followed(() => told("publication show", { id, limit: 1 }, signal), draw, signal);
+  const load = () => told("publication show", { id, limit: 1 }, signal);
+  const probe = async () => {
+    await request("reach probe", {}, signal);
+    redraw(place, draw(await load())[0]);
+  };
+  const draw = (whole) => [
+    [
+      reach_picture(t("reach.whole"), reader_rows(whole)),
+      whole.readers.some((row) => row.state === "sent" && !row.received && !row.linked) && button(t("reach.ask"), probe),
+    ],
+    !whole.readers.every(settled),
+  ];
+  const place = followed(load, draw, signal);
+  return place;
 }
 
 /**

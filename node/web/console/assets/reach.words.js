@@ -93,6 +93,8 @@ words({
   "rule.tlp": ["its TLP label does not allow this", "seine TLP-Kennzeichnung erlaubt das nicht"],
   "rule.user": ["it is outside your label and groups", "es liegt außerhalb Ihrer Kennzeichnung und Gruppen"],
   "reach.whole": ["Who has this publication", "Wer diese Veröffentlichung hat"],
+  "reach.ask": ["Ask all readers now", "Jetzt alle Leser fragen"],
+  "reach.refuses us": ["refuses us", "weist uns ab"],
   "reach.no.link": ["no link at present", "zurzeit keine Verbindung"],
   "reach.nothing recalled": ["nothing recalled from it", "dort nichts zurückgerufen"],
 });

@@ -9,7 +9,7 @@ import { address, card, el, empty, foreign, head, problem, put, section, table }
 import { slots } from "./slots.js";
 import { subject_list, subjects } from "./subjects.js";
 import { kind_name, search_address, searched, sources } from "./terms.js";
-import { value_page, verdict } from "./value.js";
+import { claimants, value_page, verdict } from "./value.js";
 import { t } from "./words.js";
 
 const VALUE_LONGEST = 2000;
@@ -117,7 +117,7 @@ export async function show(page) {
     host = told.kind === "url" && /^\w+:\/\/(?:[^/@]*@)?([^/:?#]*[a-z])(?:[/:?#]|$)/i.exec(value)?.[1];
   put(
     main,
-    told.found > 0 ? value_page(told, search, matches(told), page) : [unknown(told, named, page), matches(told)],
+    told.found > 0 ? value_page(told, search, matches(told), page) : [unknown(told, named, page), claimants(value, page), matches(told)],
     named.subjects.length > 0 && section(t("search.dossiers"), subject_list(named, { words: value }, signal)),
     el(
       "div",

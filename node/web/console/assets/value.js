@@ -1,7 +1,8 @@
 // value: the page of one value. It begins with the verdict: block or not, and why.
 import "./value.words.js";
+import { told as answer_to } from "./act.js";
 import { object, quoted, shown } from "./object.js";
-import { address, el, foreign, head, section, style } from "./show.js";
+import { address, distance, el, foreign, head, section, style } from "./show.js";
 import { slots } from "./slots.js";
 import { cut, joined, kind_name, link_to, sources, type_name, verdict_tones } from "./terms.js";
 import { timeline } from "./timeline.js";
@@ -74,6 +75,25 @@ function related(objects, value) {
   return texts.length > 0 && section(t("related"), el("p", { class: "chips" }, texts.slice(0, 12).map(chip)));
 }
 
+// The members whose profiles claim the value. It stays empty if none does.
+export function claimants(value, page) {
+  const place = el("div", {});
+  const claim = (each) =>
+    el(
+      "li",
+      {},
+      el("a", { href: address("groups", { name: each.group }) }, foreign(each.agency, 60)),
+      " ",
+      joined([each.claim, each.email, each.phone].map((text) => text && foreign(text, 128)), " · "),
+      " ",
+      el("small", {}, distance(each.signed)),
+    );
+  const show = ({ claims }) =>
+    claims.length > 0 && place.append(section(t("value.claimed"), el("ul", { class: "plain" }, claims.slice(0, 12).map(claim))));
+  if (page.user.role !== "reader") answer_to("who", { name: value }, page.signal).then(show, () => {});
+  return place;
+}
+
 /**
  * @param {any} told the answer of api/value
  * @param {any} search the answer of api/search
@@ -99,6 +119,7 @@ export function value_page(told, search, matches, page) {
       head(el("span", { class: "value" }, foreign(told.normal || told.value, 200)), buttons),
     ),
     verdict(told, search),
+    claimants(told.normal || told.value, page),
     matches,
     told.dossiers.length > 0 && section(t("value.dossiers"), el("ul", { class: "plain names leads" }, told.dossiers.map(lead))),
     related(search.objects, told.normal || told.value),

@@ -3,6 +3,7 @@ import { words } from "./words.js";
 
 words({
   "verdict.others": ["Not all reports agree:", "Nicht alle Meldungen stimmen überein:"],
+  "value.claimed": ["Members that claim it as their constituency", "Mitglieder, die sich dafür zuständig erklären"],
   "value.sources": ["Sources", "Quellen"],
   "value.dossiers": ["Belongs to", "Gehört zu"],
   "value.objects": ["What the agencies say", "Was die Behörden melden"],

@@ -60,7 +60,7 @@ static int teardown(void **state) {
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
-    "partners,reach object,backup show,"
+    "partners,reach object,backup show,reach probe,group directory,who,"
 #define FOR_OFFICERS "fetch list,ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */

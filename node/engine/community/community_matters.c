@@ -1,0 +1,275 @@
+#include "node/control/matter.h"
+#include "node/engine/community/following.h"
+#include "node/engine/groups/group_change.h"
+#include "node/engine/owed/owed.h"
+#include "node/engine/policy/facts.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/engine/trust/introductions.h"
+#include "node/formats/text/name_list.h"
+
+#include <stdio.h>
+#include <string.h>
+
+/* What a group's membership leaves to a person. Many agencies with one cause share a matter, whose id changes with them. */
+
+#define ROWS_WARN     (LIMIT_GROUP_MEMBERS - LIMIT_GROUP_MEMBERS / 8)
+#define CARDS_WAIT_MS 120000 /* cards follow the roster within seconds, if an admin sends them */
+
+struct crowd {
+    struct name_list names;
+    uint32_t mark;
+    uint8_t first[AGENCY_ID_BYTES];
+};
+
+static void crowd_add(struct crowd *crowd, const uint8_t *agency_id, const char *name) {
+    if (crowd->names.count == 0) memcpy(crowd->first, agency_id, AGENCY_ID_BYTES);
+    name_list_add(&crowd->names, name);
+    crowd->mark += get_be32(agency_id);
+}
+
+static struct matter matter_about(const struct group_known *known, const char *what, const struct crowd *crowd) {
+    struct matter matter = {.source = secrecy_of_agency()};
+    if (known) secrecy_join(&matter.source, secrecy_of_group(known->id));
+    if (crowd && crowd->names.count == 1) memcpy(matter.agency_id, crowd->first, AGENCY_ID_BYTES);
+    matter_id(&matter, MATTER_TRUST, "%s-%08x", what, (known ? get_be32(known->id) : 0) + (crowd ? crowd->mark : 0));
+    return matter;
+}
+
+static void tell(const struct matter_visitor *visitor, const struct matter *matter) { visitor->visit(visitor->context, matter); }
+
+/* --- a followed group --- */
+
+static void refused_tell(const struct matter_visitor *visitor, const struct group_known *known,
+                         const struct following_waiter *waiter) {
+    char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
+    struct crowd one = {0};
+    crowd_add(&one, waiter->agency_id, waiter->name);
+    struct matter matter = matter_about(known, "listed", &one);
+    agency_fingerprint(fingerprint, waiter->agency_id);
+    matter_cause(&matter, "follow.refused", "the group %s lists %s with the fingerprint %s, which only a person can pin: %s",
+                 group_name(known), waiter->name, fingerprint, waiter->problem);
+    matter_command(&matter, "comity trust accept %s", fingerprint);
+    tell(visitor, &matter);
+}
+
+static void waiters_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
+    const struct following *following = following_of(engine);
+    const struct following_waiter *list = (const void *)following->waiters.data;
+    struct crowd crowds[FOLLOWING_REFUSED] = {0};
+    for (size_t i = 0; i < following->waiters.size / sizeof *list; i++) {
+        if (memcmp(list[i].group_id, known->id, HASH_BYTES) != 0 || engine_agency(engine, list[i].agency_id)) continue;
+        if (list[i].why == FOLLOWING_REFUSED)
+            refused_tell(visitor, known, &list[i]);
+        else
+            crowd_add(&crowds[list[i].why], list[i].agency_id, list[i].name);
+    }
+    const struct crowd *many = &crowds[FOLLOWING_TOO_MANY], *cardless = &crowds[FOLLOWING_NO_CARD];
+    struct matter matter = matter_about(known, "added", many);
+    matter_cause(&matter, "follow.many", "the group %s has added more than %d members in a day. These wait for a person: %s",
+                 group_name(known), FOLLOWS_CHANGES_MAX, many->names.text);
+    matter_command(&matter, "comity group follow %s", group_name(known));
+    if (many->names.count > 0) tell(visitor, &matter);
+    matter = matter_about(known, "cardless", cardless);
+    matter_cause(&matter, "follow.no-card",
+                 "no card has come for %s of the group %s. An admin's node sends the cards once it follows the group too",
+                 cardless->names.text, group_name(known));
+    matter_command(&matter, "comity group show %s", group_name(known));
+    if (cardless->names.count > 0 && engine_monotonic_ms(engine) >= following->changed_ms + CARDS_WAIT_MS) tell(visitor, &matter);
+}
+
+static void removed_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known,
+                         const struct follow_terms *terms) {
+    const struct roster *roster = &known->group->roster;
+    struct crowd expelled = {0}, many = {0}, staying = {0};
+    for (const struct roster_member *member = roster->members; member < roster->members + roster->member_count; member++) {
+        const uint8_t *id = member->agency_id;
+        if (group_place(known->group, id) != ROSTER_REMOVED || !engine_agency(engine, id)) continue;
+        const struct follow_tie tie = follows_tie(engine, id);
+        if (tie.expelled) crowd_add(tie.unblocks ? &expelled : &many, id, engine_agency_name(engine, id));
+        if (!tie.by_roster && !partner_suspended(engine, id) && !follows_list_has(terms->former, id) &&
+            memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0)
+            crowd_add(&staying, id, engine_agency_name(engine, id));
+    }
+    struct matter matter = matter_about(known, "expelled", &expelled);
+    matter.once = true;
+    matter_cause(&matter, "follow.expelled",
+                 "the group %s has removed %s: suspended here, and out of the blocking exports. Unpin, or keep as a partner by "
+                 "`comity trust accept`",
+                 group_name(known), expelled.names.text);
+    matter_command(&matter, "comity trust remove %s", expelled.names.count == 1 ? expelled.names.text : "NAME");
+    if (expelled.names.count > 0) tell(visitor, &matter);
+    matter = matter_about(known, "expelled-many", &many);
+    matter.urgent = true;
+    matter_cause(&matter, "follow.expelled.many",
+                 "the group %s has removed more than %d members in a day: %s. They are suspended, but their values block until a "
+                 "person agrees. `comity trust accept` keeps one",
+                 group_name(known), FOLLOWS_CHANGES_MAX, many.names.text);
+    matter_command(&matter, "comity group follow %s", group_name(known));
+    if (many.names.count > 0) tell(visitor, &matter);
+    matter = matter_about(known, "staying", &staying);
+    matter.once = true;
+    matter_cause(&matter, "follow.stays",
+                 "the group %s has removed %s. That pin is this agency's own, so it stays, and gets what is sent to all or by name",
+                 group_name(known), staying.names.text);
+    matter_command(&matter, "comity trust suspend %s", staying.names.count == 1 ? staying.names.text : "NAME");
+    if (staying.names.count > 0) tell(visitor, &matter);
+}
+
+static void followed_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known,
+                          const struct follow_terms *terms) {
+    struct matter matter = matter_about(known, "following", NULL);
+    char hex[9];
+    waiters_tell(engine, visitor, known);
+    removed_tell(engine, visitor, known, terms);
+    if (group_belongs(engine, known) && !following_governs(engine, known)) {
+        matter_cause(&matter, "follow.over",
+                     "this agency follows the group %s, which has ended or has it no longer as a member. Its pins stay, and no "
+                     "removal is heard of. Accept the partners that you keep, then unfollow",
+                     group_name(known));
+        matter_command(&matter, "comity group unfollow %s", group_name(known));
+        tell(visitor, &matter);
+    } else if (following_old_node(engine, hex)) {
+        matter_cause(
+            &matter, "follow.sibling",
+            "the group %s pins nobody until this agency's node %s is linked and runs this release. An earlier one does not "
+            "suspend expelled members",
+            group_name(known), hex);
+        matter_command(&matter, "comity node list");
+        tell(visitor, &matter);
+    }
+}
+
+/* Has an admin just pinned it, for a version that waits for signatures? */
+static bool any_change_waits(const struct engine *engine) {
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        for (size_t k = 0; group_led(engine, known) && k < known->group->version_count; k++)
+            if (group_version_waits(known->group, known->group->versions[k]) && follows_group(engine, known->id, NULL)) return true;
+    }
+    return false;
+}
+
+static void unlisted_tell(struct engine *engine, const struct matter_visitor *visitor) {
+    struct crowd unlisted = {0};
+    for (const struct name_of_agency *name = engine->names; name < engine->names + engine->name_count; name++) {
+        const struct follow_tie tie = name->by_roster ? follows_tie(engine, name->agency_id) : (struct follow_tie){0};
+        if (tie.unlisted && !tie.expelled) crowd_add(&unlisted, name->agency_id, name->name);
+    }
+    if (unlisted.names.count == 0 || any_change_waits(engine)) return;
+    struct matter matter = matter_about(NULL, "unlisted", &unlisted);
+    matter_cause(&matter, "follow.unlisted",
+                 "suspended, because only a group pinned them and no followed group lists them: %s. Follow the group again, accept "
+                 "them, or remove them",
+                 unlisted.names.text);
+    matter_command(&matter, "comity trust list");
+    tell(visitor, &matter);
+}
+
+/* --- at an admin --- */
+
+static void admin_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
+    const struct roster *roster = &known->group->roster;
+    char name[TRUST_NAME_BYTES_MAX + 1];
+    struct crowd unpinned = {0};
+    for (const struct roster_member *member = roster->members; member < roster->members + roster->member_count; member++)
+        if (!engine_agency(engine, member->agency_id) && group_place(known->group, member->agency_id) == ROSTER_MEMBER &&
+            introductions_pinned_ms(engine, member->agency_id) != 0)
+            crowd_add(&unpinned, member->agency_id, directory_name(engine, member->agency_id, name));
+    struct matter matter = matter_about(known, "unpinned", &unpinned);
+    matter.once = true;
+    matter_cause(&matter, "group.unpinned", "removed here, but still in the group %s, whose other members go on sending: %s",
+                 group_name(known), unpinned.names.text);
+    matter_command(&matter, "comity group remove %s %s", group_name(known),
+                   unpinned.names.count == 1 ? unpinned.names.text : "NAME");
+    if (unpinned.names.count > 0) tell(visitor, &matter);
+    if (roster->member_count < ROWS_WARN) return;
+    matter = matter_about(known, "rows", NULL);
+    matter_cause(
+        &matter, "group.rows",
+        "the roster of %s has used %zu of its %d rows, and former members keep theirs. Found its successor before it is full",
+        group_name(known), roster->member_count, LIMIT_GROUP_MEMBERS);
+    matter_command(&matter, "comity group show %s", group_name(known));
+    tell(visitor, &matter);
+}
+
+/* --- newcomers that would stop a publication --- */
+
+/* Asks the policy, for each partner and label, about an indicator without marks. */
+static const uint8_t *limits_of(struct engine *engine) {
+    struct following *following = following_of(engine);
+    if (following->limits_at == follows_changes(engine) + 1 && following->limits.size == engine->name_count)
+        return following->limits.data;
+    buf_clear(&following->limits);
+    for (size_t i = 0; i < engine->name_count; i++) {
+        struct policy_facts facts;
+        struct verdict verdict;
+        uint8_t refused = 0;
+        policy_context_fill(&facts, engine, POLICY_PUBLISH, engine->names[i].agency_id);
+        for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++) {
+            policy_decide(&verdict, &(struct policy_object){.tlp = tlp, .type = bytes_of_text("indicator")}, &facts.reader,
+                          &facts.context);
+            refused |= (uint8_t)(!verdict.allow << tlp);
+        }
+        buf_put_u8(&following->limits, refused);
+    }
+    following->limits_at = follows_changes(engine) + 1;
+    return following->limits.failed ? NULL : following->limits.data;
+}
+
+/* The place of a partner in a publication to the group, or (null) to all. One that a partner's act has brought there is new. */
+enum place { PLACE_NONE, PLACE_OLD, PLACE_NEW };
+
+static enum place place_of(const struct engine *engine, const struct group_known *known, const struct name_of_agency *partner) {
+    if (partner_suspended(engine, partner->agency_id)) return PLACE_NONE;
+    if (known && group_place(known->group, partner->agency_id) != ROSTER_MEMBER) return PLACE_NONE;
+    if (follows_tie(engine, partner->agency_id).label_max != TLP_NONE) return PLACE_OLD; /* it would be left out */
+    if (!known || partner->by_policy) return partner->by_policy ? PLACE_NEW : PLACE_OLD;
+    const struct roster *roster = &known->group->roster;
+    const bool later = roster_member(roster, partner->agency_id)->since_ms > roster_member(roster, engine->agency_id)->since_ms;
+    return later && !(group_led(engine, known) && roster->admin_count == 1) ? PLACE_NEW : PLACE_OLD;
+}
+
+static void newcomers_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known) {
+    struct crowd stopping = {0};
+    unsigned usable = 0, stopped = 0;
+    bool any = false;
+    for (size_t i = 0; i < engine->name_count && !any; i++) any = place_of(engine, known, &engine->names[i]) == PLACE_NEW;
+    const uint8_t *refused = any ? limits_of(engine) : NULL;
+    const unsigned labels = (2u << (known ? group_ceiling(known) : TLP_AMBER_STRICT)) - (1u << TLP_CLEAR);
+    for (size_t i = 0; refused && i < engine->name_count; i++)
+        if (place_of(engine, known, &engine->names[i]) != PLACE_NONE) usable |= labels & ~(unsigned)refused[i];
+    for (size_t i = 0; refused && i < engine->name_count; i++) {
+        if (!(refused[i] & usable) || place_of(engine, known, &engine->names[i]) != PLACE_NEW) continue;
+        crowd_add(&stopping, engine->names[i].agency_id, engine->names[i].name);
+        stopped |= refused[i] & usable;
+    }
+    if (stopped == 0) return;
+    struct name_list named = {0};
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
+        if (stopped >> tlp & 1) name_list_add(&named, tlp_name(tlp));
+    stopping.mark += stopped;
+    struct matter matter = matter_about(known, "newcomers", &stopping);
+    matter.once = true;
+    matter_cause(&matter, "group.newcomer",
+                 "a publication to %s%s is now refused as a whole under %s, because this agency's policy excludes %s. Admit that "
+                 "agency there, or leave it out in --to",
+                 known ? "group:" : "", known ? group_name(known) : "all", named.text, stopping.names.text);
+    matter_command(&matter, "comity policy show");
+    tell(visitor, &matter);
+}
+
+void community_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    struct follow_terms terms;
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        if (!known->group) continue;
+        if (!group_hidden(known) && follows_group(engine, known->id, &terms)) followed_tell(engine, visitor, known, &terms);
+        if (group_phase(known, visitor->now_ms) == ROSTER_OVER || group_standing(engine, known, engine->agency_id) != ROSTER_MEMBER)
+            continue;
+        if (group_led(engine, known)) admin_tell(engine, visitor, known);
+        newcomers_tell(engine, visitor, known);
+    }
+    unlisted_tell(engine, visitor);
+    if (owed_list_of(engine, OWED_EVERYBODY)) newcomers_tell(engine, visitor, NULL);
+}

@@ -1,0 +1,130 @@
+#include "node/engine/community/profiles.h"
+
+#include "node/base/version.h"
+#include "node/engine/community/told.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+#include "node/base/fields.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <sys/param.h>
+
+static bool profile_at(const struct engine *engine, size_t index, struct profile *out) {
+    return profile_read(out, records_at(profile_rows_of(engine), index));
+}
+
+enum err profiles_load(struct engine *engine) {
+    struct records *rows = profile_rows_of(engine);
+    struct profile profile;
+    rows->each_max = PROFILES_EACH_MAX;
+    const enum err err = records_load(rows, engine->store, META_PROFILE, engine->agency_id);
+    for (size_t i = 0; i < rows->count; i++)
+        if (profile_at(engine, i, &profile)) rows->rows[i].mark = get_be64(profile.group_id);
+    return err;
+}
+
+void profiles_free(struct engine *engine) { records_free(profile_rows_of(engine)); }
+
+static size_t profile_find(const struct engine *engine, const uint8_t *group_id, const uint8_t *agency_id, struct profile *out) {
+    const struct records *rows = profile_rows_of(engine);
+    for (size_t i = 0; i < rows->count; i++)
+        if (rows->rows[i].mark == get_be64(group_id) && memcmp(rows->rows[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0 &&
+            profile_at(engine, i, out) && memcmp(out->group_id, group_id, HASH_BYTES) == 0)
+            return i;
+    return SIZE_MAX;
+}
+
+bool profile_of(const struct engine *engine, const struct group_known *known, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                struct profile *out) {
+    const bool shown = !group_hidden(known) && group_phase(known, engine_wall_ms(engine)) != ROSTER_OVER &&
+                       group_standing(engine, known, agency_id) == ROSTER_MEMBER && engine_agency(engine, agency_id);
+    if (shown && profile_find(engine, known->id, agency_id, out) != SIZE_MAX && !profile_empty(out)) return true;
+    *out = (struct profile){0};
+    return false;
+}
+
+/* A profile may come before the roster that lists its author. One for a group that is not known makes room for others. */
+static bool is_foreign(const void *engine, struct bytes value) {
+    struct profile profile;
+    return !profile_read(&profile, value) || !groups_find(engine, profile.group_id);
+}
+
+static enum err profile_keep(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id,
+                             const struct profile *profile) {
+    struct records *rows = profile_rows_of(engine);
+    struct profile held;
+    const uint64_t mark = get_be64(profile->group_id);
+    const size_t at = profile_find(engine, profile->group_id, agency_id, &held);
+    if (at != SIZE_MAX && held.at_ms >= profile->at_ms) return OK;
+    const enum err err =
+        records_keep(rows, batch, at, profile_schema(), profile, &(struct records_cause){agency_id, is_foreign, engine});
+    if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = mark;
+    return err;
+}
+
+void profile_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct profile profile;
+    if (profile_read(&profile, seen->item->text))
+        exchange_kept(engine, seen->agency_id, profile_keep(engine, batch, seen->agency_id, &profile));
+}
+
+enum err profile_set(struct engine *engine, struct profile *profile) {
+    struct profile held;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    profile->at_ms = engine_wall_ms(engine);
+    if (profile_find(engine, profile->group_id, engine->agency_id, &held) != SIZE_MAX)
+        profile->at_ms = MAX(profile->at_ms, held.at_ms + 1);
+    const enum err err = profile_keep(engine, batch, engine->agency_id, profile);
+    store_commit(engine->store, batch, 0);
+    return err;
+}
+
+/* "0.4.0" is 4000. */
+static uint64_t release_number(struct bytes text) {
+    uint64_t number = 0, part;
+    for (int i = 0; i < 3; i++) number = 1000 * number + (fields_number(&part, fields_split(&text, '.'), 999) ? part : 0);
+    return number;
+}
+
+/* Is this node's release later than the one that the profile tells? Siblings may differ, and must not undo each other. */
+static bool is_upgraded(struct bytes told) {
+    return told.size > 0 && release_number(bytes_of_text(COMITY_VERSION)) > release_number(told);
+}
+
+void profiles_tell(struct engine *engine, const struct group_known *known) {
+    struct told_round round;
+    struct profile profile;
+    if (profile_find(engine, known->id, engine->agency_id, &profile) == SIZE_MAX) return;
+    if (is_upgraded(profile.release)) {
+        /* The claims keep their age. */
+        profile.release = bytes_of_text(COMITY_VERSION);
+        profile.at_ms++;
+        struct store_batch *batch = store_batch_new(engine->store);
+        if (!batch) return;
+        (void)!profile_keep(engine, batch, engine->agency_id, &profile);
+        store_commit(engine->store, batch, 0);
+        (void)profile_find(engine, known->id, engine->agency_id, &profile);
+    }
+    if (!told_begin(engine, &round, known, TOLD_PROFILE, profile.at_ms)) return;
+    const bool any = round.fresh > 0 || round.own;
+    told_end(engine, &round,
+             !any || recipients_tell(engine, NULL, PROFILE_TYPE, profile_schema(), &profile, round.ids[0], round.fresh) == OK);
+}
+
+void profiles_forget(struct engine *engine) {
+    struct records *rows = profile_rows_of(engine);
+    struct store_batch *batch = NULL;
+    struct profile profile;
+    for (size_t i = rows->count; i-- > 0;) {
+        const struct group_known *known = profile_at(engine, i, &profile) ? groups_find(engine, profile.group_id) : NULL;
+        if (!known || !known->over) continue;
+        if (!batch && !(batch = store_batch_new(engine->store))) return;
+        records_drop(rows, batch, i);
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+}

@@ -1,0 +1,309 @@
+/* Communities: groups whose roster pins their members, who is who in them, and the truth about partners. */
+#include "tests/world/world.h"
+
+#include "node/base/dir.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include <cmocka.h>
+
+#define FINGERPRINT_BYTES 40
+
+#define assert_says(world, node, line, text)                                                                                       \
+    do {                                                                                                                           \
+        if (!says(world, node, line, text)) fail_msg("no '%s' in: %s", text, world_said(world));                                   \
+    } while (0)
+#define assert_silent(world, node, line, text)                                                                                     \
+    do {                                                                                                                           \
+        if (says(world, node, line, text)) fail_msg("'%s' in: %s", text, world_said(world));                                       \
+    } while (0)
+
+static bool says(struct world *world, size_t node, const char *line, const char *text) {
+    (void)world_ask(world, node, "%s", line);
+    return strstr(world_said(world), text) != NULL;
+}
+
+static bool nobody(size_t by, size_t whom) { return by == whom; }
+static bool three_admins(size_t by, size_t whom) { return by <= C && whom <= C; }
+
+static void fingerprint_take(char out[static FINGERPRINT_BYTES], const char *json) {
+    const char *at = strstr(json, "\"fingerprint\"");
+    assert_non_null(at);
+    assert_int_equal(sscanf(at, "\"fingerprint\" : \"%39[^\"]", out), 1);
+}
+
+/* Files the cards of the nodes `first` to `last`, and returns the options of `group add`. */
+static const char *cards_file(struct world *world, size_t first, size_t last) {
+    static char options[1500];
+    char list[WORLD_NODES_MAX * 64] = "", name[64], folder[600], fingerprint[FINGERPRINT_BYTES];
+    snprintf(folder, sizeof folder, "%s/../cards%zu", world_dir(world, A), first);
+    mkdir(folder, 0700);
+    for (size_t node = first; node <= last; node++) {
+        fingerprint_take(fingerprint, world_must(world, node, "card show %s/card --json", world_dir(world, node)));
+        snprintf(list + strlen(list), sizeof list - strlen(list), "team %zu;%s\r\n", node, fingerprint);
+        snprintf(name, sizeof name, "%zu.card", node);
+        assert_int_equal(dir_write(folder, name, bytes_of_text(world_must(world, node, "card")), 0600), OK);
+    }
+    snprintf(options, sizeof options, "--cards %s --fingerprints %s", folder, world_file(world, "fingerprints.txt", list));
+    return options;
+}
+
+static void join(struct world *world, size_t admin, size_t first, size_t last) {
+    char fingerprint[FINGERPRINT_BYTES], path[600];
+    fingerprint_take(fingerprint, world_must(world, admin, "group invite net --json"));
+    snprintf(path, sizeof path, "%s", world_file(world, "net.group", world_must(world, admin, "group invite net")));
+    for (size_t node = first; node <= last; node++)
+        world_must(world, node, "group join %s --fingerprint %s --tlp-max amber", path, fingerprint);
+}
+
+static void admit(struct world *world, size_t first, size_t last) {
+    world_must(world, A, "group add net %s", cards_file(world, first, last));
+    join(world, A, first, last);
+    world_run(world, MINUTE);
+}
+
+/* a is the one admin, and the nodes up to `last` are members. */
+static struct world *founded(size_t nodes, size_t last, uint64_t seed) {
+    struct world *world = world_open_where(nodes, seed, nobody);
+    world_must(world, A, "group create net --history all");
+    assert_says(world, A, "group follow net --tlp-max amber", "One admin alone decides who reads");
+    admit(world, B, last);
+    return world;
+}
+
+static void policy_set(struct world *world, size_t node, const char *text) {
+    assert_int_equal(dir_write(world_dir(world, node), DIR_POLICY, bytes_of_text(text), 0600), OK);
+    world_stop(world, node);
+    world_start(world, node);
+    world_run(world, 10 * SECOND);
+}
+
+static void both_sign(struct world *world, size_t one, size_t other, const char *verb, const char *what) {
+    world_must(world, one, "group %s net %s", verb, what);
+    world_run(world, 5 * SECOND);
+    world_must(world, other, "group %s net %s", verb, what);
+    world_run(world, 5 * SECOND);
+}
+
+/* Twenty agencies, with two of three admins: founding, admission, expulsion, a member founded anew, an admin lost. */
+static void test_twenty(void **state) {
+    enum { LAST = 18, NEWCOMER, EXPELLED = 9, LOST = 10 };
+    char fingerprint[FINGERPRINT_BYTES];
+    struct world *world = *state = world_open_where(20, 1, three_admins);
+    world_must(world, A, "group create net --admins b,c --threshold 2 --tlp-max amber");
+    world_run(world, 5 * SECOND);
+    for (size_t admin = A; admin <= C; admin++) world_must(world, admin, "group follow net --tlp-max amber");
+    both_sign(world, A, B, "add", cards_file(world, D, LAST));
+    join(world, A, D, LAST);
+    world_run(world, 10 * SECOND);
+    assert_says(world, C, "matter", "wait for a person: d, e, f"); /* the admin that has not signed */
+    world_must(world, C, "group follow net");
+    world_run(world, MINUTE);
+    world_publish(world, LAST, "founded.example", "amber", "group:net");
+    world_publish(world, EXPELLED, "blocked.example", "green", "group:net");
+    world_run(world, 20 * SECOND);
+    for (size_t node = A; node <= LAST; node++) assert_true(world_finds(world, node, "founded.example"));
+    assert_silent(world, D, "group show net", "NOT PINNED");
+    assert_says(world, D, "export list --tlp-max amber", "blocked.example");
+
+    /* One admin alone admits nobody. */
+    world_must(world, A, "group add net %s", cards_file(world, NEWCOMER, NEWCOMER));
+    world_run(world, 20 * SECOND);
+    assert_silent(world, D, "trust list", "\nt ");
+    world_must(world, C, "group add net %s", cards_file(world, NEWCOMER, NEWCOMER));
+    join(world, C, NEWCOMER, NEWCOMER);
+    world_run(world, MINUTE);
+    assert_says(world, B, "trust list", "\nt ");
+    both_sign(world, A, B, "remove", "j");
+    world_run(world, 10 * SECOND);
+    world_publish(world, D, "group.example", "amber", "group:net");
+    world_must(world, E, "publish %s --tlp green --to-all", world_file(world, "all.txt", "all.example\n"));
+    world_refused(world, E, "suspended", "publish %s --tlp green --to j", world_file(world, "j.txt", "named.example\n"));
+    world_run(world, 20 * SECOND);
+    assert_true(world_finds(world, NEWCOMER, "group.example") && world_finds(world, NEWCOMER, "all.example"));
+    assert_false(world_finds(world, EXPELLED, "group.example") || world_finds(world, EXPELLED, "all.example"));
+    assert_silent(world, D, "export list --tlp-max amber", "blocked.example");
+    assert_says(world, D, "matter", "has removed j");
+
+    /* k has lost all its keys. Its name passes to the new ones only where a person says so. */
+    world_crash(world, LOST);
+    const size_t anew = world_found_anew(world, "k");
+    world_crash(world, A);
+    both_sign(world, B, C, "remove", "k");
+    world_refused(world, B, "comity trust remove k", "group add net %s", cards_file(world, anew, anew));
+    world_must(world, B, "trust remove k");
+    world_must(world, C, "trust remove k");
+    both_sign(world, B, C, "add", cards_file(world, anew, anew));
+    join(world, B, anew, anew);
+    world_run(world, MINUTE);
+    assert_says(world, D, "matter", "only a person can pin");
+    world_refused(world, D, "founded anew", "trust accept k");
+    world_must(world, D, "trust remove k");
+    fingerprint_take(fingerprint, world_must(world, anew, "card show %s/card --json", world_dir(world, anew)));
+    world_must(world, D, "trust accept %s", fingerprint);
+    both_sign(world, B, C, "remove", "a");
+    world_run(world, MINUTE);
+    world_publish(world, D, "anew.example", "amber", "group:net");
+    world_publish(world, E, "unasked.example", "amber", "group:net");
+    world_run(world, 30 * SECOND);
+    assert_true(world_finds(world, anew, "anew.example") && world_finds(world, NEWCOMER, "unasked.example"));
+    assert_false(world_finds(world, anew, "unasked.example"));
+    world_close(world);
+}
+
+/* A wrong fingerprint pins nothing, at either end. */
+static void test_fingerprints(void **state) {
+    struct world *world = *state = founded(4, B, 2);
+    const char *options = cards_file(world, C, D);
+    (void)world_file(world, "fingerprints.txt", "AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA\n");
+    world_refused(world, A, "2 of 2 cards are refused", "group add net %s", options);
+    assert_silent(world, A, "trust list", "\nc ");
+    world_refused(world, C, "fingerprint differs", "group join %s --tlp-max amber --fingerprint AAAA-AAAA",
+                  world_file(world, "net.group", world_must(world, A, "group invite net")));
+    assert_says(world, C, "trust list", "No agency is pinned");
+    world_must(world, A, "group create secret --hidden");
+    world_refused(world, A, "hidden", "group follow secret --tlp-max amber");
+    world_refused(world, A, "hidden", "group profile secret --country AT");
+    world_close(world);
+}
+
+/* The ceiling and the policy leave a member out, and stop nothing. A person's pin and a person's removal both outlast the roster. */
+static void test_own_decisions(void **state) {
+    struct world *world = *state = founded(5, E, 3);
+    world_must(world, B, "trust accept c");
+    policy_set(world, B, "version: 1\nagencies:\n  d: {label_max: TLP:GREEN}\n");
+    world_publish(world, B, "most.example", "amber", "group:net");
+    assert_non_null(strstr(world_said(world), "LEFT OUT: d"));
+    world_publish(world, B, "strict.example", "amber+strict", "group:net");
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, E, "most.example") && world_finds(world, C, "strict.example"));
+    assert_false(world_finds(world, D, "most.example") || world_finds(world, E, "strict.example"));
+    assert_says(world, B, "matter", "out of a publication");
+    world_refused(world, B, "TLP:GREEN", "publish %s --tlp amber --to d,e", world_file(world, "named.txt", "named.example\n"));
+
+    assert_says(world, B, "trust remove e", "comity group remove net e");
+    world_must(world, A, "group remove net c");
+    world_run(world, 3 * MINUTE);
+    assert_silent(world, B, "trust list", "\ne ");
+    assert_says(world, B, "matter", "That pin is this agency's own");
+    world_publish(world, B, "kept.example", "amber", "c");
+    world_must(world, A, "trust remove e");
+    world_must(world, A, "group remove net e");
+    world_must(world, D, "group unfollow net");
+    world_refused(world, D, "suspended", "publish %s --tlp green --to b", world_file(world, "b.txt", "b.example\n"));
+    world_close(world);
+}
+
+/* Many additions in a day wait for a person, and so does a name that the policy mentions. */
+static void test_waits_for_a_person(void **state) {
+    struct world *world = *state = founded(9, B, 4);
+    policy_set(world, B, "version: 1\nagencies:\n  c: {label_max: TLP:RED}\n");
+    world_run(world, 11 * MINUTE);
+    admit(world, C, 8);
+    assert_says(world, B, "matter", "more than 5 members in a day");
+    assert_silent(world, B, "trust list", "\nd ");
+    world_publish(world, B, "early.example", "amber", "group:net");
+    world_must(world, B, "group follow net");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, D, "early.example"));
+    assert_false(world_finds(world, C, "early.example"));
+    world_must(world, B, "trust accept --named");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "early.example"));
+    world_close(world);
+}
+
+static bool hub(size_t by, size_t whom) { return by == A || whom == A || (by > B && whom == B); }
+
+/* b has pinned neither c nor d. At the first pin c gets what it missed, and d not what a suspension withheld later. */
+static void test_history_at_first_pin(void **state) {
+    struct world *world = *state = world_open_where(4, 5, hub);
+    world_must(world, A, "group create net --history all");
+    world_must(world, A, "group add net c d");
+    world_must(world, A, "group add net b");
+    world_run(world, 10 * SECOND);
+    world_publish(world, B, "missed.example", "amber", "group:net");
+    world_must(world, B, "trust add %s/card --as c --yes", world_dir(world, C));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, C, "missed.example"));
+    world_must(world, B, "trust add %s/card --as d --yes", world_dir(world, D));
+    world_run(world, MINUTE);
+    world_must(world, B, "trust suspend d");
+    world_publish(world, B, "withheld.example", "amber", "group:net");
+    world_must(world, B, "trust remove d");
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "trust add %s/card --as d --yes", world_dir(world, D));
+    world_must(world, B, "trust resume d");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, D, "missed.example"));
+    assert_false(world_finds(world, D, "withheld.example"));
+    world_close(world);
+}
+
+static void test_profiles(void **state) {
+    struct world *world = *state = founded(4, C, 6);
+    world_must(world, A, "group profile net --country at --networks 192.0.2.0/24,2001:db8::/32 --domains *.at --asns AS64496");
+    world_must(world, B, "group profile net --email duty@b.example --phone '+43 1 5550100' --networks 192.0.2.0/28");
+    world_refused(world, B, "192.0.2.0/40", "group profile net --networks 192.0.2.0/40");
+    admit(world, D, D);
+    assert_says(world, D, "who 192.0.2.7", "overlap");
+    assert_true(strstr(world_said(world), "192.0.2.0/28") < strstr(world_said(world), "192.0.2.0/24"));
+    assert_silent(world, D, "who 192.0.2.77", "duty@b.example");
+    assert_says(world, C, "who https://www.gv.at/login", "\na ");
+    assert_says(world, C, "who as64496", "\na ");
+    assert_says(world, C, "who 2001:db8::1", "\na ");
+    assert_int_equal(world_ask(world, C, "who www.cat"), 1);
+    assert_says(world, C, "group show net", "+43 1 5550100");
+    assert_silent(world, C, "group show net", "never");
+    world_must(world, A, "group profile net --remove");
+    world_must(world, A, "group remove net b");
+    world_run(world, 10 * SECOND);
+    assert_int_equal(world_ask(world, C, "who 192.0.2.7"), 1);
+    world_close(world);
+}
+
+static bool but_one(size_t by, size_t whom) { return by != 15 || whom != A; }
+
+/* Sixteen agencies are too many to link with all. p has not pinned a. */
+static void test_truth(void **state) {
+    struct world *world = *state = world_open_where(16, 7, but_one);
+    char line[200], id[100];
+    world_run(world, 3 * MINUTE);
+    assert_says(world, A, "status", "does not admit this node");
+    assert_silent(world, B, "status", "not heard");
+    world_crash(world, C);
+    assert_int_equal(sscanf(strstr(world_must(world, A, "publish %s --tlp green --to-all --json",
+                                              world_file(world, "two.txt", "one.example\ntwo.example\n")),
+                                   "\"publication\""),
+                            "\"publication\" : \"%99[^\"]", id),
+                     1);
+    world_run(world, 5 * SECOND);
+    snprintf(line, sizeof line, "publication show %s --ask --json", id);
+    assert_says(world, A, line, "refuses us");
+    size_t received = 0;
+    for (const char *at = world_said(world); (at = strstr(at, "\"arrival\":\"received\"")) != NULL; at++) received++;
+    assert_int_equal(received, 13);
+    for (size_t node = D; node < 16; node++) world_crash(world, node);
+    world_run(world, 2 * MINUTE);
+    assert_says(world, A, "status", "cannot be dialled and are not heard");
+    assert_says(world, B, "status --json", "\"partners_cut_off\":true");
+    world_publish(world, B, "alone.example", "green", "a");
+    assert_non_null(strstr(world_said(world), "cannot be dialled"));
+    world_close(world);
+}
+
+int main(int argc, char **argv) {
+    if (argc > 1) cmocka_set_test_filter(argv[1]);
+    const struct CMUnitTest tests[] = {world_test(test_fingerprints),
+                                       world_test(test_own_decisions),
+                                       world_test(test_waits_for_a_person),
+                                       world_test(test_history_at_first_pin),
+                                       world_test(test_profiles),
+                                       world_test(test_truth),
+                                       world_test(test_twenty)};
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
