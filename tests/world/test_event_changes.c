@@ -1,4 +1,4 @@
-/* A MISP event changes around entries that the agency has corrected or ended. The histories' profile "week" has the common cases. */
+/* A MISP event changes around entries that the agency has corrected or ended. histories/week.h has the common cases. */
 #include "tests/world/parts.h"
 
 #include <setjmp.h>

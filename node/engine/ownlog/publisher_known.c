@@ -1,7 +1,7 @@
 #include "node/base/ids.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
 #include "node/store/keys.h"

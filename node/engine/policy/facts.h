@@ -45,8 +45,8 @@ void policy_grantee_decide(struct verdict *out, struct engine *engine, const str
 /* Converts an item for policy_decide. Its marks are decoded into `marks`, which must live as long as `out`. False: the marks cannot
    be read, and the item must not be sent anywhere. The caller sets the fields about the author (foreign, author_removed). */
 bool policy_object_of(struct policy_object *out, struct marks *marks, const struct item *item) MUST_USE;
-/* Lists the permissions that `author` gave this agency to forward the version with hash `leaf` (null: any) to `reader`. The results point into
-   stored records, and are valid until one changes. Returns the count. */
+/* Lists the permissions that `author` gave this agency to forward objects to `reader`: for the version with hash `leaf`, or (null)
+   for all the author's objects. The results point into stored records, and are valid until one changes. Returns the count. */
 size_t permission_facts(const struct engine *engine, struct policy_permission *out, size_t max, const uint8_t *leaf,
                         const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]);
 

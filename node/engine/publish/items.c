@@ -20,7 +20,7 @@
 #include "node/engine/publish/outdated.h"
 #include "node/store/read_failures.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 
 #include <stdio.h>
 #include <string.h>

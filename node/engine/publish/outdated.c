@@ -8,7 +8,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 #include "node/engine/objects/later.h"
 #include "node/engine/recall/relatives.h"
 

@@ -2,7 +2,7 @@
    one row with `comity correct`. An hour later the wrong row comes again, with a later date than the correction, and would replace
    it. So it is with a recalled attribute of a MISP event, and with the file from before a stricter label.
 
-   This file finds the act that an input would undo. objects/novelty.h says whether the input has changed since. */
+   This file finds the act that an input would undo. ownlog/novelty.h says whether the input has changed since. */
 #ifndef NODE_OUTDATED_H
 #define NODE_OUTDATED_H
 

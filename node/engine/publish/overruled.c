@@ -10,7 +10,7 @@
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/restated.h"
 #include "node/store/read_failures.h"
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 
 #include <sys/param.h>
 

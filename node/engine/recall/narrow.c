@@ -4,7 +4,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 #include "node/store/keys.h"
 #include "node/store/read_failures.h"
 #include "node/engine/objects/later.h"
@@ -104,7 +104,7 @@ static bool leaves_out(const struct engine *engine, struct stored_versions store
     return older->stranger || (older->everybody && !later->everybody);
 }
 
-/* A converted version gets a new date whenever its source does. It is news only if it says something else, or takes something back. */
+/* A converted version gets a new date whenever its source does. It is news only if it differs, or takes something back. */
 static bool is_news(struct engine *engine, uint64_t older_cursor, uint64_t later_cursor) {
     struct page_head head;
     struct item older, later;

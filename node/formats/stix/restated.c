@@ -13,7 +13,8 @@ static const char *const moments[] = {"\"valid_from\"", "\"first_observed\"", "\
 #define MOMENTS (sizeof moments / sizeof *moments)
 
 /* JSON members that are ignored when two texts converted from a MISP event are compared: those that a MISP export writes for every
-   event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else. A correction's reason is not carried into later versions. */
+   event, and those that change whenever any part of the event does. Such texts (misp_put.c) use these keys for nothing else.
+   A correction's reason is not carried into later versions. */
 static const struct {
     /* the key and the value, as JSON, of a member that is ignored when two objects are compared; a null value matches any value */
     const char *key, *value;

@@ -12,9 +12,11 @@ const struct known week_histories[] = {
      "issue a1 green b event; amend a2 o1 event; retract a1 o2 event; edit a1 o0 event; retitle a1 event; issue a1 amber bc event; "
      "edit a1 o1 event; edit a1 o2 event", CURED},
     {"a corrected row takes a stricter label, also if its wrong version was recalled",
-     "issue a1 green b table; amend a1 o0 table; amend a1 o1 table; amend a2 o1 table; issue a1 amber b table; edit a1 o0 table", CURED},
+     "issue a1 green b table; amend a1 o0 table; amend a1 o1 table; amend a2 o1 table; issue a1 amber b table; "
+     "edit a1 o0 table", CURED},
     {"the values that stay in a list can be proved, also by a replacement that has one which left",
-     "issue a1 amber b list; toggle a1 o1 list; ask b1 o0 c list; attend a1; retract a1 o2 list; ask b1 o3 d list; attend a2", CURED},
+     "issue a1 amber b list; toggle a1 o1 list; ask b1 o0 c list; attend a1; retract a1 o2 list; ask b1 o3 d list; "
+     "attend a2", CURED},
     {"a hidden group's new member gets a list from which a value has left",
      "group b1 hidden-history; admit b1 a; settle; issue a1 green group list; toggle a1 o1 list; admit b1 c", CURED},
     {"a hidden group's admin keeps to its agreement with the author",

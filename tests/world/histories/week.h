@@ -1,4 +1,5 @@
-/* week: the model of ordinary life, in which no node fails and the mesh settles after every step. It shares no code with the engine.
+/* week: the model of ordinary life, in which no node fails and the mesh settles after every step. It shares no code with the
+   engine.
 
    Agency a keeps five sources, and publishes each whole whenever it changes, as a timer would:
 

@@ -223,9 +223,8 @@ function permission_buttons(row, page) {
   };
   const ends = (verb) => (values) => request("permission " + verb, { ...body, reason: values.reason });
   if (row.state === "granted") return decides("permission.withdraw", reason, ends("withdraw"));
-  return (
-    row.state === "asked" && [!row.lapsed && decides("permission.grant", until, grant, "main"), decides("permission.deny", reason, ends("deny"))]
-  );
+  const grants = !row.lapsed && decides("permission.grant", until, grant, "main");
+  return row.state === "asked" && [grants, decides("permission.deny", reason, ends("deny"))];
 }
 
 function permissions(rows, page) {

@@ -1,4 +1,4 @@
-#include "node/engine/objects/novelty.h"
+#include "node/engine/ownlog/novelty.h"
 
 #include "gossip/records/marks.h"
 #include "node/base/moment.h"
