@@ -58,6 +58,7 @@ struct json {
     uint64_t line, index;
     uint64_t line_offset;   /* where the line begins */
     uint64_t bundle_offset; /* where the inside of "objects":[ begins */
+    struct bytes sieve;     /* json_sieve; empty: none */
     enum err error;         /* sticky */
 };
 
@@ -90,6 +91,8 @@ void json_free(struct json *json) {
     }
     free(json);
 }
+
+void json_sieve(struct json *json, const char *text) { json->sieve = bytes_of_text(text); }
 
 static uint64_t offset_of(const struct json *json, const uint8_t *at) { return json->chunk_offset + (uint64_t)(at - json->chunk); }
 
@@ -179,14 +182,41 @@ static enum err refuse_skipped(struct json *json, const struct collector *open) 
     return OK;
 }
 
+/* memmem prepares a table at each call, which takes longer than this search of a short value. */
+static bool sieve_passes(const struct json *json, struct bytes text) {
+    const uint8_t *end = text.data + text.size;
+    for (const uint8_t *at = text.data; (at = memchr(at, json->sieve.data[0], (size_t)(end - at))); at++)
+        if ((size_t)(end - at) >= json->sieve.size && memcmp(at, json->sieve.data, json->sieve.size) == 0) return true;
+    return false;
+}
+
+/* Under a sieve, the elements of a bundle keep their blanks while they are collected: most are never told, and need no copy. */
+static bool keeps_blanks(const struct json *json, const struct collector *open) {
+    return json->sieve.size > 0 && open == &json->collectors[1];
+}
+
+static struct bytes blanks_strip(struct buf *text) {
+    size_t kept = 0;
+    bool in_string = false, escaped = false;
+    for (size_t at = 0; at < text->size; at++) {
+        const uint8_t c = text->data[at];
+        if (in_string || classes[c] != BLANK) text->data[kept++] = c;
+        in_string ^= c == '"' && !escaped;
+        escaped = in_string && c == '\\' && !escaped;
+    }
+    text->size = kept;
+    return bytes_of_buf(text);
+}
+
 /* The value is complete; `run` to `end` is its unflushed rest. A value that lies whole in the chunk is never copied. */
 static enum err collector_end(struct json *json, struct collector *open, const uint8_t *run, const uint8_t *end) {
     struct bytes text = bytes_of(run, (size_t)(end - run));
     bool whole = open->text.size == 0 && open->size == 0 && text.size <= json->value_bytes_max && !open->too_deep;
+    if (whole && keeps_blanks(json, open)) whole = !sieve_passes(json, text);
     if (!whole) {
         enum err error = flush(json, open, run, end);
         if (error != OK) return fail(json, error, NULL, NULL);
-        text = bytes_of_buf(&open->text);
+        text = keeps_blanks(json, open) ? blanks_strip(&open->text) : bytes_of_buf(&open->text);
     }
     json->open = NULL;
     json->containers[json->container_count - 1].expect = COMMA_OR_END;
@@ -197,6 +227,8 @@ static enum err collector_end(struct json *json, struct collector *open, const u
         error = refuse_skipped(json, open);
     else if (open->shell)
         error = json->handlers.shell(json->handlers.context, text, &open->place, true, &enter);
+    else if (json->sieve.size > 0 && !sieve_passes(json, text))
+        error = OK;
     else
         error = json->handlers.value(json->handlers.context, text, &open->place);
     json->told = NULL;
@@ -359,7 +391,12 @@ static const uint8_t *collect(struct json *json, const uint8_t *at, const uint8_
             return at;
         }
         switch (class) {
-        case BLANK: run = at = blanks_drop(json, open, run, at, end); break;
+        case BLANK:
+            if (keeps_blanks(json, open))
+                at = blanks_skip(json, at, end);
+            else
+                run = at = blanks_drop(json, open, run, at, end);
+            break;
         case QUOTE:
             open->in_string = true;
             at++;

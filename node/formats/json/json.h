@@ -24,6 +24,8 @@ struct json;
 /* `offset_first`: the input's bytes before the first that is fed (a byte order mark). Null without memory. */
 struct json *json_new(const struct json_handlers *handlers, size_t value_bytes_max, uint64_t offset_first);
 void json_free(struct json *json);
+/* From now on only values that contain `text` are told, and their places are not exact. Fastest if it begins with a rare letter. */
+void json_sieve(struct json *json, const char *text);
 
 /* ERR_SYNTAX and ERR_TRUNCATED are reported once through `refuse`; errors from a callback are not. Errors are sticky. */
 enum err json_feed(struct json *json, struct bytes chunk) MUST_USE;

@@ -165,11 +165,7 @@ static enum err take(struct stix *stix, struct bytes text, const struct intake_p
     return error == OK ? finish(stix, place) : error;
 }
 
-static enum err on_value(void *context, struct bytes text, const struct intake_place *place) {
-    struct stix *stix = context;
-    const char *key = stix->containers_only ? stix_property_name(STIX_OBJECT_REFS) : NULL;
-    return key && !memmem(text.data, text.size, key, strlen(key)) ? OK : take(stix, text, place);
-}
+static enum err on_value(void *stix, struct bytes text, const struct intake_place *place) { return take(stix, text, place); }
 
 /* --- those that waited --- */
 
@@ -259,7 +255,7 @@ void stix_free(struct stix *stix) {
 }
 
 void stix_containers_only(struct stix *stix) {
-    stix->containers_only = true;
+    json_sieve(stix->json, "ject_refs"); /* of object_refs */
     stix->containers = 0;
 }
 

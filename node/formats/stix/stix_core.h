@@ -33,7 +33,6 @@ struct stix {
     int containers;
     /* some of the objects that wait for the end of the input are themselves containers, such as reports */
     bool holders_wait;
-    bool containers_only; /* stix_containers_only */
     /* the input has ended, so a marking-definition that has not arrived is now an unknown marking */
     bool last;
 };

@@ -179,8 +179,26 @@ static void test_endless(void **state) {
     buf_free(&cuts.out);
 }
 
+static void test_a_sieve_tells_the_same_texts(void **state) {
+    const struct bytes input =
+        bytes_of_text("{\"objects\": [{\"a\": 1}, {\"b\" : \"x \\\" \\\\\",\n \"jam\": [1, 2]}, {\"ja\": \"m\"}]}");
+    struct cuts cuts = {0};
+    (void)state;
+    for (size_t chunk = 1; chunk <= input.size; chunk++) {
+        buf_clear(&cuts.out);
+        struct json *json = json_new(&(struct json_handlers){&cuts, on_value, on_shell, on_refuse, NULL}, 1000, 0);
+        json_sieve(json, "jam");
+        for (size_t at = 0; at < input.size; at += chunk)
+            assert_int_equal(json_feed(json, bytes_of(input.data + at, input.size - at < chunk ? input.size - at : chunk)), OK);
+        json_free(json);
+        buf_put_u8(&cuts.out, 0);
+        assert_string_equal(cuts.out.data, "s {\"objects\":[]}\nv 2 {\"b\":\"x \\\" \\\\\",\"jam\":[1,2]}\ne {\"objects\":[]}\n");
+    }
+    buf_free(&cuts.out);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_cuts), cmocka_unit_test(test_places), cmocka_unit_test(test_limits),
-                                       cmocka_unit_test(test_endless)};
+                                       cmocka_unit_test(test_endless), cmocka_unit_test(test_a_sieve_tells_the_same_texts)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
