@@ -178,6 +178,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     if (ready < 0) return false;
     poll_handle(engine, fds);
     server_progress(engine);
+    const bool emptied = flush_all(engine); /* the other processes need not wait for the modules' work */
     if (!engine->stopping && gossip_deadline(engine->gossip) <= engine_monotonic_ms(engine)) {
         struct event event = {.kind = EVENT_TICK};
         engine_must_step(engine, &event);
@@ -186,7 +187,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     if (!engine->stopping) epochs_resume(engine);
     if (!engine->stopping) upkeep_tick(engine);
     modules_work(engine);
-    engine->emptied = flush_all(engine);
+    engine->emptied = flush_all(engine) || emptied;
     return ready > 0 || due_ms <= now_ms;
 }
 
