@@ -1,8 +1,18 @@
-/* recovery: the first steps of a node that was restored from a backup. Objects in the backup may have been recalled since the
-   backup was made. So the node shows no object and publishes nothing until a peer and each sibling that it can reach have told it
-   what happened since, and the recalls are carried out. Disclosures may wait longer (briefing.h). A node without
-   partners and siblings waits for nobody.
-   The file DIR/restored marks a restored node, and is removed when the recovery is complete. */
+/* recovery: a node that is restored from a backup lives in the past. It has objects that were recalled since, and rights that
+   were taken back. It has new keys, so it cannot open what was sealed to the lost node. This folder brings it up to date.
+
+   Say B1 is lost on Friday, and B2 is restored from Monday's backup. B2 is B1's *heir*.
+     1. B2 shows no object and publishes nothing until a peer, and each sibling that it can reach, have told it what has happened
+        since, and the recalls are carried out. That is this file. DIR/restored marks the node until then. A node without
+        partners and siblings waits for nobody.
+     2. It discloses nothing until a sibling has told it today's pins and policy (briefing.h).
+     3. It tells the author A1 whose heir it is (heirs.h). A1 sends it the secrets of the epochs since Monday (late_epochs.h),
+        and copies of what can no longer be fetched (delivery/delivery.h). If A1 was revoked meanwhile, its sibling A2 sends the
+        copies (gaps.h).
+     4. Partners give it the secrets of what B1 itself has published since Monday (lost_epochs.h).
+
+   What the lost node had done is made again by the folders that own it: recall/inherited.h, editions/reclaim.h,
+   siblings/lost_grants.h. */
 #ifndef NODE_RECOVERY_H
 #define NODE_RECOVERY_H
 
