@@ -1,5 +1,7 @@
 #include "node/identity/newnode.h"
 
+#include "crypto/units.h"
+
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
@@ -15,7 +17,7 @@ void newnode_draw(struct keyfile *out, const uint8_t agency_id[static AGENCY_ID_
 
 void newnode_dates(struct agency_node *node, uint64_t now_ms) {
     node->not_before_ms = now_ms > NEWNODE_EARLY_MS ? now_ms - NEWNODE_EARLY_MS : 0;
-    node->not_after_ms = now_ms + AGENCY_NODE_DAYS * NEWNODE_DAY_MS;
+    node->not_after_ms = now_ms + AGENCY_NODE_DAYS * DAY_MS;
 }
 
 struct sign_key newnode_signing(struct keyfile *keys, const struct sign_key *elsewhere) {

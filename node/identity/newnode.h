@@ -7,7 +7,6 @@
 #include "gossip/core/clocks.h"
 #include "gossip/records/entry.h"
 
-#define NEWNODE_DAY_MS UINT64_C(86400000)
 /* A certificate begins this long before it is made, so that a partner whose clock is behind accepts it. */
 #define NEWNODE_EARLY_MS (3600ull * 1000)
 /* With so much left of its certificate a node asks for the next one. */

@@ -3,6 +3,7 @@
 #include "crypto/agency_charter.h"
 #include "crypto/agency_choice.h"
 #include "crypto/agency_record.h"
+#include "crypto/units.h"
 #include "gossip/codec/armour.h"
 #include "gossip/codec/schema_table.h"
 #include "node/base/log.h"
@@ -223,7 +224,7 @@ static void node_text(struct buf *out, const struct request *request, const stru
     hex_encode(hex, bytes_of(id, NODE_ID_BYTES));
     buf_put_format(out, "%s node %s until %" PRIu64 " days after this record's date.\n",
                    agency_node_find(&request->agency, id) ? "Renews" : "Adds the NEW", hex,
-                   (body->node.not_after_ms - body->time_ms) / NEWNODE_DAY_MS);
+                   (body->node.not_after_ms - body->time_ms) / DAY_MS);
     for (size_t i = 0; i < body->node.endpoint_count; i++) {
         log_escape(safe, sizeof safe, bytes_of_text(body->node.endpoints[i].text));
         buf_put_format(out, "  reached at %s\n", safe);

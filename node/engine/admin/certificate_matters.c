@@ -1,5 +1,6 @@
 #include "node/engine/admin/certificate_matters.h"
 
+#include "crypto/units.h"
 #include "node/base/moment.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/newnode.h"
@@ -7,12 +8,12 @@
 #include <stdio.h>
 #include <string.h>
 
-#define WEB_WARNING_MS (14 * NEWNODE_DAY_MS)
+#define WEB_WARNING_MS (14 * DAY_MS)
 /* If a node's certificate has less than this time left, its renewal is a day overdue and a matter opens. The matter depends only on
    the time left, so it opens whatever the cause is: no ops key, an ops key that was replaced, a hardware token without its PIN, a
    full chain, an unconfirmed clock. */
-#define OVERDUE_MS (NEWNODE_RENEW_MS - NEWNODE_DAY_MS)
-#define SILENT_MS  (PREKEY_ROTATE_MS + NEWNODE_DAY_MS)
+#define OVERDUE_MS (NEWNODE_RENEW_MS - DAY_MS)
+#define SILENT_MS  (PREKEY_ROTATE_MS + DAY_MS)
 #define END_BYTES  48
 
 /* Writes when a certificate ends: "ends in 3 days" or "ended on 2026-01-31". */
@@ -20,7 +21,7 @@ static void end_text(char out[static END_BYTES], uint64_t ends_ms, uint64_t now_
     char moment[MOMENT_TEXT_BYTES];
     moment_text(moment, ends_ms);
     if (ends_ms > now_ms)
-        snprintf(out, END_BYTES, "ends in %llu days", (unsigned long long)((ends_ms - now_ms) / NEWNODE_DAY_MS));
+        snprintf(out, END_BYTES, "ends in %llu days", (unsigned long long)((ends_ms - now_ms) / DAY_MS));
     else
         snprintf(out, END_BYTES, "ended on %.10s", moment);
 }

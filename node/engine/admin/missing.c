@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/control/bodies.h"
 #include "node/engine/admin/missing.h"
 
@@ -268,7 +269,7 @@ enum err missing_ask(struct engine *engine, struct client *client, const struct 
     rows_put(engine, &body, all, census.cut_off);
     if (!all) {
         owed_status(engine, &body);
-        document_keys(&body, web_ms ? KEY("web_certificate_days", web_ms > now_ms ? (web_ms - now_ms) / NEWNODE_DAY_MS : 0)
+        document_keys(&body, web_ms ? KEY("web_certificate_days", web_ms > now_ms ? (web_ms - now_ms) / DAY_MS : 0)
                                     : KEY_NIL("web_certificate_days"));
     }
     return server_document(client, frame->tag, &body);

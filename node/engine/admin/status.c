@@ -1,3 +1,4 @@
+#include "crypto/units.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/awaited.h"
@@ -148,7 +149,7 @@ static void put_notice_times(struct engine *engine, struct buf *out) {
     for (uint64_t i = engine->notice_count - count; i < engine->notice_count; i++) pack_write_uint(out, engine->notices_ms[i % 16]);
 }
 
-static uint64_t days_left(uint64_t ends_ms, uint64_t now_ms) { return ends_ms > now_ms ? (ends_ms - now_ms) / NEWNODE_DAY_MS : 0; }
+static uint64_t days_left(uint64_t ends_ms, uint64_t now_ms) { return ends_ms > now_ms ? (ends_ms - now_ms) / DAY_MS : 0; }
 
 static uint64_t prekey_days(const struct engine *engine, uint64_t now_ms) {
     const struct prekey *prekey = gossip_prekey(engine->gossip, engine->node_id);
@@ -314,7 +315,7 @@ static const char *node_state(const struct gossip_peer_view *view, uint64_t now_
     if (view->self) return "this node";
     if (view->revoked) return "revoked";
     if (now_ms >= view->not_after_ms) return "certificate ended";
-    if (now_ms + NEWNODE_DAY_MS <= view->not_before_ms) return "certificate not valid yet";
+    if (now_ms + DAY_MS <= view->not_before_ms) return "certificate not valid yet";
     if (view->linked) return "linked";
     if (monotonic_ms < view->refused_until_ms) return "refused";
     if (view->dialling) return "dialling";

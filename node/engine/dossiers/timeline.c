@@ -1,5 +1,6 @@
 #include "node/engine/dossiers/timeline.h"
 
+#include "crypto/units.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/query/value_score.h"
@@ -14,7 +15,7 @@
 #define HITS_MAX     256
 #define SCORES_PAST  8
 #define SCORES_AHEAD 15
-#define AHEAD_MS     (30 * OBSERVED_DAY_MS)
+#define AHEAD_MS     (30 * DAY_MS)
 
 struct happening {
     const char *agency, *what;
@@ -50,8 +51,8 @@ static void logs_add(const struct adding *adding, struct bytes id) {
         if (schema_read(&seen, retro_seen_schema(), records_at(&retro_of(engine)->seen, i)) != OK) continue;
         const struct secrecy source = retro_secrecy(engine, &seen);
         if (!secrecy_shown(engine, &adding->reading->client->principal, &source)) continue;
-        event_add(adding, (struct happening){engine->own_name, "logs", seen.first_day * OBSERVED_DAY_MS,
-                                             seen.last_day * OBSERVED_DAY_MS, seen.times});
+        event_add(adding,
+                  (struct happening){engine->own_name, "logs", seen.first_day * DAY_MS, seen.last_day * DAY_MS, seen.times});
     }
 }
 
@@ -110,7 +111,7 @@ void timeline_add(struct timeline *timeline, struct reading *reading) {
 void timeline_scores(const struct timeline *timeline, struct reading *reading, struct observable value, struct document_rows *out) {
     struct sight then = reading->verdicts.sight;
     const uint64_t now_ms = then.facts.context.now_ms, past_ms = timeline->last_ms ? now_ms - timeline->last_ms : 0;
-    for (unsigned i = past_ms >= OBSERVED_DAY_MS ? 0 : SCORES_PAST; i <= SCORES_PAST + SCORES_AHEAD; i++) {
+    for (unsigned i = past_ms >= DAY_MS ? 0 : SCORES_PAST; i <= SCORES_PAST + SCORES_AHEAD; i++) {
         /* The score falls fastest at first, so the earlier samples are closer together. */
         then.facts.context.now_ms = i < SCORES_PAST ? now_ms - past_ms + past_ms * i * i / SCORES_PAST / SCORES_PAST
                                                     : now_ms + AHEAD_MS / SCORES_AHEAD * (i - SCORES_PAST);

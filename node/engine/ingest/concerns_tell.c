@@ -1,5 +1,6 @@
 /* Lists what concerns this agency, for the console and `comity today`: objects that mention its names or networks, and indicators
    whose value had already appeared in its own logs. */
+#include "crypto/units.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/runtime.h"
@@ -84,7 +85,7 @@ static void row_put(struct engine *engine, struct buf *out, const struct shown *
     const uint8_t *author = concern ? tallies_author(engine, concern->tally.author) : seen.author;
     document_map(out, KEY("agency", author ? engine_agency_name(engine, author) : ""),
                  KEY("id", concern ? bytes_of_text(concern->id) : seen.object_id), KEY("list", concern ? concern->list : ""),
-                 KEY("seen", text), KEY("seen_last_ms", text[0] ? seen.last_day * OBSERVED_DAY_MS : 0), KEY("since_ms", row->at_ms),
+                 KEY("seen", text), KEY("seen_last_ms", text[0] ? seen.last_day * DAY_MS : 0), KEY("since_ms", row->at_ms),
                  KEY("tlp", tlp_name(concern ? (enum tlp)concern->tally.tlp : seen.tlp)),
                  KEY("value", concern ? bytes_of_text(concern->value) : seen.value));
 }

@@ -1,5 +1,6 @@
 #include "node/engine/observed/retro.h"
 
+#include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/base/dir.h"
 #include "node/control/metrics.h"
@@ -16,7 +17,7 @@
 
 SCHEMA(retro_settings, IS(1), STR(purpose, 0, OBSERVED_PURPOSE_BYTES), UINT(days, 0, OBSERVED_DAYS_MAX), UINT(since_ms));
 
-uint32_t retro_today(const struct engine *engine) { return (uint32_t)(engine_wall_ms(engine) / OBSERVED_DAY_MS); }
+uint32_t retro_today(const struct engine *engine) { return (uint32_t)(engine_wall_ms(engine) / DAY_MS); }
 
 /* --- days --- */
 

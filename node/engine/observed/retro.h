@@ -33,7 +33,6 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#define OBSERVED_DAY_MS (24ull * 3600 * 1000)
 /* most days remembered; OBSERVED_MISS_BITS is chosen for one false match in 10,000 lookups over this many days */
 #define OBSERVED_DAYS_MAX      90
 #define OBSERVED_PURPOSE_BYTES 200

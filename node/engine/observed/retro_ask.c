@@ -1,4 +1,5 @@
 /* The requests of `comity observed` and `comity match`: FRAME_ASK_OBSERVED. */
+#include "crypto/units.h"
 #include "node/control/requests_observed.h"
 #include "node/engine/observed/retro.h"
 
@@ -100,7 +101,7 @@ enum err retro_ask_show(struct engine *engine, struct client *client, const stru
             values += observed_file_count(day->parts[i].file);
             bytes += observed_file_bytes(day->parts[i].file);
         }
-        document_map(&document, KEY("bytes", bytes), KEY_TIME("day", day->day * OBSERVED_DAY_MS), KEY("values", values));
+        document_map(&document, KEY("bytes", bytes), KEY_TIME("day", day->day * DAY_MS), KEY("values", values));
     }
     document_keys(&document, KEY("seen", retro->seen.count), KEY_TIME("since", retro->since_ms));
     return server_document(client, frame->tag, &document);
@@ -125,8 +126,8 @@ enum err retro_ask_look(struct engine *engine, struct client *client, const stru
         if (err == OK && sum.times > best.times) best = sum;
     }
     if (best.days > 0) retro_sum_text(text, sizeof text, &best);
-    return reply(client, frame, KEY("days", best.days), KEY_TIME("first", best.first_day * OBSERVED_DAY_MS),
-                 KEY_TIME("last", best.last_day * OBSERVED_DAY_MS), KEY("seen", text), KEY("times", best.times));
+    return reply(client, frame, KEY("days", best.days), KEY_TIME("first", best.first_day * DAY_MS),
+                 KEY_TIME("last", best.last_day * DAY_MS), KEY("seen", text), KEY("times", best.times));
 }
 
 /* --- `comity match` --- */

@@ -2,6 +2,7 @@
    so has to wait while the log cannot be written. Both may be repeated without harm. */
 #include "node/engine/recall/ending.h"
 
+#include "crypto/units.h"
 #include "gossip/records/features.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/memory/siblings.h"
@@ -27,7 +28,7 @@
 #define JOBS_MAX     4096 /* in one step */
 #define SEARCH_ITEMS 4096 /* in one round */
 #define RETRY_MS     10000
-#define PAUSE_MAX_MS (24ull * 3600 * 1000)
+#define PAUSE_MAX_MS DAY_MS
 #define SOON_MS      50
 #define FENCES_FREE  3 /* after these, one in FENCE_MS */
 #define FENCE_MS     (10 * 60 * 1000ull)

@@ -1,5 +1,6 @@
 #include "crypto/agency_choice.h"
 #include "crypto/agency_record.h"
+#include "crypto/units.h"
 #include "node/control/requests_node.h"
 #include "node/base/dir.h"
 #include "node/engine/runtime/runtime.h"
@@ -18,7 +19,7 @@
 /* This agency's chain while the node runs: longer chains from commands and from the mesh, renewals that fall due, and the card in
    the node's directory that reflects these changes. */
 
-#define RENEW_NOTICE_MS NEWNODE_DAY_MS
+#define RENEW_NOTICE_MS DAY_MS
 #define CHAIN_WAIT_MS   20000 /* after a start, for a peer to report the agency's chain */
 
 static const struct agency *own_agency(const struct engine *engine) { return gossip_agency(engine->gossip, 0); }
@@ -224,7 +225,7 @@ static void renewal_refused(struct engine *engine) {
     if (!self || renewal_ms(engine, self, now_ms) == 0 || now_ms - engine->renew_noticed_ms < RENEW_NOTICE_MS) return;
     engine->renew_noticed_ms = now_ms;
     uint64_t ends_ms = agency_node_term(self, now_ms).not_after_ms;
-    uint64_t days = ends_ms > now_ms ? (ends_ms - now_ms) / NEWNODE_DAY_MS : 0;
+    uint64_t days = ends_ms > now_ms ? (ends_ms - now_ms) / DAY_MS : 0;
     if (own_address_moved(engine, self))
         engine_notice(engine,
                       "partners know a different address (%s) than comity.yaml has (%s), and there is no ops key here to update "

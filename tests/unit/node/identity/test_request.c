@@ -1,6 +1,7 @@
 /* Requests: a drafted record goes as a file to the keys that sign it and comes back; offers; and what is not signed counts for nothing. */
 #include "crypto/secret.h"
 #include "crypto/selftest.h"
+#include "crypto/units.h"
 #include "node/identity/genesis.h"
 #include "node/identity/newnode.h"
 #include "node/identity/offer.h"
@@ -28,7 +29,7 @@ static void agency_make(struct genesis *out, uint8_t seed_byte) {
 static void renewal_draft(struct request *out, const struct genesis *genesis) {
     assert_int_equal(request_open(out, bytes_of_buf(&genesis->chain)), OK);
     struct agency_node node = out->agency.nodes[0];
-    newnode_dates(&node, NOW_MS + 60 * NEWNODE_DAY_MS);
+    newnode_dates(&node, NOW_MS + 60 * DAY_MS);
     assert_int_equal(agency_draft_node(&out->body, &out->agency, &node, NOW_MS), OK);
 }
 
@@ -58,7 +59,7 @@ static void test_there_and_back(void **state) {
     assert_int_equal(request_merge(&request, &back), OK);
     assert_int_equal(request_seal(&request), OK);
     assert_int_equal(request.agency.record_count, 3);
-    assert_int_equal(request.agency.nodes[0].not_after_ms, NOW_MS + 150 * NEWNODE_DAY_MS);
+    assert_int_equal(request.agency.nodes[0].not_after_ms, NOW_MS + 150 * DAY_MS);
     request_free(&request), request_free(&there), request_free(&back);
     buf_free(&text), buf_free(&signed_text);
     genesis_free(&genesis);
