@@ -91,7 +91,7 @@ static bool is_address(struct bytes text) {
 static void source_put(struct json_out *json, struct bytes source) {
     json_out_key(json, "external_references");
     json_out_array(json);
-    json_out_map(json, KEY("source_name", source), KEY_IF(is_address(source), KEY("url", source)));
+    json_out_map(json, KEY("source_name", source), KEY(is_address(source) ? "url" : "description", source));
     json_out_array_end(json);
 }
 

@@ -3,6 +3,7 @@
 #include "node/base/budget.h"
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
+#include "node/formats/table/hostsfile.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/adblock.h"
 #include "node/formats/table/blockfile.h"
@@ -104,7 +105,7 @@ static enum intake_format detect(const struct intake_options *options, struct by
     if (sheets_likely(head)) return INTAKE_CSV;
     const enum intake_format rules = rulefile_format(head);
     if (rules != INTAKE_AUTO) return rules;
-    if (adblock_likely(head)) return INTAKE_LIST;
+    if (adblock_likely(head) || hostsfile_likely(head)) return INTAKE_LIST;
     if (markdown_likely(head)) return INTAKE_CSV;
     return !blockfile_likely(head) && table_likely(head, head.size < HEAD_BYTES_MAX) ? INTAKE_CSV : INTAKE_LIST;
 }
@@ -172,6 +173,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         intake->list = list_new(&intake->options, offset_first);
         if (intake->list && intake->section) list_continue(intake->list, intake->section);
         if (intake->list && adblock_likely(head)) list_of_rules(intake->list);
+        if (intake->list && hostsfile_likely(head)) list_of_hosts(intake->list);
         return intake->list != NULL;
     case INTAKE_CSV:
         if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;

@@ -4,6 +4,7 @@
 #include "node/formats/markings/leveltag.h"
 #include "node/formats/markings/levelwords.h"
 #include "node/formats/markings/markdefs.h"
+#include "node/formats/text/verdict_words.h"
 
 #include <string.h>
 
@@ -134,16 +135,13 @@ enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp
 
 /* --- values --- */
 
-/* True for placeholders that mean "no marking", and for scanners' verdicts, which are also called classifications. */
+/* True for placeholders that mean "no marking", and for threats and scanners' verdicts, which are also called classifications. */
 static bool says_nothing(const char *words, enum scheme_name name) {
     static const char *const empty[] = {"", "n a", "na", "nan", "null", "undefined", "not set", "not specified"};
-    static const char *const open[] = {
-        "none",       "public",   "unclassified", "not classified", "unmarked", "not protectively marked",
-        "malicious",  "benign",   "suspicious",   "unknown",        "clean",    "harmless",
-        "undetected", "malware",  "phishing",     "spam",           "botnet",   "c2",
-        "scanner",    "trojan",   "ransomware",   "exploit",        "unrated",  "informational",
-        "legitimate", "goodware", "riskware",     "adware",         "dropper",  "command and control"};
-    return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && AMONG(words, open));
+    static const char *const open[] = {"none",     "public",  "unclassified", "not classified", "unmarked",   "not protectively marked",
+                                       "benign",   "unknown", "clean",        "harmless",       "undetected", "unrated",
+                                       "informational", "legitimate", "goodware"};
+    return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && (AMONG(words, open) || verdict_words_threats(words)));
 }
 
 /* If `id` is the id of a well-known marking-definition, adds that definition's meaning to `marks` and `tlp`. */

@@ -9,6 +9,7 @@ struct cell_format {
     uint8_t digits; /* a whole number is filled up to so many, as telephone numbers are */
     bool plus;      /* and has a plus sign in front */
     bool veils;     /* the format ";;;" shows nothing of any content */
+    bool strikes;   /* the font of the style that has this format strikes text through */
 };
 
 /* The format with this number, which the standard defines; or with this code, such as "dd.mm.yyyy". */

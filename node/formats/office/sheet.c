@@ -1,6 +1,7 @@
 #include "node/formats/office/sheet.h"
 
 #include "node/formats/office/xml.h"
+#include "node/formats/values/prose.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -16,7 +17,8 @@ struct reading {
     struct sheet *sheet;
     struct sheet_book *book;
     struct buf content; /* of the string, cell or header under way */
-    bool taking, phonetic;
+    struct buf struck;  /* those of its runs that are struck through */
+    bool taking, phonetic, striking;
     bool formula, valued; /* the cell has these */
     char type[16];
     uint32_t row, column, style; /* of the cell under way; `column` counts from 1 */
@@ -47,16 +49,28 @@ static void string_put(struct buf *out, struct bytes text) {
 static void on_text(void *context, struct bytes text) {
     struct reading *reading = context;
     if (reading->taking && !reading->phonetic) buf_put(&reading->content, text);
+    if (reading->taking && !reading->phonetic && reading->striking) buf_put(&reading->struck, text);
+}
+
+static void run_note(struct reading *reading, const char *name, const char **attributes) {
+    if (xml_is(name, "r") || xml_is(name, "si") || xml_is(name, "c")) reading->striking = false;
+    if (xml_is(name, "strike")) reading->striking = xml_switched_on(attributes);
+}
+
+/* Is all of the text under way struck through, or a value in it? */
+static bool content_struck(const struct reading *reading) {
+    return reading->struck.size > 0 && (reading->struck.size == reading->content.size || prose_valued(bytes_of_buf(&reading->struck)));
 }
 
 static void content_end(struct reading *reading) {
-    if (reading->content.failed) reading->err = ERR_MEMORY;
+    if (reading->content.failed || reading->struck.failed) reading->err = ERR_MEMORY;
+    buf_clear(&reading->struck);
     buf_clear(&reading->content);
 }
 
 static void string_open(void *context, const char *name, const char **attributes) {
     struct reading *reading = context;
-    (void)attributes;
+    run_note(reading, name, attributes);
     reading->taking = xml_is(name, "t");
     reading->phonetic |= xml_is(name, "rPh");
 }
@@ -69,18 +83,20 @@ static void string_close(void *context, const char *name) {
     if (!xml_is(name, "si")) return;
     string_put(&book->texts, bytes_of_buf(&reading->content));
     buf_put_u32(&book->ends, (uint32_t)book->texts.size);
+    buf_put_u8(&book->struck, content_struck(reading));
     content_end(reading);
 }
 
 static enum err result_of(struct reading *reading, struct package *package, enum err err) {
     buf_free(&reading->content);
+    buf_free(&reading->struck);
     free(reading->merges);
     if (err != OK) return err;
     if (reading->err == ERR_CORRUPT)
         return package_fail(package, ERR_CORRUPT,
                             "this workbook is damaged (a cell has no place or text): open it, and save it again");
     if (reading->err == ERR_TOO_BIG) return package_fail(package, ERR_TOO_BIG, "a sheet has too many cells: save it as CSV");
-    if (reading->err != OK || reading->book->ends.failed) return package_fail(package, ERR_MEMORY, err_text(ERR_MEMORY));
+    if (reading->err != OK || reading->book->ends.failed || reading->book->struck.failed) return package_fail(package, ERR_MEMORY, err_text(ERR_MEMORY));
     return package_text_result(package, &reading->book->texts);
 }
 
@@ -155,6 +171,8 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
     if (reading->style < book->formats.size / sizeof format)
         memcpy(&format, book->formats.data + reading->style * sizeof format, sizeof format);
     cell->veiled = format.veils;
+    cell->struck = format.strikes || content_struck(reading);
+    cell->unknown = xml_is(reading->type, "e");
     cell->at = (uint32_t)book->texts.size;
     if (xml_is(reading->type, "s")) {
         size_t index = 0;
@@ -162,6 +180,7 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
             if (isdigit(content.data[i])) index = index * 10 + (size_t)(content.data[i] - '0');
         if (index >= book->ends.size / 4) reading->err = ERR_CORRUPT;
         if (reading->err != OK) return;
+        cell->struck |= book->struck.data[index];
         cell->at = string_start(book, index);
         cell->size = string_start(book, index + 1) - cell->at;
         return;
@@ -180,7 +199,13 @@ static void content_place(struct reading *reading, struct sheet_cell *cell) {
 static void cell_end(struct reading *reading) {
     struct sheet_cell cell = {.row = reading->row, .column = (uint16_t)(reading->column - 1), .hidden = reading->hidden};
     if (reading->content.size > 0) content_place(reading, &cell);
-    reading->sheet->uncomputed += reading->formula && cell.size == 0 && !(reading->valued && xml_is(reading->type, "str"));
+    if (reading->formula && cell.size == 0 && !(reading->valued && xml_is(reading->type, "str"))) {
+        reading->sheet->uncomputed++;
+        cell.unknown = cell.veiled = true;
+        cell.at = (uint32_t)reading->book->texts.size;
+        buf_put_text(&reading->book->texts, SHEET_FORMULA);
+        cell.size = (uint32_t)reading->book->texts.size - cell.at;
+    }
     if (cell.size > 0 && (cell.row - 1 >= SHEET_ROWS_MAX || reading->column - 1 >= SHEET_COLUMNS_MAX)) reading->err = ERR_CORRUPT;
     if (cell.size > 0) cell_add(reading, cell);
     content_end(reading);
@@ -224,6 +249,7 @@ static void on_open(void *context, const char *name, const char **attributes) {
     reading->phonetic |= xml_is(name, "rPh");
     reading->formula |= xml_is(name, "f");
     reading->valued |= xml_is(name, "v");
+    run_note(reading, name, attributes);
     if (xml_is(name, "is") || xml_is(name, "c") || is_header(name)) content_end(reading);
     if (xml_is(name, "c")) {
         reading->column++;

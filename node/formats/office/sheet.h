@@ -8,11 +8,13 @@
 
 #define SHEET_COLUMNS_MAX 16384
 #define SHEET_ROWS_MAX    1048576
+#define SHEET_FORMULA     "=formula without a result"
 
 /* What the sheets of a workbook share. */
 struct sheet_book {
     struct buf texts;   /* the shared strings, and then the own texts of the sheet that was read last */
     struct buf ends;    /* a uint32_t for each shared string: where it ends in `texts` */
+    struct buf struck;  /* a byte for each shared string: whether it is struck through */
     struct buf formats; /* a struct cell_format for each style of cells */
     bool from_1904;
 };
@@ -22,6 +24,8 @@ struct sheet_cell {
     uint16_t column;        /* from 0 */
     bool hidden;            /* its row is */
     bool veiled;            /* its format shows nothing */
+    bool struck;            /* it is struck through */
+    bool unknown;           /* it is a formula without a stored result, whose text is SHEET_FORMULA, or an error */
 };
 
 struct sheet {

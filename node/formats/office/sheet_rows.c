@@ -14,6 +14,7 @@
 struct column_seen {
     uint8_t cells; /* counted up to NAME_CELLS */
     bool kept;     /* it restricts its rows, so it is read even if it is hidden */
+    bool labels;   /* some cell of it is a label */
 };
 
 struct rows {
@@ -60,6 +61,7 @@ void sheet_rows_pass(struct conversion *out, const struct sheet *sheet, const st
 bool sheet_rows_only_text(const struct sheet *sheet, const struct sheet_book *book) {
     for (size_t i = 0; i < sheet->count; i++) {
         const struct bytes text = front_of(book, &sheet->cells[i]);
+        if (sheet->cells[i].unknown) continue;
         if ((i > 0 && sheet->cells[i].row == sheet->cells[i - 1].row) || sheet->cells[i].size > LABEL_BYTES) return false;
         if (prose_valued(text) || column_of_name(text).use == COLUMN_PERSON || text.data[0] == '+') return false;
     }
@@ -83,9 +85,33 @@ static uint32_t names_row_of(const struct sheet *sheet, const struct sheet_book 
     return named ? sheet->cells[0].row : 0;
 }
 
+/* Would the cell restrict its row, if its formula had a result? Then the table's reader has to refuse the row. */
+static bool restricts_unknown(const struct rows *rows, const struct sheet_cell *cell) {
+    const struct column_seen *column = &rows->columns[cell->column];
+    return cell->unknown && rows->out->purpose == CONVERSION_TABLES && (column->kept || column->labels);
+}
+
+static bool struck_value(const struct rows *rows, const struct sheet_cell *cell) {
+    return cell->struck && prose_valued(front_of(rows->book, cell));
+}
+
+/* A row is struck through if all its cells are, or all its values. */
+static bool row_struck(const struct rows *rows, const struct sheet_cell *cells, size_t count) {
+    size_t struck = 0, values = 0;
+    for (size_t i = 0; i < count; i++) struck += cells[i].struck;
+    if (struck == 0 || rows->out->purpose == CONVERSION_SEARCH || cells->row == rows->names_row) return false;
+    for (size_t i = 0; i < count; i++) values += struck_value(rows, &cells[i]);
+    left_out_add(&rows->out->left, PROSE_STRUCK, values > 0 ? values : struck == count);
+    for (size_t i = 0; i < count; i++)
+        if (!cells[i].struck && prose_valued(front_of(rows->book, &cells[i]))) return false;
+    return values > 0 || struck == count;
+}
+
 static bool shown(const struct rows *rows, const struct sheet_cell *cell) {
+    if (cell->unknown && cell->veiled && !restricts_unknown(rows, cell)) return false;
     if (rows->out->purpose == CONVERSION_SEARCH) return true;
-    if (cell->hidden && cell->row != rows->names_row) return false;
+    if ((cell->hidden && cell->row != rows->names_row) || struck_value(rows, cell)) return false;
+    if (restricts_unknown(rows, cell)) return true;
     if (!rows->sheet->hidden_columns[cell->column] && !cell->veiled) return true;
     return rows->columns[cell->column].kept || markline_of(sheet_text(rows->book, cell)).size > 0;
 }
@@ -93,6 +119,10 @@ static bool shown(const struct rows *rows, const struct sheet_cell *cell) {
 static void columns_find(struct rows *rows) {
     const struct sheet *sheet = rows->sheet;
     uint64_t hidden = 0, veiled = 0;
+    bool unknown = false;
+    for (size_t i = 0; i < sheet->count; i++) unknown |= sheet->cells[i].unknown;
+    for (size_t i = 0; unknown && i < sheet->count; i++)
+        if (markline_of(sheet_text(rows->book, &sheet->cells[i])).size > 0) rows->columns[sheet->cells[i].column].labels = true;
     for (size_t i = 0; i < sheet->count; i++) {
         const struct sheet_cell *cell = &sheet->cells[i];
         struct column_seen *column = &rows->columns[cell->column];
@@ -102,7 +132,7 @@ static void columns_find(struct rows *rows) {
             hidden += column->cells++ == 0 && hides;
             hidden -= column->kept && hides;
         }
-        veiled += cell->veiled && !hides && !cell->hidden && !shown(rows, cell);
+        veiled += cell->veiled && !cell->unknown && !hides && !cell->hidden && !shown(rows, cell);
         if (cell->column >= rows->width && shown(rows, cell)) rows->width = cell->column + 1u;
     }
     if (rows->out->purpose != CONVERSION_SEARCH) left_out_add(&rows->out->left, "hidden columns", hidden);
@@ -136,6 +166,7 @@ static void row_put(const struct rows *rows, const struct sheet_cell *cells, siz
     for (size_t i = 0; i < count && !out->failed; i++) {
         if (!shown(rows, &cells[i])) continue;
         repeat(out, table ? ',' : '\t', table ? cells[i].column - column : written > 0);
+        if (restricts_unknown(rows, &cells[i]) && !cells[i].veiled) buf_put_u8(out, '=');
         cell_put(rows, sheet_text(rows->book, &cells[i]));
         column = cells[i].column;
         written++;
@@ -156,6 +187,10 @@ void sheet_rows_put(struct conversion *out, const struct sheet *sheet, const str
         size = row_size(sheet, at);
         if (cells->hidden && cells->row != rows.names_row && out->purpose != CONVERSION_SEARCH) {
             left_out_add(&out->left, "hidden rows", 1);
+            row_pass(&out->label, book, cells, size);
+            continue;
+        }
+        if (row_struck(&rows, cells, size)) {
             row_pass(&out->label, book, cells, size);
             continue;
         }

@@ -33,7 +33,8 @@ struct workbook {
         struct cell_format format;
     } formats[FORMATS_MAX];
     size_t format_count;
-    bool in_formats, in_cell_styles;
+    struct buf fonts; /* a byte for each: whether it strikes through */
+    bool in_formats, in_cell_styles, in_fonts;
 };
 
 /* --- the parts that the sheets depend on --- */
@@ -73,6 +74,10 @@ static void style_open(void *context, const char *name, const char **attributes)
     const uint32_t id = xml_number(attributes, "numFmtId");
     workbook->in_formats |= xml_is(name, "numFmts");
     workbook->in_cell_styles |= xml_is(name, "cellXfs");
+    workbook->in_fonts |= xml_is(name, "fonts");
+    if (workbook->in_fonts && xml_is(name, "font")) buf_put_u8(&workbook->fonts, false);
+    if (workbook->in_fonts && xml_is(name, "strike") && workbook->fonts.size > 0)
+        workbook->fonts.data[workbook->fonts.size - 1] = xml_switched_on(attributes);
     if (xml_is(name, "numFmt") && workbook->in_formats && workbook->format_count < FORMATS_MAX) {
         workbook->formats[workbook->format_count].id = id;
         workbook->formats[workbook->format_count++].format = cell_format_of(xml_attribute(attributes, "formatCode"));
@@ -83,12 +88,15 @@ static void style_open(void *context, const char *name, const char **attributes)
     struct cell_format format = cell_format_builtin(id);
     for (size_t i = 0; i < workbook->format_count; i++)
         if (workbook->formats[i].id == id) format = workbook->formats[i].format;
+    const uint32_t font = xml_number(attributes, "fontId");
+    format.strikes = font < workbook->fonts.size && workbook->fonts.data[font];
     buf_put_raw(&workbook->book.formats, &format, sizeof format);
 }
 
 static void style_close(void *context, const char *name) {
     struct workbook *workbook = context;
     workbook->in_formats &= !xml_is(name, "numFmts");
+    workbook->in_fonts &= !xml_is(name, "fonts");
     workbook->in_cell_styles &= !xml_is(name, "cellXfs");
 }
 
@@ -107,6 +115,7 @@ static enum err shared_read(struct workbook *workbook) {
     if (err == OK && workbook->styles)
         err = xml_walk(package, workbook->styles, (struct xml_walker){workbook, style_open, style_close, NULL});
     if (err == OK) err = package_text_result(package, &workbook->book.formats);
+    if (err == OK) err = package_text_result(package, &workbook->fonts);
     return err == OK && workbook->strings ? sheet_strings_read(&workbook->book, package, workbook->strings) : err;
 }
 
@@ -166,6 +175,8 @@ enum err workbook_read(struct conversion *out, struct package *package) {
     conversion_label_put(out);
     buf_free(&workbook->book.texts);
     buf_free(&workbook->book.ends);
+    buf_free(&workbook->book.struck);
+    buf_free(&workbook->fonts);
     buf_free(&workbook->book.formats);
     free(workbook->sheet.cells);
     free(workbook);

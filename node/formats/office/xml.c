@@ -97,3 +97,8 @@ enum err xml_walk(struct package *package, const struct package_member *part, st
     XML_ParserFree(walk.parser);
     return err;
 }
+
+bool xml_switched_on(const char **attributes) {
+    const char *value = xml_attribute(attributes, "val");
+    return !xml_is(value, "0") && !xml_is(value, "false") && !xml_is(value, "off");
+}

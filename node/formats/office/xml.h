@@ -19,6 +19,7 @@ static inline bool xml_is(const char *name, const char *other) { return name[0] 
 
 const char *xml_attribute(const char **attributes, const char *name); /* "": it is absent */
 bool xml_flag(const char **attributes, const char *name);             /* it is "1" or "true" */
+bool xml_switched_on(const char **attributes);                        /* of an element such as <strike/>: no "val" turns it off */
 uint32_t xml_number(const char **attributes, const char *name);       /* 0: it is absent or no number */
 
 #endif

@@ -10,14 +10,30 @@ static unsigned kinds_of_type(struct bytes type) {
     return 0;
 }
 
+/* Does the comparison only describe a file? A name with a folder in it says where the file must be. */
+static bool describes(const struct pattern_comparison *comparison) {
+    static const char *const details[] = {"name",  "name_enc", "mime_type", "magic_number_hex", "ctime",      "mtime",
+                                          "atime", "created",  "modified",  "accessed",         "extensions", NULL};
+    const struct pattern_path *path = &comparison->path;
+    const struct bytes property = path->steps[0].name, value = comparison->value;
+    if (path->step_count == 1 && bytes_equal_text(property, "size")) return true;
+    if (!bytes_equal_text(path->object, "file")) return false;
+    if (bytes_equal_text(property, "name") && value.size > 0 &&
+        (memchr(value.data, '/', value.size) || memchr(value.data, '\\', value.size)))
+        return false;
+    for (const char *const *detail = details; *detail; detail++)
+        if (bytes_equal_text(property, *detail)) return true;
+    return false;
+}
+
 static struct conjunct conjunct_of(const struct pattern_comparison *comparison) {
     const struct pattern_path *path = &comparison->path;
     const enum pattern_operator relation = comparison->relation;
-    struct conjunct conjunct = {CONJUNCT_OTHER, path->object, path->steps[0].name, 0};
+    struct conjunct conjunct = {CONJUNCT_OTHER, path->object, path->steps[0].name, 0, false};
     if (comparison->negated || (relation != PATTERN_EQUAL && relation != PATTERN_IN && relation != PATTERN_ISSUBSET))
         return conjunct;
-    if (path->step_count == 1 && bytes_equal_text(conjunct.reference, "size")) conjunct.what = CONJUNCT_SIZE;
-    if (path->step_count != 2 || comparison->literal != PATTERN_STRING) return conjunct;
+    if (describes(comparison)) conjunct.what = CONJUNCT_DETAIL;
+    if (conjunct.what == CONJUNCT_DETAIL || path->step_count != 2 || comparison->literal != PATTERN_STRING) return conjunct;
     conjunct.kinds = 1u << pattern_kind(comparison);
     if (bytes_equal_text(conjunct.reference, "hashes")) {
         conjunct.what = CONJUNCT_HASH;
@@ -35,12 +51,12 @@ static bool same_place(const struct conjunct *a, const struct conjunct *b) {
 }
 
 /* True if the comparison `extra`, joined to `value` by AND, adds no real condition: it gives only the type of the same reference,
-   or the size or another hash of the same file. False for two hashes of one algorithm, which would contradict each other. */
+   or a detail or another hash of the same file. False for two hashes of one algorithm, which would contradict each other. */
 static bool restates(const struct conjunct *extra, const struct conjunct *value) {
     if (value->what == CONJUNCT_VALUE)
         return extra->what == CONJUNCT_TYPE && same_place(extra, value) && (value->kinds & ~extra->kinds) == 0;
     if (value->what != CONJUNCT_HASH || !bytes_equal(extra->object, value->object)) return false;
-    return extra->what == CONJUNCT_SIZE ||
+    return extra->what == CONJUNCT_DETAIL ||
            (extra->what == CONJUNCT_HASH && (extra->kinds & value->kinds & ~(1u << OBSERVABLE_TEXT)) == 0);
 }
 
@@ -51,11 +67,14 @@ static void reduce(struct conjuncts *conjuncts, bool both) {
     struct conjunct *left = &conjuncts->stack[conjuncts->count - 1];
     const unsigned kinds = left->kinds | right.kinds;
     if (!both) {
+        conjuncts->narrowed |= left->joined || right.joined;
         if (left->what != right.what || !same_place(left, &right)) left->what = CONJUNCT_OTHER;
         left->kinds = kinds;
         return;
     }
-    if (restates(left, &right))
+    if (left->what == CONJUNCT_DETAIL && right.what == CONJUNCT_DETAIL && bytes_equal(left->object, right.object))
+        left->joined = true;
+    else if (restates(left, &right))
         *left = right;
     else if (!restates(&right, left))
         conjuncts->narrowed = true;
@@ -80,7 +99,10 @@ void conjuncts_join(struct conjuncts *conjuncts, const struct pattern_join *join
         break;
     case PATTERN_AND: reduce(conjuncts, true); break;
     case PATTERN_OR: reduce(conjuncts, false); break;
-    case PATTERN_OBSERVATION: conjuncts->count = 0; break;
+    case PATTERN_OBSERVATION:
+        conjuncts->narrowed = conjuncts->count > 0 && conjuncts->stack[conjuncts->count - 1].joined;
+        conjuncts->count = 0;
+        break;
     case PATTERN_ALL:
     case PATTERN_FOLLOWEDBY: conjuncts->narrowed = true; break;
     case PATTERN_REPEATS: conjuncts->narrowed = !bytes_equal_text(join->from, "1"); break;

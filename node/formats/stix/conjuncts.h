@@ -1,6 +1,6 @@
 /* conjuncts: decides whether each value of a STIX pattern may be blocked alone, although AND joins the comparisons. It may if the
    other side of each AND adds no real condition: it gives only the type of the same reference (dst_ref.type = 'ipv4-addr'), or
-   another hash or the size of the same file. Pure. */
+   another hash of the same file, or a detail such as its name or size. A folder is a condition. Pure. */
 #ifndef NODE_CONJUNCTS_H
 #define NODE_CONJUNCTS_H
 
@@ -13,11 +13,12 @@
 struct conjuncts {
     bool narrowed; /* the result: some AND, FOLLOWEDBY or repetition requires more than one value to match */
     struct conjunct {
-        enum { CONJUNCT_OTHER, CONJUNCT_TYPE, CONJUNCT_VALUE, CONJUNCT_HASH, CONJUNCT_SIZE } what;
+        enum { CONJUNCT_OTHER, CONJUNCT_TYPE, CONJUNCT_VALUE, CONJUNCT_HASH, CONJUNCT_DETAIL } what;
         struct bytes object, reference;
         /* the kinds of value in this comparison, a bit for each observable_kind: for a comparison such as dst_ref.type =
            'ipv4-addr', the kinds that it allows; otherwise the kinds of its constants */
         unsigned kinds;
+        bool joined; /* several details that AND joins: without a hash they are a real condition */
     } stack[CONJUNCTS_MAX];
     size_t count;
     bool in_set; /* the operand on top of the stack is an IN comparison, and more values of its set may follow */

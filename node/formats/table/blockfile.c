@@ -132,7 +132,11 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
     if (origin > 1 && name.size > origin + 1 && memcmp(name.data + name.size - origin, file->origin, origin) == 0)
         name.size -= origin + 1; /* the name is fully qualified, so cut off the zone's own name */
     if (target.size == 0) return refuse(file, "no CNAME record: a zone blocks by these");
-    if (begins(target, "rpz-passthru")) return refuse(file, "the zone allows this name, so it is not an indicator");
+    if (begins(target, "rpz-passthru")) {
+        const struct intake_place place = intake_retracted(file->place);
+        file->options->refuse(file->options->context, &place, NULL, "the zone allows this name, so it is not an indicator");
+        return OK;
+    }
     if (begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);
     if (bytes_equal_text(name, file->last)) return OK;
     keep(file->last, name);

@@ -60,6 +60,7 @@ static const struct word {
     {"to_ids", COLUMN_TO_IDS, 0, "whether to raise alarms"},
     {"action", COLUMN_ACTION, 0, "whether to block or allow"},
     {"status", COLUMN_STATUS, 0, "whether the row still holds"},
+    {"removed", COLUMN_REMOVED, 0, "whether or when the row was removed"},
     {"none", COLUMN_LEFT_OUT, 0, "left out"},
 };
 

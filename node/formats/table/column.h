@@ -22,6 +22,7 @@ enum column_use {
     COLUMN_TO_IDS,
     COLUMN_ACTION, /* what to do with the value, such as "Block" or "Allowed" */
     COLUMN_STATUS, /* whether the row still applies, such as "revoked" or "active" (rowstatus.h) */
+    COLUMN_REMOVED, /* any entry in it but "no", such as a date, says that the row no longer applies */
     /* a column with the id of the STIX object from which the row's value was exported, as `comity export csv` writes it */
     COLUMN_ID,
     COLUMN_PERSON, /* a name, an identifier or another field of a person (persontable.h) */
@@ -59,6 +60,7 @@ struct column_choices {
     struct column_choice list[COLUMN_CHOICES_MAX];
     size_t count;
     enum date_order dates;
+    struct bytes rows; /* the key under which JSON has its list; empty: the content decides */
 };
 
 #endif

@@ -1,6 +1,7 @@
 #include "node/formats/table/csv.h"
 
 #include "gossip/codec/pack.h"
+#include "node/formats/table/tablecells.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/table/csvsource.h"
@@ -12,6 +13,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+
+#define HEADING_BYTES_MAX 40 /* a longer comment may be a sentence */
 
 struct csv {
     const struct intake_options *options;
@@ -25,6 +28,7 @@ struct csv {
     struct csvrow row;
     bool gave, garbled; /* the row has given something; it has a cell that is no value of any kind */
     bool windows_told, context_told;
+    bool doubts; /* some column is left out although it has values */
     struct csvsource source;
     struct csvsource_values values; /* of one cell */
     struct intake_place place;      /* of the row being read */
@@ -129,6 +133,7 @@ static bool row_sound(struct csv *csv) {
 
 static void context_note(struct csv *csv, size_t field) {
     char text[INTAKE_REASON_BYTES];
+    leave_out(csv, "hosts that only repeat the URL of their row");
     if (csv->context_told || !csv->options->note) return;
     csv->context_told = true;
     snprintf(
@@ -148,7 +153,8 @@ static enum err refused_take(struct csv *csv, const struct csvsource_column *col
     if (fault) (void)csvsource_refuse(&csv->source, column->field, cell, fault);
     csv->gave |= field != PERSON_FIELD_NONE;
     csv->garbled |= csv->source.garbled;
-    if (fault || field == PERSON_FIELD_NONE) refuse(csv, csv->source.reason);
+    const struct intake_place place = fault ? csv->place : csvsource_place(&csv->source, csv->place);
+    if (fault || field == PERSON_FIELD_NONE) csv->options->refuse(csv->options->context, &place, NULL, csv->source.reason);
     return err;
 }
 
@@ -162,9 +168,8 @@ static void value_set(struct generate_source *source, const struct csvsource_val
 /* An earlier form of the row may have been published, so the caller hears of its values. */
 static void row_refuse(struct csv *csv, struct generate_source *source) {
     const struct intake_options *options = csv->options;
-    struct intake_place place = csv->place;
+    const struct intake_place place = csvsource_place(&csv->source, csv->place);
     char id[GENERATE_ID_BYTES];
-    place.retracted = csv->source.retracted;
     options->refuse(options->context, &place, NULL, csv->source.reason);
     if (!options->unsent || (options->survey && options->survey->running)) return;
     for (size_t i = 0; i < csv->source.value_count; i++) {
@@ -229,17 +234,47 @@ static void footer_read(struct csv *csv) {
         survey_sentence(csv->options->survey, row->text);
 }
 
+/* A heading between the rows: "Legitimate domains" sets the rows below it aside, until the next heading. True for such a one. */
+static bool heading_read(struct csv *csv, struct bytes text) {
+    const enum prose_heading section = prose_heading(text);
+    if (section == PROSE_HARMLESS || (section != PROSE_NO_HEADING && csv->source.section == PROSE_HARMLESS))
+        csv->source.section = section;
+    return section == PROSE_HARMLESS;
+}
+
+/* The row's only cell; empty if it has several. */
+static struct bytes cell_alone(const struct csvrow *row) {
+    struct bytes alone = {0};
+    for (size_t i = 0; row->fault == CSVROW_GOOD && i < row->field_count; i++) {
+        if (csvrow_field(row, i).size > 0 && alone.size > 0) return bytes_of(NULL, 0);
+        if (csvrow_field(row, i).size > 0) alone = csvrow_field(row, i);
+    }
+    return alone;
+}
+
+/* Counts the row's cells in columns that are left out although they have values. */
+static void doubts_count(const struct csv *csv) {
+    for (size_t i = 0; csv->doubts && i < csv->table.count; i++) {
+        char reason[INTAKE_REASON_BYTES];
+        if (!csv->table.columns[i].doubt || tablecells_empty(csvrow_field(&csv->row, i))) continue;
+        snprintf(reason, sizeof reason, "cells of column %zu: %s", i + 1, csv->table.columns[i].doubt);
+        leave_out(csv, reason);
+    }
+}
+
 static enum err row_take(struct csv *csv) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
     enum err err = OK;
     if (csvrow_blank(&csv->row)) return OK;
     csv->place.index++;
     csv->gave = false;
+    if (csv->table.count > 1 && heading_read(csv, cell_alone(&csv->row))) return OK;
     csv->garbled = !row_sound(csv);
     if (!csv->garbled && csvsource_row(&csv->source, &csv->row, &source))
         err = values_take(csv, &source);
     else if (!csv->garbled)
         row_refuse(csv, &source);
+    if (csv->gave) doubts_count(csv);
     if (!csv->gave && csv->garbled) survey_unreadable(csv->options->survey, csv->row.text);
     if (!csv->gave && (csv->row.field_count == 1 || !prose_valued(csv->row.text))) footer_read(csv);
     return err;
@@ -271,7 +306,9 @@ static void comment_check(struct csv *csv, struct bytes line) {
         valued = csvsource_values(&csv->source, row, i, &csv->values) == CSVSOURCE_VALUES;
     if (valued && !spaced)
         refuse(csv, "the row begins with #, as a comment does: put its first cell in quotes if it is none");
-    else if (valued && csv->options->note)
+    if (!valued || !spaced) return;
+    leave_out(csv, "rows that begin with #");
+    if (csv->options->note)
         csv->options->note(csv->options->context, &csv->place, "this row has a value, and is left out because it begins with #");
 }
 
@@ -280,6 +317,9 @@ static void line_classify(struct csv *csv, struct bytes line) {
     if (csv->place.line == csv->table.names_line) return;
     generate_comment(&csv->generate, blanks_off(line));
     comment_check(csv, line);
+    while (line.size > 0 && (line.data[line.size - 1] <= ' ' || line.data[line.size - 1] == (uint8_t)csv->table.delimiter)) line.size--;
+    /* A comment such as "# Whitelist: see the site" is no heading. */
+    if (line.size > 0 && line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size - 1)) (void)heading_read(csv, line);
 }
 
 /* A comment, or the rest of a line that is too long. Returns what it takes; 0: its end is still to come. */
@@ -428,6 +468,8 @@ static void learn(struct csv *csv, bool last) {
             survey_sentence(csv->options->survey, column->name);
     csvsource_init(&csv->source, csv->options, &csv->table, &csv->names);
     csv->source.section = csv->section;
+    csv->doubts = false;
+    for (size_t i = 0; i < csv->table.count; i++) csv->doubts |= csv->table.columns[i].doubt != NULL;
     columns_note(csv);
     if (csv->options->layout) csv->options->layout(csv->options->context, &csv->table);
     size_t done = head_pass(csv, text);

@@ -32,11 +32,22 @@ static void unknown_add(const struct csvmarks_column *column, struct bytes value
     source->unknown[source->unknown_count++] = value;
 }
 
+/* A spreadsheet's formula or error ("=B2", "#N/A"), or question marks, where a label should be. */
+static bool unreadable(struct bytes cell) {
+    if (cell.size == 0) return false;
+    if (cell.data[0] == '#') return cell.size > 2 && (cell.data[cell.size - 1] == '!' || cell.data[1] == 'N') && cell.data[2] < 'a';
+    return cell.data[0] == '=' || cell.data[0] == '?';
+}
+
 void csvmarks_read(struct csvmarks *marks, const struct csvrow *row, struct arena *arena, struct generate_source *source) {
     if (marks->count > 0) marks->marks = (struct marks){0};
     for (size_t i = 0; i < marks->count; i++) {
         const struct csvmarks_column *column = &marks->columns[i];
         struct bytes list = csvrow_field(row, column->field), part;
+        if (unreadable(list)) {
+            unknown_add(column, list, arena, source);
+            continue;
+        }
         if (column->text && scheme_statement(list, &marks->marks, &source->tlp) == SCHEME_UNKNOWN)
             unknown_add(column, list, arena, source);
         if (column->conditions && list.size > 0 && !conditions_line_read(&marks->marks, list))

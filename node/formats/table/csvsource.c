@@ -25,20 +25,15 @@ bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell,
     return false;
 }
 
-static bool refuse_use(struct csvsource *reader, enum column_use use, struct bytes cell, const char *why) {
-    return csvsource_refuse(reader, (size_t)reader->fields[use], cell, why);
+struct intake_place csvsource_place(const struct csvsource *reader, struct intake_place place) {
+    if (reader->other_kind) return intake_other_kind(place);
+    if (reader->retracted) place = intake_retracted(place);
+    if (reader->held) place.sound = reader->held;
+    return place;
 }
 
-static void status_add(struct csvsource *reader, size_t field) {
-    const struct table_column *column = &reader->table->columns[field];
-    const enum column_use use = column->column.use;
-    char folded[64];
-    enum rowstatus reading = ROWSTATUS_NONE;
-    if (use == COLUMN_STATUS && fold(folded, sizeof folded, column->name, true)) reading = rowstatus_of_name(folded);
-    if (use == COLUMN_STATUS && reading == ROWSTATUS_NONE) reading = ROWSTATUS_WORDS;
-    if (use == COLUMN_STATUS || use == COLUMN_LABELS || use == COLUMN_DESCRIPTION ||
-        (use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR))
-        reader->statuses[reader->status_count++] = (struct csvsource_status){field, reading};
+static bool refuse_use(struct csvsource *reader, enum column_use use, struct bytes cell, const char *why) {
+    return csvsource_refuse(reader, (size_t)reader->fields[use], cell, why);
 }
 
 static void url_part_add(struct csvsource *reader, size_t field) {
@@ -59,7 +54,7 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
         const struct table_column *column = &table->columns[i];
         char folded[8];
         reader->fields[column->column.use] = (int)i;
-        status_add(reader, i);
+        csvstatus_column(&reader->statuses, column, i);
         url_part_add(reader, i);
         if (column->column.use == COLUMN_MARKING) {
             csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
@@ -141,15 +136,15 @@ static bool action_read(struct csvsource *reader, struct bytes cell) {
 }
 
 static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
-    for (const struct csvsource_status *status = reader->statuses; status < reader->statuses + reader->status_count; status++) {
-        const struct bytes cell = csvrow_field(row, status->field);
-        if (cell.size == 0 || !rowstatus_objects(status->reading, cell)) continue;
-        char why[160];
-        snprintf(why, sizeof why, "the table says that this row is no indicator; --column %zu=none disregards that",
-                 status->field + 1);
-        return csvsource_refuse(reader, status->field, cell, why);
+    char why[CSVSOURCE_REASON_BYTES];
+    const struct csvstatus_column *status = csvstatus_objects(&reader->statuses, row);
+    if (!status) return true;
+    csvstatus_reason(why, status, csvrow_field(row, status->field));
+    if (status->reading == ROWSTATUS_DATED) {
+        csvstatus_held(reader->held_reason, status, reader->table->columns[status->field].name);
+        reader->held = reader->held_reason;
     }
-    return true;
+    return csvsource_refuse(reader, status->field, csvrow_field(row, status->field), why);
 }
 
 static bool labels_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
@@ -211,7 +206,8 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
     struct bytes tlp = reader->tlp < 0 ? bytes_of(NULL, 0) : csvrow_field(row, (size_t)reader->tlp);
     struct bytes confidence = cell_of(reader, row, COLUMN_CONFIDENCE);
     arena_reset(&reader->arena);
-    reader->retracted = false;
+    reader->retracted = reader->other_kind = false;
+    reader->held = NULL;
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
     reader->retracted = !action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row);
     if (reader->retracted) return false;
@@ -404,6 +400,7 @@ static enum csvsource_said parts_read(struct csvsource *reader, size_t field, st
         if (!value_read(reader, field, part, kinds, out)) return CSVSOURCE_REFUSED;
     }
     if (out->count > 0) return CSVSOURCE_VALUES;
+    reader->other_kind = true;
     refuse_use(reader, COLUMN_TYPE, type, "no part of it is ipv4, ipv6, domain, url, email, md5, sha1, sha256 or sha512");
     return CSVSOURCE_REFUSED;
 }
@@ -434,6 +431,7 @@ static bool indicates(struct csvsource *reader, const struct csvsource_column *c
     if (reader->table->columns[column->field].by == TABLE_BY_OPERATOR) return true;
     const char *reason = prose_aside(section, value, !bytes_equal(observable_refang(cell, &reader->arena), cell));
     if (!reason) return true;
+    *(section == PROSE_HARMLESS ? &reader->retracted : &reader->other_kind) = true;
     snprintf(why, sizeof why, "%s or say --column %zu=value", reason, column->field + 1);
     return csvsource_refuse(reader, column->field, cell, why);
 }
@@ -444,7 +442,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     struct bytes cell = csvrow_field(row, column->field), type = cell_of(reader, row, COLUMN_TYPE);
     unsigned kinds = column->kinds, said;
     out->count = 0;
-    reader->garbled = false;
+    reader->garbled = reader->retracted = reader->other_kind = false;
     if (tablecells_empty(cell)) return CSVSOURCE_NOTHING;
     if (reader->windows && !ascii(cell)) {
         csvsource_refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
@@ -455,6 +453,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
         if (bar && memchr(type.data, '|', type.size)) return parts_read(reader, column->field, type, cell, out);
         const enum kindwords_said kind = type_read(reader, type, &said);
         if (kind != KINDWORDS_KINDS) {
+            reader->other_kind = true;
             refuse_use(reader, COLUMN_TYPE, type,
                        kind == KINDWORDS_OTHER ? "is not one of ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512; publish "
                                                  "such values as STIX, or in a MISP event"

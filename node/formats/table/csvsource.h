@@ -3,8 +3,8 @@
 #define NODE_CSVSOURCE_H
 
 #include "node/formats/table/csvmarks.h"
+#include "node/formats/table/csvstatus.h"
 #include "node/formats/table/generate.h"
-#include "node/formats/table/rowstatus.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/table/table.h"
@@ -35,11 +35,7 @@ struct csvsource {
     int scheme, port, query;      /* the columns that hold further parts of a URL beside its path, or -1 */
     struct csvsource_column values[CSV_COLUMNS_MAX];
     size_t value_count;
-    struct csvsource_status {
-        size_t field;
-        enum rowstatus reading;
-    } statuses[CSV_COLUMNS_MAX]; /* the columns that may mark a row as revoked, inactive or benign */
-    size_t status_count;
+    struct csvstatus statuses;
     enum prose_heading section; /* what the heading above the table announced */
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
@@ -47,7 +43,10 @@ struct csvsource {
        refused */
     bool windows;
     bool garbled;       /* the cell that was refused last is no value of any kind */
-    bool retracted;     /* the row that was refused last says that it is no indicator, or no longer one */
+    bool retracted;     /* the row or cell that was refused last says that it is no indicator, or no longer one */
+    bool other_kind;    /* the cell that was refused last is sound, but of a kind that is not published */
+    const char *held;   /* if a column that only seems to cancel rows has refused the last one: `held_reason` */
+    char held_reason[CSVSOURCE_REASON_BYTES];
     struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];
 };
@@ -61,6 +60,9 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, struct ge
 
 /* Writes `reason` for a cell of the column `field`. Returns false. */
 bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why);
+
+/* The place for the last refusal, with what is known about its cause. */
+struct intake_place csvsource_place(const struct csvsource *reader, struct intake_place place);
 
 enum csvsource_said { CSVSOURCE_NOTHING, CSVSOURCE_VALUES, CSVSOURCE_REFUSED };
 

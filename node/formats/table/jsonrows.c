@@ -1,5 +1,6 @@
 #include "node/formats/table/jsonrows.h"
 
+#include "node/formats/table/rowstatus.h"
 #include "node/formats/text/arena.h"
 #include "node/formats/table/column.h"
 #include "node/formats/table/csv.h"
@@ -196,6 +197,7 @@ static bool key_late(const struct jsonrows *records) {
         if (record->values[i].size == 0 || name_find(records, record->keys[i]) < records->name_count) continue;
         enum column_use use = column_of_name(record->keys[i]).use;
         if (use != COLUMN_LEFT_OUT && use != COLUMN_DESCRIPTION && use != COLUMN_TYPE && use != COLUMN_ID) return true;
+        if (rowstatus_objects(ROWSTATUS_NONE, record->values[i])) return true;
     }
     return false;
 }

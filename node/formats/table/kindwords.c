@@ -1,6 +1,7 @@
 #include "node/formats/table/kindwords.h"
 
 #include "node/formats/text/fold.h"
+#include "node/formats/text/verdict_words.h"
 
 #include <string.h>
 
@@ -155,9 +156,8 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
         "certificate", "x509",          "serial",    "user",     "asn",     "phone", "bitcoin", "btc",     "wallet",
         "package",     "vulnerability", "tool",      "comment",  "email",   "pipe",  "port",    "string",  "windows",
         "other",       "technique",     "malware",   NULL};
-    static const char *const threats[] = {"phishing", "malware", "botnet",  "c2",         "cc",      "ransomware", "trojan",
-                                          "spam",     "scanner", "payload", "exploit",    "dropper", "loader",     "stealer",
-                                          "rat",      "scam",    "fraud",   "suspicious", NULL};
+    /* These begin a note behind the type: "Domain used by a loader". */
+    static const char *const joints[] = {"used", "seen", "hosting", "serving", "associated", "related", "contacted", NULL};
     /* Words that name a kind of value only if they are the whole name of a column or type. */
     static const struct noun alone[] = {{"address", KINDS_ADDRESS},    {"addr", KINDS_ADDRESS}, {"network", KINDS_ADDRESS},
                                         {"intel addr", KINDS_ADDRESS}, {"file", KINDS_HASH},    {"ioc", KINDS_ANY},
@@ -171,16 +171,21 @@ enum kindwords_said kindwords_type(struct bytes type, unsigned *kinds) {
             *kinds = alone[i].kinds;
             return KINDWORDS_KINDS;
         }
-    bool foreign = false, other = false, threat = false;
+    bool foreign = false, other = false, threat = false, note = false;
     const char *word = words;
-    for (size_t size; (size = next(&word)) > 0; word += size) {
-        unsigned more = noun(word, size);
+    for (size_t size; !note && (size = next(&word)) > 0; word += size) {
+        const unsigned more = noun(word, size);
+        const bool threatens = verdict_words_threat(bytes_of(word, size));
         if (more) *kinds = narrowed(*kinds, more);
-        foreign = foreign || (!more && !among(word, size, fillers));
+        note = among(word, size, joints);
+        foreign = foreign || (!more && !threatens && !note && !among(word, size, fillers));
         other = other || among(word, size, others);
-        threat = threat || among(word, size, threats);
+        threat = threat || threatens;
     }
-    if (*kinds && !foreign) return KINDWORDS_KINDS;
+    if (*kinds && !foreign && !note) return KINDWORDS_KINDS;
+    /* Other words may say whose hash it is ("implant_SHA256"), unless they name something that is no indicator. */
+    const bool algorithm = (*kinds & KINDS_HASH) == *kinds && *kinds != KINDS_HASH;
+    if (*kinds && (algorithm || !foreign) && kindwords_column(type) != 0) return KINDWORDS_KINDS;
     if (threat && !*kinds) return KINDWORDS_THREAT;
     return other || *kinds ? KINDWORDS_OTHER : KINDWORDS_UNKNOWN;
 }

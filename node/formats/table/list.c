@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/formats/table/adblock.h"
 #include "node/formats/table/column.h"
+#include "node/formats/table/hostsfile.h"
 #include "node/formats/table/list.h"
 
 #include "gossip/codec/pack.h"
@@ -10,6 +11,7 @@
 #include "node/formats/table/generate.h"
 #include "node/formats/table/markline.h"
 #include "node/formats/table/survey.h"
+#include "node/formats/text/verdict_words.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
@@ -41,6 +43,7 @@ struct list {
     bool indented;                  /* the line under way */
     bool entered;                   /* the last value began its line, so indented lines are its details */
     bool rules;                     /* this is an ad blocker's list */
+    bool hosts;                     /* this is a hosts file */
     bool bulleted;                  /* that line */
     enum tlsprint print;            /* the hashes that follow are these fingerprints, as the last heading or comment says */
     enum tlsprint labelled;         /* the same for the line under way, by its label */
@@ -58,6 +61,8 @@ struct list *list_new(const struct intake_options *options, uint64_t offset_firs
 }
 
 void list_of_rules(struct list *list) { list->rules = true; }
+
+void list_of_hosts(struct list *list) { list->hosts = true; }
 
 void list_continue(struct list *list, struct list_section *section) {
     list->section = *section;
@@ -106,12 +111,14 @@ static struct bytes bared(struct bytes line) {
     return remark ? bytes_of(line.data, 0) : line;
 }
 
-static void refuse(struct list *list, struct bytes value, const char *reason) {
+static void refuse_at(struct list *list, struct intake_place place, struct bytes value, const char *reason) {
     char text[REASON_BYTES];
     char shown[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
     snprintf(text, sizeof text, "\"%s\": %s", excerpt(shown, SHOWN_BYTES_MAX, value), reason);
-    list->options->refuse(list->options->context, &list->place, NULL, text);
+    list->options->refuse(list->options->context, &place, NULL, text);
 }
+
+static void refuse(struct list *list, struct bytes value, const char *reason) { refuse_at(list, list->place, value, reason); }
 
 /* The line is refused because it is no line of a list at all. It may be a sentence that names the whole text's label. */
 static void unreadable(struct list *list, struct bytes text, const char *reason) {
@@ -175,7 +182,12 @@ static enum err value_put(struct list *list, struct generate_source *source, con
     if (reason) {
         char advice[REASON_BYTES / 2];
         snprintf(advice, sizeof advice, "%s or say --format list", reason);
-        refuse(list, list->written, advice);
+        const bool harmless = list->section.heading == PROSE_HARMLESS;
+        refuse_at(list, (harmless ? intake_retracted : intake_other_kind)(list->place), list->written, advice);
+        return OK;
+    }
+    if (verdict_words_harmless(list->remark) || verdict_words_harmless(source->description)) {
+        refuse_at(list, intake_retracted(list->place), list->written, "its note says that it is no indicator");
         return OK;
     }
     list->entered = !list->indented;
@@ -208,32 +220,18 @@ static enum err words_put(struct list *list, struct generate_source *source, str
     return err;
 }
 
-/* A line of a hosts file leads names to an address where nobody is. */
-static bool leads_nowhere(struct bytes word) {
-    static const char *const nowhere[] = {"0.0.0.0",     "127.0.0.1", "::",      "::1",     "255.255.255.255",
-                                          "fe80::1%lo0", "ff02::1",   "ff02::2", "ff00::0", "fe00::0"};
-    for (size_t i = 0; i < sizeof nowhere / sizeof *nowhere; i++)
-        if (bytes_equal_text(word, nowhere[i])) return true;
-    return false;
-}
-
-/* "localhost", "ip6-allnodes": every hosts file begins with them. */
-static bool own_name(struct bytes word) {
-    return !memchr(word.data, '.', word.size) || bytes_equal_text(word, "localhost.localdomain") || leads_nowhere(word);
-}
-
 static enum err hosts_read(struct list *list, struct generate_source *source, struct bytes text) {
     struct bytes word, rest = text;
     struct reading reading;
     const char *reason;
     while ((word = word_take(&rest)).size > 0)
-        if (!own_name(word) && value_read(list, &reading, word, &reason) != OK) {
+        if (!hostsfile_own_name(word) && value_read(list, &reading, word, &reason) != OK) {
             refuse(list, word, reason);
             return OK;
         }
     enum err err = OK;
     while (err == OK && (word = word_take(&text)).size > 0)
-        if (!own_name(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
+        if (!hostsfile_own_name(word) && value_read(list, &reading, word, &reason) == OK) err = value_put(list, source, &reading);
     return err;
 }
 
@@ -250,7 +248,12 @@ static enum err words_read(struct list *list, struct generate_source *source, st
     struct reading reading, other;
     const char *reason, *ignored;
     size_t values = 0, notes = 0;
-    if (leads_nowhere(first)) return hosts_read(list, source, rest);
+    if (hostsfile_nowhere(first)) return hosts_read(list, source, rest);
+    if (list->hosts && hostsfile_address(first)) {
+        if (list->options->leave_out)
+            list->options->leave_out(list->options->context, &list->place, "addresses to which a hosts file leads its names", 1);
+        return hosts_read(list, source, rest);
+    }
     if (list->labelled == TLSPRINT_NONE) list->labelled = prose_fingerprint_note(behind);
     if (value_read(list, &reading, colon_bared(first), &reason) != OK) {
         const bool later = !prose_valued(first) && prose_valued(behind);
@@ -398,8 +401,10 @@ static bool rule_put(struct list *list, struct generate_source *source, struct b
     if (said == ADBLOCK_BLOCKS) reason = valued ? "another rule of the list cancels this one" : fault;
     if (valued && said == ADBLOCK_BLOCKS && !survey_cancelled(list->options->survey, reading.value))
         *err = value_put(list, source, &reading);
+    else if (said == ADBLOCK_BLOCKS)
+        refuse_at(list, valued ? intake_retracted(list->place) : list->place, text, reason);
     else
-        refuse(list, text, reason);
+        refuse_at(list, intake_other_kind(list->place), text, reason);
     return true;
 }
 
@@ -457,6 +462,10 @@ static enum err line_read(struct list *list, struct bytes line) {
     list->indented = blank(line.data[0]);
     if (!pack_utf8_valid(text)) {
         unreadable(list, text, "invalid UTF-8; save the list as UTF-8");
+        return OK;
+    }
+    if (prose_struck_size(text) > 0) {
+        refuse_at(list, intake_retracted(list->place), text, "it is struck through");
         return OK;
     }
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};

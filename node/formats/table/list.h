@@ -26,6 +26,9 @@ void list_free(struct list *list);
 /* Before the first list_feed: the input is an ad blocker's list (adblock.h). */
 void list_of_rules(struct list *list);
 
+/* Before the first list_feed: the input is a hosts file (hostsfile.h). */
+void list_of_hosts(struct list *list);
+
 /* Before the first list_feed: the input continues a list that has reached `*section`, and its headings count whatever the format
    option says. list_finish updates `*section`. */
 void list_continue(struct list *list, struct list_section *section);

@@ -82,8 +82,15 @@ static void row_feed(struct markdown *markdown, struct bytes line) {
     struct buf *row = &markdown->row;
     buf_clear(row);
     buf_put_u8(row, '"');
+    bool passed = false;
     for (size_t i = 0; i < line.size; i++) {
         const bool escape = line.data[i] == '\\' && i + 1 < line.size && line.data[i + 1] != 0 && strchr("|_*", line.data[i + 1]);
+        const size_t struck = prose_struck_size(bytes_of(line.data + i, line.size - i));
+        if (struck > 0) {
+            i += struck - 1;
+            passed = true;
+            continue;
+        }
         i += escape;
         if (line.data[i] == '"') buf_put_u8(row, '"');
         if (escape || line.data[i] != '|')
@@ -92,6 +99,12 @@ static void row_feed(struct markdown *markdown, struct bytes line) {
             buf_put_text(row, "\",\"");
     }
     buf_put_text(row, "\"\n");
+    if (passed && !prose_valued(bytes_of_buf(row))) {
+        buf_clear(row);
+        buf_put_u8(row, '\n');
+    }
+    if (passed && markdown->options->leave_out)
+        markdown->options->leave_out(markdown->options->context, &markdown->place, PROSE_STRUCK, 1);
     result_note(markdown, row->failed ? ERR_MEMORY : csv_feed(markdown->csv, bytes_of_buf(row)));
 }
 

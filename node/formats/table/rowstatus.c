@@ -1,25 +1,59 @@
 #include "node/formats/table/rowstatus.h"
 
+#include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/verdict_words.h"
 
 #include <stdio.h>
 
 #define WORDS_BYTES 32
 
-/* Words that, in any column, show that their row is not an indicator. They are normalised by fold(), and separated by bars. */
+/* Words that, in any column, show that their row is not an indicator, besides those of verdict_words.h. They are normalised by
+   fold(), and separated by bars. */
 static const char certain[] =
-    "|revoked|benign|inactive|false positive|falsepositive|whitelisted|allowlisted|retracted|withdrawn|not malicious|"
-    "non malicious|not for detection|do not block|known good|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
+    "|inactive|not for detection|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
 /* Words that mark a table's row as not being an indicator, but only if they stand in a column such as "status". "Offline" is not
    among them: feeds still want an offline server blocked. */
 static const char likely[] =
-    "|clean|harmless|legitimate|legit|safe|good|fp|expired|deprecated|deleted|removed|disabled|retired|rejected|not active|"
-    "allowed|harmlos|gutartig|abgelaufen|bénin|benigno|";
+    "|clean|safe|good|fp|trusted|expired|deprecated|deleted|disabled|retired|rejected|not active|allowed|abgelaufen|gelöscht|"
+    "bénin|benigno|";
 static const char no[] = "|0|0 0|false|f|no|n|off|nein|falsch|non|faux|falso|não|nee|nie|";
 
 static bool among(const char *list, const char *folded) {
     char barred[WORDS_BYTES + 2];
     return folded[0] && snprintf(barred, sizeof barred, "|%s|", folded) < (int)sizeof barred && strstr(list, barred);
+}
+
+static bool has_stem(const char *folded, const char *const *stems) {
+    for (; *stems; stems++)
+        for (const char *at = folded; (at = strstr(at, *stems)) != NULL; at++)
+            if (at == folded || at[-1] == ' ') return true;
+    return false;
+}
+
+/* "DeleteDate", "removed_at", "DataWykreslenia": a word for removal, alone or with words for its time. */
+static bool names_removal(char *name) {
+    static const char *const stems[] = {"delet",   "remov",   "delist", "unlist", "revoc",  "revok",   "withdraw", "retract",
+                                        "gelösch", "löschd",  "entfern", "supprim", "suppress", "retrait", "elimina",  "rimo",
+                                        "verwijder", "wykreś", "wykres", "usuni",  NULL};
+    static const char times[] = "|at|on|date|time|timestamp|utc|flag|since|am|datum|le|de|di|op|fecha|data|";
+    bool removal = false;
+    for (char *rest, *word = strtok_r(name, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
+        if (has_stem(word, stems))
+            removal = true;
+        else if (!among(times, word))
+            return false;
+    }
+    return removal;
+}
+
+bool rowstatus_other_dates(const char *folded) {
+    static const char *const stems[] = {
+        "last",   "first",  "seen",  "updat",  "modif",   "chang",  "edit",  "creat", "add",    "insert", "regist", "report",
+        "submi",  "publi",  "verif", "check",  "review",  "detect", "observ", "scan", "online", "offline", "expir", "compil",
+        "whois",  "sight",  "letzt", "zuletzt", "erst",   "geänd",  "aktual", "derni", "premi",  "últim",  "ultim", "laatst",
+        "ostatni", "birth", "geb",   NULL};
+    return has_stem(folded, stems);
 }
 
 enum rowstatus rowstatus_of_name(const char *folded) {
@@ -38,7 +72,9 @@ enum rowstatus rowstatus_of_name(const char *folded) {
     for (size_t i = 0; i < sizeof ends / sizeof *ends; i++)
         if (strlen(name) > strlen(ends[i]) && strcmp(name + strlen(name) - strlen(ends[i]), ends[i]) == 0)
             name[strlen(name) - strlen(ends[i])] = 0;
-    return among(certain, name) || among("|deleted|revocation|", name) ? ROWSTATUS_AGAINST : ROWSTATUS_NONE;
+    const bool against = among(certain, name) || among("|benign|harmless|false positive|falsepositive|whitelisted|allowlisted|"
+                                                       "not malicious|non malicious|do not block|known good|", name);
+    return against || names_removal(name) ? ROWSTATUS_AGAINST : ROWSTATUS_NONE;
 }
 
 /* A cross or an empty box, where a tick would say yes. */
@@ -51,9 +87,13 @@ static bool is_cross(struct bytes cell) {
 
 bool rowstatus_objects(enum rowstatus column, struct bytes cell) {
     char words[WORDS_BYTES];
-    /* fast path for nearly every cell: in an ordinary column, a cell of this size or first byte cannot be a word such as
-       "revoked" */
-    if (column == ROWSTATUS_NONE && (cell.size < 6 || cell.size > 20 || cell.data[0] < 'A')) return false;
+    uint64_t moment_ms;
+    if (column == ROWSTATUS_DATED) return date_parse(&moment_ms, cell, DATE_ORDER_UNKNOWN) != DATE_NONE;
+    /* fast path for numbers, dates and links, which cannot be words such as "revoked" */
+    if (column == ROWSTATUS_NONE && (cell.size < 5 || cell.data[0] < 'A' || memcmp(cell.data, "http", 4) == 0)) return false;
+    /* "whitelist.example" is a name, and no remark. */
+    const bool name = memchr(cell.data, '.', cell.size - 1) && !memchr(cell.data, ' ', cell.size);
+    if (column != ROWSTATUS_AGAINST && !name && verdict_words_harmless(cell)) return true;
     if ((column == ROWSTATUS_FOR || column == ROWSTATUS_AGAINST) && is_cross(cell)) return column == ROWSTATUS_FOR;
     if (!fold(words, sizeof words, cell, false)) return column == ROWSTATUS_AGAINST;
     if (column == ROWSTATUS_AGAINST) return words[0] && !among(no, words) && !among("|null|none|n a|na|nan|unknown|", words);

@@ -270,6 +270,24 @@ static bool values_stand_alone(struct bytes text, bool last, char delimiter) {
     return alone > beside;
 }
 
+/* True for "a.example,b.example,c.example": no header, and nothing but values of one kind, in one line or in many columns. */
+static bool values_enumerated(const struct table *table, struct bytes text, bool last) {
+    struct tablecells *cells = table->names_line == 0 ? tablecells_new() : NULL;
+    struct tablerows walk;
+    size_t rows = 0;
+    bool same = cells != NULL;
+    tablerows_begin(&walk, text, last, table->delimiter);
+    for (; same && rows < SAMPLE_ROWS && tablerows_next(&walk); rows++) {
+        const enum observable_kind kind = tablecells_kind(cells, csvrow_field(&walk.row, 0));
+        same = walk.row.fault == CSVROW_GOOD && kind != OBSERVABLE_TEXT;
+        for (size_t i = 1; same && i < walk.row.field_count; i++)
+            same = csvrow_field(&walk.row, i).size == 0 || tablecells_kind(cells, csvrow_field(&walk.row, i)) == kind;
+    }
+    tablerows_end(&walk);
+    tablecells_free(cells);
+    return same && table->count > (rows == 1 ? 2 : 4);
+}
+
 bool table_likely(struct bytes text, bool last) {
     struct table *table = malloc(sizeof *table);
     struct arena arena = {0};
@@ -278,7 +296,7 @@ bool table_likely(struct bytes text, bool last) {
     bool learned = table_learn(table, (struct table_sample){text, last, false}, NULL, &arena);
     /* Treat the text as a table even if its columns are ambiguous, so that the table's reader reports the ambiguity. */
     if (table->count > 1) likely = learned ? tablecells_evident_table(table) : table->unclear;
-    likely = likely && !values_stand_alone(text, last, table->delimiter);
+    likely = likely && !values_stand_alone(text, last, table->delimiter) && !values_enumerated(table, text, last);
     arena_free(&arena);
     free(table);
     return likely;

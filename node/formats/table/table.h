@@ -24,6 +24,7 @@ struct table_column {
     bool told;         /* the operator has been told that it is skipped */
     bool emails;       /* most of its sampled cells are e-mail addresses */
     bool words;        /* none of its sampled cells has a digit */
+    bool some_dates;   /* its sampled cells are dates or empty, and some are empty, while another column dates every row */
     uint64_t until_ms; /* the column's latest date, if all its cells are dates; otherwise 0 */
 };
 

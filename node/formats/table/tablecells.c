@@ -25,6 +25,7 @@ struct seen {
     unsigned rooted;    /* number of cells that begin with a slash */
     unsigned local;     /* number of cells with a backslash */
     unsigned blanks;    /* number of cells with several words */
+    unsigned notes;     /* number of cells with more than three words */
     /* types: number of cells that name a kind of value, supported or not; threats: number of cells that name a sort of threat, such
        as "phishing" */
     unsigned types, threats;
@@ -39,6 +40,7 @@ struct seen {
 
 struct tablecells {
     struct arena arena;
+    unsigned rows;
     struct seen columns[CSV_COLUMNS_MAX];
     struct reading readings[READING_NETWORKS_MAX]; /* scratch space for the values parsed from one cell */
 };
@@ -124,7 +126,10 @@ static void cell_add(struct tablecells *cells, struct seen *seen, struct column 
     if (moment > seen->latest_ms) seen->latest_ms = moment;
     seen->rooted += cell.data[0] == '/';
     seen->local += memchr(cell.data, '\\', cell.size) != NULL;
-    seen->blanks += memchr(cell.data, ' ', cell.size) != NULL;
+    size_t blanks = 0;
+    for (size_t i = 0; i < cell.size; i++) blanks += cell.data[i] == ' ';
+    seen->blanks += blanks > 0;
+    seen->notes += blanks >= 3;
     enum kindwords_said said = kindwords_type(cell, &kinds);
     seen->types +=
         said == KINDWORDS_KINDS || said == KINDWORDS_OTHER || person_field_identifier(person_field_of(cell)) != IDENTIFIER_NONE;
@@ -138,6 +143,7 @@ static void cell_add(struct tablecells *cells, struct seen *seen, struct column 
 void tablecells_add(struct tablecells *cells, const struct table *table, const struct csvrow *row) {
     size_t values = 0, at = 0;
     if (row->fault != CSVROW_GOOD) return;
+    cells->rows += row->field_count >= table->count;
     for (size_t i = 0; i < row->field_count && i < table->count; i++) {
         struct bytes cell = csvrow_field(row, i);
         if (tablecells_empty(cell)) continue;
@@ -338,7 +344,7 @@ static void cells_settle(struct judging *judging) {
         const struct seen *seen = &judging->cells->columns[i];
         unsigned kinds = 0;
         if (column->by == TABLE_BY_OPERATOR || column->column.use != COLUMN_LEFT_OUT) continue;
-        if (table->names_line == 0 && seen->filled > 0 && seen->types == seen->filled) {
+        if (table->names_line == 0 && seen->kinded > 0 && seen->notes == 0 && seen->types == seen->filled) {
             column->column = (struct column){.use = COLUMN_TYPE};
             column->by = TABLE_BY_CELLS;
             continue;
@@ -466,7 +472,8 @@ static bool singles_settle(struct judging *judging) {
             leave_out(column, NULL);
             use = COLUMN_LEFT_OUT;
         }
-        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_PERSON)
+        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_PERSON ||
+            use == COLUMN_REMOVED)
             continue;
         if (seen[use] == SIZE_MAX) {
             seen[use] = i;
@@ -491,6 +498,16 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
         if (orders[DATE_DAY_FIRST] > 0 && orders[DATE_MONTH_FIRST] == 0) table->dates = DATE_DAY_FIRST;
         if (orders[DATE_MONTH_FIRST] > 0 && orders[DATE_DAY_FIRST] == 0) table->dates = DATE_MONTH_FIRST;
     }
+}
+
+/* A register dates every entry, and has a second date for those that were struck off. */
+static void removals_settle(struct judging *judging) {
+    const struct tablecells *cells = judging->cells;
+    struct table *table = judging->table;
+    bool dated = false;
+    for (size_t i = 0; i < table->count; i++) dated = dated || (cells->rows > 0 && cells->columns[i].dates >= cells->rows);
+    for (size_t i = 0; dated && i < table->count; i++)
+        table->columns[i].some_dates = cells->columns[i].dates == cells->columns[i].filled && cells->columns[i].filled < cells->rows;
 }
 
 /* True if the input could be either a list of URLs that contain the delimiter ("http://a.example/x,5") or a table with a column of
@@ -559,6 +576,7 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
     labels_settle(&judging);
     if (!singles_settle(&judging)) return false;
     dates_settle(&judging, choices);
+    removals_settle(&judging);
     if (delimiter_unclear(&judging, choices)) return false;
     bool values = false;
     for (size_t i = 0; i < table->count; i++) {

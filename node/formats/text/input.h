@@ -58,8 +58,26 @@ struct intake_place {
     /* The object was converted here from another format, such as a MISP event, whose timestamps also change for reasons outside
        this object. So its content, not its timestamps, decides whether it is a new version. */
     bool converted;
-    bool retracted; /* of a refusal: the row says itself that it is revoked, a false positive, allowed or over */
+    /* Of a refusal. Null: the entry is damaged. Otherwise such entries belong to a source's normal life, and an edition counts them
+       as left out for this reason. */
+    const char *sound;
+    bool retracted; /* the sound entry says that its value is revoked, a false positive, allowed or over */
 };
+
+#define INTAKE_RETRACTED  "rows that are marked as no indicator, or whose time is over"
+#define INTAKE_OTHER_KIND "entries of kinds that a list cannot have, such as file names, references or an ad blocker's other rules"
+
+/* The place for the refusal of a sound entry. */
+static inline struct intake_place intake_retracted(struct intake_place place) {
+    place.sound = INTAKE_RETRACTED;
+    place.retracted = true;
+    return place;
+}
+
+static inline struct intake_place intake_other_kind(struct intake_place place) {
+    place.sound = INTAKE_OTHER_KIND;
+    return place;
+}
 
 /* A marking of one object that is not understood. */
 struct intake_unsure {

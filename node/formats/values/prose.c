@@ -1,7 +1,8 @@
-#define _GNU_SOURCE /* makes the C library declare memrchr */
+#define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/prose.h"
 
 #include "node/formats/text/fold.h"
+#include "node/formats/text/verdict_words.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/values/valuescan.h"
 
@@ -82,16 +83,11 @@ static bool has_word(const char *folded, const char *const *words) {
 }
 
 /* "Legitimate domains" and "Do not block", unlike "Domains that imitate legitimate ones" and "False positives removed". */
-static bool says_harmless(const char *folded) {
-    static const char *const openings[] = {"legitimate",     "benign",          "harmless",      "known good",
-                                           "false positive", "false positives", "allowlist",     "whitelist",
-                                           "allowlisted",    "whitelisted",     "not malicious", NULL};
-    static const char *const others[] = {"compromised", "hacked",  "looking", "removed", "excluded", "filtered",
-                                         "applied",     "contact", "report",  "no",      "none",     NULL};
+static bool says_harmless(struct bytes line, const char *folded) {
+    static const char *const others[] = {"removed", "excluded", "filtered", "applied", "contact", "report", "no", "none", NULL};
+    if (!verdict_words_harmless(line)) return false;
     if (fold_find(folded, "do not block")) return true;
-    for (const char *const *opening = openings; *opening; opening++)
-        if (fold_find(folded, *opening) == folded) return !has_word(folded, others) && !isdigit(folded[strlen(folded) - 1]);
-    return false;
+    return !has_word(folded + strcspn(folded, " "), others) && !isdigit(folded[strlen(folded) - 1]);
 }
 
 enum prose_heading prose_heading(struct bytes line) {
@@ -112,7 +108,8 @@ enum prose_heading prose_heading(struct bytes line) {
     for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
     const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
     if (!marked && !brief) return PROSE_NO_HEADING;
-    if (marked && says_harmless(folded)) return PROSE_HARMLESS;
+    const bool titled = isupper(line.data[0]) && line.data[line.size - 1] != '.';
+    if ((marked || titled) && says_harmless(line, folded)) return PROSE_HARMLESS;
     if (has_word(folded, values)) return PROSE_OTHER;
     if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
     if (has_word(folded, files)) return PROSE_FILES;
@@ -185,6 +182,12 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
     if (value.kind == OBSERVABLE_DOMAIN && (section == PROSE_FILES || prose_file_name(value.value)))
         return "it looks like a file's name; if it is a domain, defang it";
     return NULL;
+}
+
+size_t prose_struck_size(struct bytes text) {
+    if (text.size < 5 || text.data[0] != '~' || text.data[1] != '~' || text.data[2] == '~') return 0;
+    const uint8_t *end = memmem(text.data + 2, text.size - 2, "~~", 2);
+    return end && prose_valued(bytes_of(text.data + 2, (size_t)(end - text.data) - 2)) ? (size_t)(end - text.data) + 2 : 0;
 }
 
 uint8_t prose_table_header(struct bytes line) {

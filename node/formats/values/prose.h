@@ -29,6 +29,11 @@ enum tlsprint prose_fingerprint_note(struct bytes note);
 /* Why a value in this section is no indicator, as the first half of a message; null: it is one. */
 const char *prose_aside(enum prose_heading section, struct observable value, bool defanged);
 
+#define PROSE_STRUCK "values that are struck through" /* the reason for leaving them out */
+
+/* If the text begins with a passage that has a value and is struck through in Markdown's way ("~~a.example~~"), returns its size. */
+size_t prose_struck_size(struct bytes text);
+
 /* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */
 uint8_t prose_table_header(struct bytes line);
 
