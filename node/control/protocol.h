@@ -22,9 +22,10 @@
 #define CONTROL_ITEM_REFERS    4 /* item flag: the item is followed by the ids that it refers to */
 #define CONTROL_ITEM_AGAIN     8 /* item flag: publish the item although it was recalled before */
 #define CONTROL_RULE_RECALLED  "recalled"
-#define CONTROL_RULE_REPLACED  "replaced" /* a known item that goes to no further recipient, because it has a later version */
-#define CONTROL_RULE_OLDER     "older"    /* an accepted item that does not count, because it has a later version */
-#define CONTROL_ITEM_ANSWERED  16         /* item flag: the item is followed by the operator's answers on what its markings mean */
+#define CONTROL_RULE_REPLACED  "replaced"      /* a known item that goes to no further recipient, because it has a later version */
+#define CONTROL_RULE_DISPLACES "rule.replaces" /* an accepted detection rule that may be no revision of the one that it replaces */
+#define CONTROL_RULE_OLDER     "older"         /* an accepted item that does not count, because it has a later version */
+#define CONTROL_ITEM_ANSWERED  16 /* item flag: the item is followed by the operator's answers on what its markings mean */
 
 /* flag in the `cause` of an ASK_RECALL request: the objects are recalled because they are gone from their MISP source, and may be
    published again if they return there */

@@ -80,6 +80,7 @@ struct ask_edition {
     uint64_t unreadable; /* other entries that are refused */
     bool cut;            /* the input, or a file of it, could not be read to its end */
     bool certain;        /* the user wants it taken however small it is */
+    bool partial;        /* the input is known to lack entries: it only adds, and nothing leaves the list */
 };
 SCHEMA_FOR(ask_edition);
 

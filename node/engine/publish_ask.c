@@ -323,7 +323,9 @@ static enum err items_go_on(struct engine *engine, struct client *client) {
         items_source(engine, client);
         if (verdict.err == OK) marking_answers_boxed(engine, client);
         if (verdict.err == OK) publishing->frame_accepted++;
-        if (verdict.err != OK || publication->lint)
+        if (verdict.err == OK && verdict.replaces)
+            item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict.replaces});
+        else if (verdict.err != OK || publication->lint)
             item_told(client, &verdict);
         else if (verdict.older)
             item_told(client, &ITEMS_OLDER);

@@ -430,10 +430,16 @@ enum err export_finish(struct export *work) {
     begin(work);
     if (work->options.format->row && work->error == OK) {
         work->error = export_rows_sort(&work->rows);
-        if (work->error == OK && work->options.limit.values > 0)
-            work->error = export_limit_apply(&work->options.limit, &work->rows, &work->counts.limit);
+        const struct export_limit *limit = &work->options.limit;
+        /* A merged network may have parts with other labels and conditions than its first. */
+        const struct markrefs_label label = rows_label(&work->rows);
+        for (size_t i = 0; limit->merges && i < work->rows.count; i++)
+            export_conditions_add(&conditions, work->rows.rows[i].conditions);
+        if (work->error == OK && (limit->values > 0 || limit->merges))
+            work->error = export_limit_apply(limit, work->options.format->below, &work->rows, &work->arena, &work->counts.limit);
         for (size_t i = 0; i < work->rows.count; i++) export_conditions_add(&conditions, work->rows.rows[i].conditions);
-        rows_write(work, &(struct export_source){&gathered, work->rows.count, rows_label(&work->rows), &conditions, gathered_next});
+        rows_write(work, &(struct export_source){&gathered, work->rows.count, limit->merges ? label : rows_label(&work->rows),
+                                                 &conditions, gathered_next});
     }
     if (work->options.format->tail) work->options.format->tail(work);
     flush(work);

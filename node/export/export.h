@@ -57,6 +57,7 @@ struct export_format {
     unsigned kinds; /* a bit for each observable_kind that it can carry */
     bool blocking;  /* tools that load this format block or raise alarms */
     bool unique;
+    bool below;   /* a name in it also blocks all names below it */
     bool folder;  /* makes several files */
     bool values;  /* takes objects for the sake of their values: those that hold none are left out; counts by export_written */
     bool persons; /* it also has a form for the records of persons (person_record.h) */

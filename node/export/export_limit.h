@@ -1,8 +1,10 @@
-/* export_limit: cuts an export to the values with the best scores, for tools that hold only so many. Pure. */
+/* export_limit: fits an export into a tool that holds only so many entries. A value that another entry covers takes no place,
+   adjacent networks may be merged, and of the rest those with the best scores stay. Pure. */
 #ifndef NODE_EXPORT_LIMIT_H
 #define NODE_EXPORT_LIMIT_H
 
 #include "node/export/export_rows.h"
+#include "node/formats/text/arena.h"
 
 #define EXPORT_SCORES_MAX 256 /* values in one call of `score` */
 
@@ -11,15 +13,20 @@ struct export_limit {
     /* Writes a score for each value. Called only if there are too many. */
     enum err (*score)(void *context, const struct observable *values, size_t count, uint8_t *scores);
     void *context;
+    size_t offset; /* so many of the best entries are passed over */
+    bool merges;   /* two halves of a network become that network */
 };
 
 struct export_cut {
     size_t kept, cut;
     unsigned score; /* if something was cut: the lowest of those kept */
+    size_t covered; /* values that need no entry of their own */
 };
 
-/* Keeps the rows of the best values; of equal scores, the value that arrived last. `rows` are sorted, before and after.
+/* Keeps the rows of the best entries; of equal scores, the one that arrived last. An entry has the best score of all that it covers.
+   `below`: the format blocks all names below a listed one. `rows` are sorted, before and after; merged networks are in `arena`.
    ERR_MEMORY, or what `score` returned. */
-enum err export_limit_apply(const struct export_limit *limit, struct export_rows *rows, struct export_cut *out) MUST_USE;
+enum err export_limit_apply(const struct export_limit *limit, bool below, struct export_rows *rows, struct arena *arena,
+                            struct export_cut *out) MUST_USE;
 
 #endif

@@ -124,6 +124,7 @@ const struct export_format export_rpz = {
     .kinds = EXPORT_ADDRESSES | EXPORT_KIND(OBSERVABLE_DOMAIN),
     .blocking = true,
     .unique = true,
+    .below = true,
     .remark = "; ",
     .head = rpz_head,
     .row = rpz_row,

@@ -253,6 +253,7 @@ const struct export_format export_suricata = {
     .kinds = EXPORT_ADDRESSES | EXPORT_KIND(OBSERVABLE_DOMAIN) | EXPORT_KIND(OBSERVABLE_URL),
     .blocking = true,
     .unique = true,
+    .below = true,
     .remark = "# ",
     .takes = fingerprint_taken,
     .pairs = true,

@@ -129,7 +129,7 @@ void misp_write_object(struct json_out *json, const struct misp_back *back) {
 
 void misp_write_creator(struct json_out *json, struct bytes author) {
     char uuid[UUID_CHARS + 1];
-    misp_made_uuid(uuid, "organisation", author, bytes_of(NULL, 0));
+    misp_made_uuid(uuid, MISP_UUID_ORGANISATION, author, bytes_of(NULL, 0));
     json_out_key(json, "Orgc");
     json_out_map(json, KEY("name", author), KEY("uuid", uuid));
 }
@@ -149,7 +149,7 @@ void misp_write_id(struct json_out *json, const char *key, const uint8_t uuid[st
 void misp_write_creator_ids(struct json_out *json, struct bytes author) {
     char text[UUID_CHARS + 1];
     uint8_t uuid[UUID_BYTES];
-    misp_made_uuid(text, "organisation", author, bytes_of(NULL, 0));
+    misp_made_uuid(text, MISP_UUID_ORGANISATION, author, bytes_of(NULL, 0));
     if (!uuid_parse(uuid, bytes_of_text(text))) return;
     misp_write_id(json, "org_id", uuid);
     misp_write_id(json, "orgc_id", uuid);

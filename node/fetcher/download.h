@@ -1,5 +1,5 @@
-/* download: GET requests to one origin, within one budget of time and bytes. A redirect is followed only on that origin, so the
-   credentials go nowhere else. */
+/* download: requests to one origin, within one budget of time and bytes. A redirect is followed on that origin and to the hosts that
+   the operator has named. Those get neither the credentials nor the client's certificate. */
 #ifndef NODE_DOWNLOAD_H
 #define NODE_DOWNLOAD_H
 
@@ -9,12 +9,14 @@
 
 struct download;
 
-/* A line of a credentials file is USER:PASSWORD or a header, "NAME: VALUE". Reads the file's first line, and says what is wrong. */
-bool download_credentials(char out[static DOWNLOAD_CREDENTIALS_BYTES], const char *path, char why[static FETCHER_ERROR_BYTES]);
+/* A line of a credentials file is USER:PASSWORD, a header ("NAME: VALUE"), or a MISP server's key. Reads the first line of the wish's
+   file, and says what is wrong. */
+bool download_credentials(char out[static DOWNLOAD_CREDENTIALS_BYTES], const struct fetcher_wish *wish,
+                          char why[static FETCHER_ERROR_BYTES]);
 
-/* Loads libcurl and reads the credentials, so call it before the sandbox is entered. `wish` and `why` are borrowed: each failure,
+/* Loads libcurl and reads the credentials, so call it before the sandbox is entered. `job` and `why` are borrowed: each failure,
    also of the functions below, is told there. */
-struct download *download_open(const struct fetcher_wish *wish, char why[static FETCHER_ERROR_BYTES]);
+struct download *download_open(const struct fetcher_job *job, char why[static FETCHER_ERROR_BYTES]);
 void download_close(struct download *download);
 const char *download_authorities(const struct fetcher_wish *wish);
 
@@ -25,6 +27,7 @@ struct download_request {
     /* Takes the body, piece by piece. */
     bool (*take)(void *context, struct bytes piece);
     void *context;
+    const char *json; /* the body of a POST; null: GET */
 };
 
 struct download_answer {
@@ -32,9 +35,13 @@ struct download_answer {
     char etag[FETCHER_VALIDATOR_BYTES], modified[FETCHER_VALIDATOR_BYTES];
     char added_last[FETCHER_VALIDATOR_BYTES]; /* X-TAXII-Date-Added-Last */
     uint64_t wait_ms;                         /* Retry-After */
+    uint64_t modified_ms;                     /* Last-Modified; 0: not said, or in the future */
+    bool unframed;                            /* only the connection's end has ended the body, so it may have been cut */
+    bool limited;                             /* the server asks for fewer requests */
+    bool spent;                               /* the budget is: no further request can work */
 };
 
-/* True if the whole body came, or (status 304) if it is as seen. */
+/* True if the whole body came, or (status 304) if it is as seen. It waits out a short rate limit, which costs none of the budget. */
 bool download_get(struct download *download, const struct download_request *request, struct download_answer *out);
 /* Counts bytes that came from elsewhere against the limit. */
 bool download_count(struct download *download, size_t bytes);

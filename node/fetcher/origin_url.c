@@ -41,3 +41,24 @@ const char *origin_url_read(struct origin_url *out, const char *url) {
     if (port != usual) snprintf(out->text + host_end, sizeof out->text - host_end, ":%u", (unsigned)port);
     return NULL;
 }
+
+const char *origin_url_host(const struct origin_url *origin) { return origin->text + (origin->secure ? 8 : 7); }
+
+bool origin_url_among(const struct origin_url *origin, const char *hosts) {
+    const char *host = origin_url_host(origin);
+    for (const char *end; (end = strchr(hosts, ',')) != NULL; hosts = end + 1)
+        if ((size_t)(end - hosts) == strlen(host) && strncmp(hosts, host, strlen(host)) == 0) return true;
+    return false;
+}
+
+const char *origin_url_hosts_add(char *hosts, size_t room, const char *host) {
+    char url[ORIGIN_URL_BYTES + 16];
+    struct origin_url origin;
+    if (snprintf(url, sizeof url, "%s%s", strstr(host, "://") ? "" : "https://", host) >= (int)sizeof url) return "it is too long";
+    const char *problem = origin_url_read(&origin, url);
+    const size_t size = strlen(hosts);
+    if (problem || origin_url_among(&origin, hosts)) return problem;
+    if (size + strlen(origin_url_host(&origin)) + 2 > room) return "the list has too many such hosts";
+    snprintf(hosts + size, room - size, "%s,", origin_url_host(&origin));
+    return NULL;
+}

@@ -17,4 +17,11 @@ struct origin_url {
 /* Returns what is wrong with the address; null: nothing. */
 const char *origin_url_read(struct origin_url *out, const char *url);
 
+/* "host:8443", or "host" with the scheme's usual port. */
+const char *origin_url_host(const struct origin_url *origin);
+/* Is the host one of these, each of which a comma follows? */
+bool origin_url_among(const struct origin_url *origin, const char *hosts);
+/* Appends the host of "HOST", "HOST:PORT" or an address to such a list, which has `room` bytes. Returns what is wrong. */
+const char *origin_url_hosts_add(char *hosts, size_t room, const char *host);
+
 #endif

@@ -4,6 +4,7 @@
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/hostsfile.h"
+#include "node/formats/table/jsonlists.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/adblock.h"
 #include "node/formats/table/blockfile.h"
@@ -46,8 +47,8 @@ struct intake {
     struct markdown *markdown; /* tables, too */
     struct sheets *sheets;     /* a workbook's lists and tables */
     struct misp *misp;
-    bool rules;
-    struct buf rules_text;
+    bool rules, lists; /* of JSON; both are read as a whole */
+    struct buf whole;
     enum err error; /* sticky */
 };
 
@@ -71,7 +72,7 @@ void intake_free(struct intake *intake) {
     markdown_free(intake->markdown);
     sheets_free(intake->sheets);
     misp_free(intake->misp);
-    buf_free(&intake->rules_text);
+    buf_free(&intake->whole);
     free(intake);
 }
 
@@ -83,6 +84,8 @@ const char *intake_format_name(enum intake_format format) {
     static const char *const names[] = {"auto", "stix", "list", "csv", "misp", "yara", "sigma", "suricata"};
     return (unsigned)format <= INTAKE_FORMAT_LAST ? names[format] : "unknown";
 }
+
+static bool keyed(const struct intake_options *options) { return options->columns && options->columns->rows.size > 0; }
 
 /* JSON shows in its first character, anything else in its first lines. INTAKE_AUTO: more must be seen. */
 static enum intake_format detect(const struct intake_options *options, struct bytes head, bool last) {
@@ -98,7 +101,9 @@ static enum intake_format detect(const struct intake_options *options, struct by
         if (misp) return INTAKE_MISP;
         bool rows = jsonrows_likely(bytes_of(head.data + i, head.size - i), &more);
         if (more && !last) return INTAKE_AUTO;
-        return rows ? INTAKE_CSV : INTAKE_STIX;
+        if (rows || keyed(options)) return INTAKE_CSV;
+        if (!jsonlists_possible(bytes_of(head.data + i, head.size - i))) return INTAKE_STIX;
+        return !last ? INTAKE_AUTO : jsonlists_likely(bytes_of(head.data + i, head.size - i)) ? INTAKE_CSV : INTAKE_STIX;
     }
     if (!last) return INTAKE_AUTO;
     if (options->columns && options->columns->count > 0) return INTAKE_CSV; /* the operator says so */
@@ -117,6 +122,13 @@ static enum intake_format surveyed_format(const struct intake_options *options) 
     return options->survey && options->sheet == 0 ? options->survey->format : INTAKE_AUTO;
 }
 
+/* Is this table a list somewhere in JSON, rather than flat rows or CSV? */
+static bool is_jsonlists(const struct intake_options *options, struct bytes head) {
+    bool more;
+    if (options->sheet > 0 || !jsonlists_possible(foreign_start(head))) return false;
+    return keyed(options) || !jsonrows_likely(head, &more);
+}
+
 /* Why a text that was taken for a list or table is none; null: it is one. The operator's word on format or columns holds. */
 static const char *objection(const struct intake *intake, struct bytes head) {
     const struct intake_options *options = &intake->options;
@@ -126,7 +138,8 @@ static const char *objection(const struct intake *intake, struct bytes head) {
     if (!text_format(intake->format)) return NULL;
     if (surveyed_format(options) != INTAKE_AUTO) return surveyed;
     if (sheets_likely(head)) return surveyed;
-    if (intake->format == INTAKE_CSV && jsonrows_likely(head, &more)) return foreign_json(head) ? foreign_json(head) : surveyed;
+    if (intake->format == INTAKE_CSV && (jsonrows_likely(head, &more) || is_jsonlists(options, head)))
+        return foreign_json(head) ? foreign_json(head) : surveyed;
     if (foreign_file(head)) return foreign_file(head);
     if (foreign_text(head)) return foreign_text(head);
     /* Reports name their sources, victims and files, none of which is to be blocked. */
@@ -137,15 +150,24 @@ static const char *objection(const struct intake *intake, struct bytes head) {
 }
 
 static enum err rules_feed(struct intake *intake, struct bytes chunk) {
-    buf_put(&intake->rules_text, chunk);
-    if (intake->rules_text.size <= RULEFILE_BYTES_MAX) return buf_result(&intake->rules_text);
+    buf_put(&intake->whole, chunk);
+    if (intake->whole.size <= RULEFILE_BYTES_MAX) return buf_result(&intake->whole);
     intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1}, NULL,
                            "a file of rules may have 128 MiB: split it");
     return ERR_SYNTAX;
 }
 
+static enum err lists_feed(struct intake *intake, struct bytes chunk) {
+    buf_put(&intake->whole, chunk);
+    if (intake->whole.size <= JSONLISTS_BYTES_MAX) return buf_result(&intake->whole);
+    intake->options.refuse(intake->options.context, &(struct intake_place){.line = 1}, NULL,
+                           "JSON with its list under a key may have 1 GiB: write one row in each line");
+    return ERR_SYNTAX;
+}
+
 static enum err forward(struct intake *intake, struct bytes chunk) {
     if (intake->sheets) return sheets_feed(intake->sheets, chunk);
+    if (intake->lists) return lists_feed(intake, chunk);
     switch (intake->format) {
     case INTAKE_STIX: return stix_feed(intake->stix, chunk);
     case INTAKE_LIST: return intake->blocks ? blockfile_feed(intake->blocks, chunk) : list_feed(intake->list, chunk);
@@ -176,6 +198,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         if (intake->list && hostsfile_likely(head)) list_of_hosts(intake->list);
         return intake->list != NULL;
     case INTAKE_CSV:
+        if (is_jsonlists(&intake->options, head)) return intake->lists = true;
         if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
         if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;
         return (intake->csv = csv_new(&intake->options, offset_first)) != NULL;
@@ -190,7 +213,7 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
 
 static bool started(const struct intake *intake) {
     return intake->stix || intake->list || intake->blocks || intake->csv || intake->rows || intake->markdown || intake->sheets ||
-           intake->misp || intake->rules;
+           intake->misp || intake->rules || intake->lists;
 }
 
 static void head_set(struct intake *intake, struct bytes text) {
@@ -241,6 +264,8 @@ static enum err start(struct intake *intake, bool last) {
         return ERR_SYNTAX;
     }
     if (text_format(intake->format) && intake->options.sheet == 0) label_note(&intake->options);
+    if (intake->options.since_ms > 0 && intake->options.note && (intake->format == INTAKE_LIST || intake->format >= INTAKE_YARA))
+        intake->options.note(intake->options.context, &(struct intake_place){.line = 1}, INTAKE_UNDATED);
     if (!reader_new(intake, head, skipped)) return ERR_MEMORY;
     enum err error = forward(intake, head);
     buf_free(&intake->head);
@@ -270,6 +295,7 @@ enum err intake_finish(struct intake *intake) {
     if (!started(intake)) intake->error = intake->head.size == 0 ? OK : start(intake, true);
     if (intake->error != OK || !started(intake)) return intake->error;
     if (intake->sheets) return intake->error = sheets_finish(intake->sheets);
+    if (intake->lists) return intake->error = jsonlists_read(&intake->options, bytes_of_buf(&intake->whole));
     switch (intake->format) {
     case INTAKE_STIX: return intake->error = stix_finish(intake->stix);
     case INTAKE_LIST: return intake->error = intake->blocks ? blockfile_finish(intake->blocks) : list_finish(intake->list);
@@ -279,7 +305,7 @@ enum err intake_finish(struct intake *intake) {
     case INTAKE_MISP: return intake->error = misp_finish(intake->misp);
     case INTAKE_YARA:
     case INTAKE_SIGMA:
-    case INTAKE_SURICATA: return intake->error = rulefile_read(&intake->options, intake->format, bytes_of_buf(&intake->rules_text));
+    case INTAKE_SURICATA: return intake->error = rulefile_read(&intake->options, intake->format, bytes_of_buf(&intake->whole));
     case INTAKE_AUTO: break;
     }
     return ERR_INTERNAL;

@@ -75,7 +75,8 @@ static void sheet_begin(struct sheets *sheets, uint64_t number, const char *name
         snprintf(reason, sizeof reason,
                  "the name of the sheet \"%.*s\" says that it lists no indicators; if it does, rename it or say --format csv",
                  SHOWN_BYTES, name);
-        options->refuse(options->context, &(struct intake_place){.line = 1, .sheet = options->sheet}, NULL, reason);
+        const struct intake_place place = intake_other_kind((struct intake_place){.line = 1, .sheet = options->sheet});
+        options->refuse(options->context, &place, NULL, reason);
         return;
     }
     sheets->intake = intake_new(options);

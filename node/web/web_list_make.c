@@ -196,9 +196,12 @@ static void headers_make(const struct making *making) {
     static const enum export_reason told[] = {EXPORT_CHARACTERS, EXPORT_SCHEME, EXPORT_LONG, EXPORT_PORT};
     const struct export_counts *counts = export_counted(making->export);
     char *limit = making->made->limit, *left_out = making->made->left_out;
-    if (making->wish->limit) snprintf(limit, WEB_LIST_HEADER_BYTES, "kept=%zu, cut=%zu", counts->limit.kept, counts->limit.cut);
-    if (counts->limit.cut > 0)
+    if (making->wish->limit || making->wish->merges)
+        snprintf(limit, WEB_LIST_HEADER_BYTES, "kept=%zu, cut=%zu", counts->limit.kept, counts->limit.cut);
+    if (counts->limit.cut > 0 && counts->limit.kept > 0)
         snprintf(limit + strlen(limit), WEB_LIST_HEADER_BYTES - strlen(limit), ", lowest-score=%u", counts->limit.score);
+    if (counts->limit.covered > 0)
+        snprintf(limit + strlen(limit), WEB_LIST_HEADER_BYTES - strlen(limit), ", covered=%zu", counts->limit.covered);
     for (size_t i = 0; i < sizeof told / sizeof *told; i++) {
         const size_t at = strlen(left_out);
         if (counts->left_out[told[i]] == 0) continue;
@@ -233,13 +236,13 @@ static enum err export_make(struct making *making, bool selected) {
 
 enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out) {
     struct making making = {.request = request, .wish = wish, .made = out};
-    const bool selected = wish->limit > 0 || wish->taking.filter[0] || wish->taking.subscription[0];
+    const bool selected = wish->limit > 0 || wish->merges || wish->taking.filter[0] || wish->taking.subscription[0];
     making.options = (struct export_options){.format = wish->format,
                                              .sink = {&making, sink_open, sink_write},
                                              .now_ms = clock_wall_ms(),
                                              .zone = wish->zone,
                                              .kinds_wanted = wish->kinds,
-                                             .limit = {wish->limit, scores_ask, request}};
+                                             .limit = {wish->limit, scores_ask, request, wish->offset, wish->merges}};
     crypto_generichash_init(&making.hash, NULL, 0, HASH_BYTES);
     hash_add(&making, bytes_of_text(ETAG_LABEL));
     const enum err err = wish->format == &export_list && !selected ? blocklist_make(&making) : export_make(&making, selected);

@@ -16,7 +16,8 @@ struct web_list_wish {
     unsigned kinds;   /* 0: all that the format carries */
     const char *file; /* of a format with several files: the one to send */
     const char *zone;
-    size_t limit;
+    size_t limit, offset;
+    bool merges;
     struct web_taking taking; /* its filter and subscription */
 };
 

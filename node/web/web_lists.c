@@ -145,11 +145,36 @@ static enum MHD_Result name_refuse(struct web_request *request, const char *name
                      name, formats);
 }
 
-/* Reads `limit` and `zone`. Returns what the list cannot obey; null: nothing. */
+static bool count_read(const char *text, size_t *out) {
+    const bool good = text && strlen(text) <= LIMIT_DIGITS_MAX && !text[strspn(text, "0123456789")];
+    *out = good ? strtoul(text, NULL, 10) : 0;
+    return good;
+}
+
+/* Reads `offset` and `merge`. Returns what the list cannot obey; null: nothing. */
+static const char *parts_read(const struct web_request *request, struct web_list_wish *wish, bool changes) {
+    static const char *const others[] = {"page", "per_page", "page_size", "part",   "start",
+                                         "skip", "from",     "next",      "cursor", "after"};
+    const char *offset = argument(request, "offset"), *merge = argument(request, "merge");
+    for (size_t i = 0; i < sizeof others / sizeof *others - changes; i++)
+        if (argument(request, others[i]))
+            return "A list is cut into parts by limit and offset only, such as ?limit=1000&offset=2000";
+    if (offset && !count_read(offset, &wish->offset)) return "offset: give the number of entries to pass over, from 0 to 999999999";
+    if (wish->offset > 0 && wish->limit == 0) return "offset: give limit too, the size of each part";
+    wish->merges = merge && (strcmp(merge, "yes") == 0 || strcmp(merge, "1") == 0 || strcmp(merge, "true") == 0);
+    if (merge && !wish->merges && strcmp(merge, "no") != 0 && strcmp(merge, "0") != 0 && strcmp(merge, "false") != 0)
+        return "merge: write merge=yes or merge=no";
+    /* The other formats name the source and label of each value. */
+    const bool plain = wish->format == &export_list || wish->format == &export_pfsense || wish->format == &export_nftables ||
+                       wish->format == &export_rpz;
+    return wish->merges && (changes || !plain) ? "merge: only txt, pfsense, nftables and rpz have merged networks" : NULL;
+}
+
+/* Reads `limit` and `zone`, too. */
 static const char *wish_read(const struct web_request *request, struct web_list_wish *wish, bool changes) {
     const char *limit = argument(request, "limit");
     wish->zone = argument(request, "zone");
-    wish->limit = limit && strlen(limit) <= LIMIT_DIGITS_MAX && !limit[strspn(limit, "0123456789")] ? strtoul(limit, NULL, 10) : 0;
+    (void)count_read(limit, &wish->limit);
     if (changes && (limit || argument(request, "filter") || argument(request, "subscription")))
         return "The changes of a list take no filter, subscription or limit: use KIND.txt, or /feed.jsonl";
     if (limit && wish->limit == 0) return "limit: give the number of values, from 1 to 999999999";
@@ -159,7 +184,7 @@ static const char *wish_read(const struct web_request *request, struct web_list_
     if (web_list_kinds(wish) == 0 && wish->format != &export_list &&
         !(wish->format->takes && wish->kinds >= EXPORT_KIND(OBSERVABLE_MD5)))
         return "This format does not carry this kind of value: use KIND.txt";
-    return NULL;
+    return parts_read(request, wish, changes);
 }
 
 static enum MHD_Result changes_send(struct web_request *request, const struct web_list_wish *wish) {

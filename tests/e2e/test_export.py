@@ -12,6 +12,7 @@ import signal
 import subprocess
 import uuid
 
+import oasis
 from lib import COMITY, INTERNAL, PATIENCE, REFUSED, OK, USAGE, check, check_equal, indicator, indicators, labelled, main, must, must_hold, note, skip, story
 
 LABEL64 = "a" * 64 + ".example.org"
@@ -208,22 +209,10 @@ def objects_out(place):
     check_equal([each["name"] for each in definitions], ["TLP:GREEN"], "with the definition of that")
     lines = [json.loads(line) for line in read(export(node, "jsonl")[0]).splitlines()]
     check_equal({each["id"]: each for each in lines}, by_id, "as have the lines")
-    schemas = os.path.join(os.environ.get("COMITY_SHARED", "../shared"), "data/stix21/schemas/schemas")
-    if not os.path.isdir(schemas):
+    if not oasis.present():
         note("the OASIS schemas are not here: the bundle is not judged by them")
         return
-    import jsonschema
-    store = {}
-    for folder, _, names in os.walk(schemas):
-        for name in names:
-            if name.endswith(".json"):
-                schema = json.loads(read(os.path.join(folder, name)))
-                schema.pop("$id", None)  # so that references between the files are those between their paths
-                store["file://" + os.path.abspath(os.path.join(folder, name))] = schema
-    base = "file://" + os.path.abspath(os.path.join(schemas, "common/bundle.json"))
-    resolver = jsonschema.RefResolver(base, store[base], store=store)
-    errors = [error.message[:300] for error in jsonschema.Draft7Validator(store[base], resolver=resolver).iter_errors(bundle)]
-    check_equal(errors, [], "and the schema of bundles takes it")
+    check_equal(oasis.errors([bundle]), [], "and the schema of bundles takes it")
 
 
 @story

@@ -109,7 +109,7 @@ static enum outcome input_add(struct adding *adding, int fd, struct bytes data) 
     struct source source;
     struct survey survey = {0};
     struct intake_options options = adding->options;
-    enum err err = source_open(&source, fd, data, adding->invocation->dir);
+    enum err err = source_open(&source, fd, data, adding->invocation);
     if (err != OK) return command_fail(adding->invocation, command_outcome(err), "%s: %s", adding->path, source.reason);
     err = intake_survey(&survey, &options, source_input(&source));
     if (err == OK) err = intake_read(&options, source_input(&source), NULL);

@@ -5,7 +5,7 @@
 
 #include "crypto/bytes.h"
 
-#define COMMAND_OPTIONS_MAX 48
+#define COMMAND_OPTIONS_MAX 64
 #define COMMAND_DIR_MAX     512
 #define COMMAND_GIVEN_MAX   256 /* options on one line */
 

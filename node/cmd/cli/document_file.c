@@ -1,11 +1,13 @@
 #define _GNU_SOURCE /* needed for pipe2 and execvpe */
 #include "node/cmd/cli/document_file.h"
 
+#include "node/base/fields.h"
 #include "node/cmd/cli/confined.h"
 #include "node/formats/mail/mail.h"
 #include "node/formats/office/paragraphs.h"
 #include "node/formats/office/pdf_words.h"
 #include "node/formats/office/workbook.h"
+#include "node/formats/text/link.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -24,6 +26,7 @@ struct job {
     enum conversion_purpose purpose;
     struct bytes data; /* the file, mapped */
     struct package package;
+    struct archive_wish *archive;
     char *reason;
 };
 
@@ -47,15 +50,24 @@ bool document_file_begins(struct bytes head) {
 
 /* --- in the sandbox --- */
 
-/* The file is untrusted, so pdftotext gets it on standard input and never sees its name. */
-static enum err pdf_run(struct conversion *out, struct job *job) {
-    static const char *const arguments[] = {"pdftotext", "-q", "-tsv", "-enc", "UTF-8", "-", "-", NULL};
+/* The file is untrusted, so the program gets it on standard input and never sees its name. */
+static _Noreturn void poppler_run(const char *const *arguments) {
     char search[4096], locale[] = "LC_ALL=C.UTF-8", *const environment[] = {search, locale, NULL};
-    (void)out;
-    (void)job;
     snprintf(search, sizeof search, "PATH=%s", getenv("PATH") ? getenv("PATH") : "/usr/bin:/bin");
     execvpe(arguments[0], (char *const *)(uintptr_t)arguments, environment);
     _exit(CONFINED_NOT_INSTALLED);
+}
+
+static enum err pdf_run(struct conversion *out, struct job *job) {
+    (void)out;
+    (void)job;
+    poppler_run((const char *const[]){"pdftotext", "-q", "-tsv", "-enc", "UTF-8", "-", "-", NULL});
+}
+
+static enum err pdf_links_run(struct conversion *out, struct job *job) {
+    (void)out;
+    (void)job;
+    poppler_run((const char *const[]){"pdfinfo", "-url", "-", NULL});
 }
 
 static enum err word_run(struct conversion *out, struct job *job) { return paragraphs_word(out, &job->package); }
@@ -69,6 +81,7 @@ static enum err mail_run(struct conversion *out, struct job *job) {
 
 static const struct converter mail = {"a mail", "GMime", MAIL_PACKAGE, true, mail_run};
 static const struct converter pdf = {"a PDF", "pdftotext", "poppler-utils", true, pdf_run};
+static const struct converter pdf_links = {"a PDF", "pdfinfo", "poppler-utils", true, pdf_links_run};
 static const struct converter word = {"a Word document", "Comity", NULL, true, word_run};
 static const struct converter excel = {"an Excel workbook", "Comity", NULL, false, excel_run};
 
@@ -91,14 +104,49 @@ static _Noreturn void converter_run(const struct converter *converter, struct jo
 
 /* --- outside it --- */
 
+/* Runs the converter, and appends what it writes. *code: how it ended. */
+static enum err output_read(struct job *job, const struct converter *converter, struct buf *out, int *code) {
+    int ends[2], status = 0;
+    if (lseek(job->file, 0, SEEK_SET) < 0 || pipe2(ends, O_CLOEXEC) != 0) return ERR_IO;
+    const pid_t pid = fork();
+    if (pid == 0) converter_run(converter, job, ends[1]);
+    close(ends[1]);
+    const enum err err = pid > 0 ? confined_read(out, ends[0], DOCUMENT_FILE_BYTES_MAX) : ERR_IO;
+    close(ends[0]);
+    if (pid > 0) waitpid(pid, &status, 0);
+    *code = WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_FAILURE;
+    return err;
+}
+
+/* pdfinfo writes "Page  Type  URL", and then a line such as "   1  Annotation    https://a.example" for each link. */
+static void pdf_links_put(struct job *job) {
+    static const char type[] = "Annotation";
+    struct buf table = {0};
+    int code = EXIT_FAILURE;
+    if (output_read(job, &pdf_links, &table, &code) != OK || code != EXIT_SUCCESS)
+        buf_put_text(job->left_out, "left out 1: the links behind its text, which pdfinfo cannot list\n");
+    for (struct bytes rest = bytes_of_buf(&table); rest.size > 0;) {
+        const struct bytes line = fields_split(&rest, '\n');
+        const uint8_t *at = line.size > 0 ? memmem(line.data, line.size, type, strlen(type)) : NULL;
+        const size_t start = job->text->size, skip = at ? (size_t)(at - line.data) + strlen(type) : line.size;
+        buf_put_text(job->text, "\n" LINK_BEHIND_TEXT);
+        if (link_resolve(job->text, bytes_of(NULL, 0), bytes_of(line.data + skip, line.size - skip)) == LINK_WRITTEN)
+            buf_put_text(job->text, "\f\n");
+        else
+            job->text->size = start;
+    }
+    buf_free(&table);
+}
+
 /* Turns what the converter wrote into the text. */
-static enum err output_take(const struct job *job, const struct converter *converter) {
+static enum err output_take(struct job *job, const struct converter *converter) {
     struct buf *text = job->text;
     if (converter == &pdf) {
         struct buf table = *text;
         *text = (struct buf){0};
         pdf_words_text(text, bytes_of_buf(&table));
         buf_free(&table);
+        pdf_links_put(job);
     } else if (text->size > 0) {
         const size_t head = strnlen((const char *)text->data, text->size - 1);
         buf_put_raw(job->left_out, text->data, head);
@@ -115,21 +163,14 @@ static enum err output_take(const struct job *job, const struct converter *conve
 
 static enum err convert(struct job *job, const struct converter *converter) {
     const char *what = converter->what;
-    int ends[2], status = 0;
+    int code = EXIT_FAILURE;
     if (converter->prose && job->purpose == CONVERSION_TABLES) {
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
                  "this is %s, and no list: `comity extract` takes the indicators out of it", what);
         return ERR_FORMAT;
     }
-    if (lseek(job->file, 0, SEEK_SET) < 0 || pipe2(ends, O_CLOEXEC) != 0) return fail(job, ERR_IO, strerror(errno));
-    pid_t pid = fork();
-    if (pid == 0) converter_run(converter, job, ends[1]);
-    close(ends[1]);
-    enum err err = pid > 0 ? confined_read(job->text, ends[0], DOCUMENT_FILE_BYTES_MAX) : ERR_IO;
-    close(ends[0]);
-    if (pid > 0) waitpid(pid, &status, 0);
+    const enum err err = output_read(job, converter, job->text, &code);
     if (err != OK) return fail(job, err, err == ERR_TOO_BIG ? "it unpacks to more than 1 GB: unpack it yourself" : err_text(err));
-    const int code = WIFEXITED(status) ? WEXITSTATUS(status) : EXIT_FAILURE;
     if (code == EXIT_SUCCESS) return output_take(job, converter);
     if (code == REFUSED || code == REFUSED_BIG)
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "%.*s", (int)job->text->size, (const char *)job->text->data);
@@ -145,11 +186,16 @@ static enum err convert(struct job *job, const struct converter *converter) {
     return code == REFUSED_BIG ? ERR_TOO_BIG : ERR_FORMAT;
 }
 
-/* --- ZIP --- */
+/* --- archives --- */
 
 static enum err piece_take(void *text, struct bytes piece) {
     buf_put(text, piece);
     return buf_result(text);
+}
+
+static enum err members_read(struct job *job) {
+    const enum err err = archive_read(job->text, job->data, &job->package, job->archive);
+    return err == OK ? OK : fail(job, err, job->package.reason);
 }
 
 static enum err zip_read(struct job *job) {
@@ -163,6 +209,7 @@ static enum err zip_read(struct job *job) {
         return fail(job, ERR_FORMAT, "this is an OpenDocument file: save it as CSV, text, .xlsx or .docx");
     if (package_find(package, "[content_types].xml"))
         return fail(job, ERR_FORMAT, "this is another kind of Office file (.xlsb, .pptx): save it as .xlsx, .docx or PDF");
+    if (job->archive) return members_read(job);
     if (package->count > 1) {
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this ZIP archive holds %zu files: unpack it, and name them",
                  package->count);
@@ -173,16 +220,17 @@ static enum err zip_read(struct job *job) {
 }
 
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
-                            char reason[static DOCUMENT_FILE_REASON_BYTES]) {
-    struct job job = {.text = text, .left_out = left_out, .file = file, .purpose = purpose, .reason = reason};
+                            struct archive_wish *archive, char reason[static DOCUMENT_FILE_REASON_BYTES]) {
+    struct job job = {.text = text, .left_out = left_out, .file = file, .purpose = purpose, .archive = archive, .reason = reason};
     const off_t size = lseek(file, 0, SEEK_END);
     void *data = size > 0 ? mmap(NULL, (size_t)size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
     reason[0] = 0;
     if (data == MAP_FAILED) return fail(&job, ERR_IO, strerror(errno));
     job.data = bytes_of(data, (size_t)size);
-    const enum err err = !document_file_begins(job.data) ? convert(&job, &mail)
-                         : job.data.data[0] == '%'       ? convert(&job, &pdf)
-                                                         : zip_read(&job);
+    const enum err err = archive && archive_is_tar(job.data) ? members_read(&job)
+                         : !document_file_begins(job.data)   ? convert(&job, &mail)
+                         : job.data.data[0] == '%'           ? convert(&job, &pdf)
+                                                             : zip_read(&job);
     package_close(&job.package);
     munmap(data, (size_t)size);
     if (err != OK) text->size = 0;

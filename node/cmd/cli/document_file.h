@@ -1,8 +1,9 @@
-/* document_file: reads formats that cannot be streamed: the only file of a ZIP archive, and the text of PDF, Word and Excel files
+/* document_file: reads formats that cannot be streamed: the feed in an archive, and the text of PDF, Word and Excel files
    and of mails. Documents are parsed in a process of their own, in a sandbox. */
 #ifndef NODE_DOCUMENT_FILE_H
 #define NODE_DOCUMENT_FILE_H
 
+#include "node/formats/office/archive.h"
 #include "node/formats/office/conversion.h"
 
 #define DOCUMENT_FILE_BYTES_MAX    (1024u << 20) /* size limit of the file, and of its unpacked content */
@@ -12,8 +13,9 @@
 bool document_file_begins(struct bytes head);
 
 /* Reads `file`, the descriptor of an unnamed temporary file with such a beginning or a mail, into the empty `text`. `left_out`
-   gets lines about what is not in the text. For tables, prose documents are refused. Any error fills in `reason`. */
+   gets lines about what is not in the text. For tables, prose documents are refused. Without `archive`, only a ZIP archive
+   of one file is read. Any error fills in `reason`. */
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
-                            char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;
+                            struct archive_wish *archive, char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;
 
 #endif

@@ -70,7 +70,11 @@ static enum err document_read(struct textfile *file, struct bytes head, rest_rea
     decompress_free(file->stream);
     file->stream = NULL;
     file->packed = true;
-    if (err == OK) err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->reason);
+    if (file->archive && file->bytes_max > 0 && file->bytes_max < DOCUMENT_FILE_BYTES_MAX) {
+        buf_free(&file->raw);
+        file->raw.size_max = (size_t)file->bytes_max;
+    }
+    if (err == OK) err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->archive, file->reason);
     file->raw_left = bytes_of_buf(&file->raw);
     if (copy >= 0) close(copy);
     return err;
@@ -83,6 +87,7 @@ static bool undecided(const struct textfile *file) {
     const struct buf *raw = &file->raw;
     bool more = false;
     if (raw->size < DECOMPRESS_MAGIC_BYTES && raw->data[raw->size - 1] != '\n') return true;
+    if (file->archive && raw->size < 512 && memchr(raw->data, 0, raw->size)) return true; /* a tar's header, perhaps */
     return reads_mail(file) && raw->size < RAW_BYTES && !foreign_mail(bytes_of_buf(raw), &more) && more;
 }
 
@@ -105,6 +110,8 @@ static enum err begin(struct textfile *file) {
 static enum err size_check(struct textfile *file) {
     bool implausible = file->bytes_unpacked > decompress_plausible(file->bytes_read);
     if (!implausible && (file->bytes_max == 0 || file->bytes_unpacked <= file->bytes_max)) return OK;
+    if (!implausible && file->archive && file->bytes_max <= DOCUMENT_FILE_BYTES_MAX)
+        return fail(file, ERR_TOO_BIG, ARCHIVE_TOO_BIG);
     snprintf(file->reason, sizeof file->reason,
              "%" PRIu64 " bytes of it unpack to more than %" PRIu64 " MB: unpack it yourself if that is right", file->bytes_read,
              file->bytes_unpacked >> 20);
@@ -166,11 +173,12 @@ static enum err decoding_begin(struct textfile *file, struct bytes head) {
     return OK;
 }
 
-/* If the input is a mail, which may come out of any container and in any encoding, its text takes the input's place. `head` and
-   `rest` give the input. */
-static bool mail_taken(struct textfile *file, struct bytes head, rest_read *rest) {
-    if (file->mailed || file->error != OK || !reads_mail(file) || !foreign_mail(head, &(bool){false})) return false;
-    file->mailed = true;
+/* If the input is a mail, which may come out of any container and in any encoding, or a tar archive, its text takes the input's
+   place. `head` and `rest` give the input. */
+static bool wrapping_taken(struct textfile *file, struct bytes head, rest_read *rest) {
+    const bool wrapped = file->archive ? archive_is_tar(head) : reads_mail(file) && foreign_mail(head, &(bool){false});
+    if (file->unwrapped || file->error != OK || !wrapped) return false;
+    file->unwrapped = true;
     file->text_left = bytes_of(NULL, 0);
     file->error = document_read(file, head, rest);
     encoding_free(&file->encoding);
@@ -190,12 +198,12 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
         }
         if (size == 0) return file->error;
         const bool first = !file->decoding;
-        if (first && mail_taken(file, bytes_of(out, size), unpacked_read)) continue;
+        if (first && wrapping_taken(file, bytes_of(out, size), unpacked_read)) continue;
         if (!first) file->text_left = encoding_read(&file->encoding, bytes_of(out, size));
         enum err err = first ? decoding_begin(file, bytes_of(out, size)) : OK;
         if (file->encoding.text.failed) err = fail(file, ERR_MEMORY, err_text(ERR_MEMORY));
         if (err != OK) return file->error = err;
-        if (first) (void)mail_taken(file, file->text_left, textfile_read);
+        if (first) (void)wrapping_taken(file, file->text_left, textfile_read);
     }
     /* Copy the converted text to `out`. Text that needed no conversion to UTF-8 was read directly into `out`, so this call takes
        all of it and none is left over. */

@@ -7,13 +7,14 @@
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/text/encoding.h"
 
-/* A reader that turns a file or pipe into UTF-8 text. The caller sets the first four fields and zeroes the others, and releases
+/* A reader that turns a file or pipe into UTF-8 text. The caller sets the first five fields and zeroes the others, and releases
    the reader with textfile_close. */
 struct textfile {
     int fd;                          /* the input; the caller closes it */
     enum conversion_purpose purpose; /* what a document is read for; for tables, prose documents are refused */
     /* the most bytes that compressed input may expand to; 0: no size limit, but the compression ratio must be plausible */
     uint64_t bytes_max;
+    struct archive_wish *archive;            /* what to take out of an archive; null: only the one file of a ZIP archive */
     bool growing;                            /* the file is followed, so it is read as it is, even if it is a mailbox */
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* the message of the last error */
     struct buf left_out;                     /* what a report's reader left out of a document, as left_out_text writes it */
@@ -21,7 +22,7 @@ struct textfile {
     enum err error; /* the first error; every later read returns it again */
     /* begun: the compression or document format has been detected. decoding: so has the character encoding. */
     bool begun, decoding;
-    bool mailed;               /* the input was a mail, and `raw` has its text */
+    bool unwrapped;            /* the input was a mail or a tar archive, and `raw` has its text */
     bool packed;               /* the input is compressed or a document, so it will not grow */
     struct buf raw;            /* the bytes as read from `fd`, or a document's extracted text */
     struct bytes raw_left;     /* the unconsumed part of `raw` */

@@ -6,6 +6,7 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/publish/edition.h"
 #include "node/fetcher/gather.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
@@ -28,6 +29,8 @@
 
 #define ARGUMENTS_MAX (FETCHER_WORDS_MAX + 20)
 #define CPU_SECONDS   3600
+#define REFUSALS_MAX  5 /* that the account keeps */
+#define NOTES_MAX     6
 #define COUNT(array)  (sizeof(array) / sizeof *(array))
 
 struct fetching {
@@ -36,6 +39,7 @@ struct fetching {
     struct fetcher_job job;
     struct ask_fetch_done done;
     int input;
+    bool certain, partial; /* as in struct gathered */
     char cache[DIR_PATH_MAX], cache_new[DIR_PATH_MAX];
 };
 
@@ -65,7 +69,7 @@ static _Noreturn void child_gather(struct fetching *fetching, pid_t parent, stru
     if (prctl(PR_SET_PDEATHSIG, SIGKILL) != 0 || getppid() != parent) _exit(PROC_EXIT_FAILED);
     close(fetching->link.channel.fd);
     close(fetching->child.parent.fd);
-    if (fetching->job.wish.kind == FETCHER_MISP_FEED) cache_open(fetching, &cache);
+    if (fetching->job.wish.kind != FETCHER_FILE) cache_open(fetching, &cache);
     gather(&fetching->job, fetching->input, &cache, out);
     _exit(0);
 }
@@ -92,8 +96,21 @@ static bool input_gather(struct fetching *fetching) {
     if (pid == 0) child_gather(fetching, self, result);
     if (pid < 0 || waitpid(pid, &status, 0) != pid) return FAIL(fetching, "the download cannot start: %s", strerror(errno));
     if (status != 0 || !result->cached || rename(fetching->cache_new, fetching->cache) != 0) unlink(fetching->cache_new);
+    if (status == 0 && result->forgets) unlink(fetching->cache);
     if (WIFSIGNALED(status)) return FAIL(fetching, "the download was ended by signal %d", WTERMSIG(status));
     done->wait_ms = result->wait_ms;
+    done->same = result->same;
+    done->resumes = result->resumes;
+    fetching->certain = fetching->job.certain || result->certain;
+    fetching->partial = result->partial;
+    for (size_t i = 0; i < result->remarks.count && i < FETCHER_REMARKS_MAX; i++) {
+        const struct fetcher_remark *remark = &result->remarks.list[i];
+        fetcher_remarks_add(&done->downloading, remark->kind == FETCHER_LEFT_OUT ? FETCHER_LEFT_OUT : FETCHER_NOTE, remark->count,
+                            bytes_of(remark->text, strnlen(remark->text, sizeof remark->text)));
+    }
+    done->seen.dated_ms = result->seen.dated_ms;
+    done->seen.size = result->seen.size;
+    done->seen.line_end = result->seen.line_end;
     if (!result->whole) text_take(done->error, sizeof done->error, result->error[0] ? result->error : "the download failed");
     validator_take(done->seen.etag, result->seen.etag);
     validator_take(done->seen.modified, result->seen.modified);
@@ -122,7 +139,9 @@ static bool sandbox_enter_publishing(struct fetching *fetching) {
     return sandbox_program_enter(&wish, why) == OK || FAIL(fetching, "no sandbox: %s", why);
 }
 
-static void command_run(const struct fetcher_job *job) {
+static void command_run(const struct fetching *fetching) {
+    const struct fetcher_job *job = &fetching->job;
+    char size[48];
     static const struct command *const table[] = {&cmd_publish, NULL};
     static char words[FETCHER_WORDS_MAX][FETCHER_PATH_BYTES];
     const char *arguments[ARGUMENTS_MAX] = {"comity",
@@ -141,7 +160,10 @@ static void command_run(const struct fetcher_job *job) {
     struct pack_reader reader = pack_reader_of(job->wish.words.values);
     int count = 0;
     while (arguments[count]) count++;
-    if (job->certain) arguments[count++] = "--recall-missing";
+    snprintf(size, sizeof size, "--max-size=%llu", (unsigned long long)job->wish.bytes_max);
+    if (job->wish.kind == FETCHER_FILE) arguments[count++] = size;
+    if (fetching->certain) arguments[count++] = "--recall-missing";
+    if (fetching->partial) edition_partial();
     for (uint32_t i = 0; i < job->wish.words.count && i < FETCHER_WORDS_MAX; i++) {
         const struct bytes word = pack_read_str(&reader);
         snprintf(words[i], sizeof words[i], "%.*s", (int)word.size, (const char *)word.data);
@@ -172,23 +194,44 @@ static void error_take(struct ask_fetch_done *done, struct bytes messages) {
     buf_free(&text);
 }
 
+static uint32_t first_of(const struct jsontree *tree, uint32_t object, const char *key) {
+    const uint32_t list = jsontree_member(tree, object, bytes_of_text(key));
+    return list ? jsontree_at(tree, list)->child : 0;
+}
+
+static void refusals_read(struct ask_fetch_done *done, const struct jsontree *tree, uint32_t root) {
+    char text[FETCHER_ERROR_BYTES];
+    uint32_t node = first_of(tree, root, "refusals");
+    for (size_t count = 0; node && count < REFUSALS_MAX; node = jsontree_at(tree, node)->next, count++) {
+        const struct bytes reason = jsontree_string(tree, node, "reason");
+        const struct intake_place place = {.line = number_of(tree, node, "line"),
+                                           .sheet = (uint32_t)number_of(tree, node, "sheet")};
+        char line[INTAKE_LINE_BYTES];
+        snprintf(text, sizeof text, "%s: %.*s", intake_line_text(line, &place), (int)reason.size, (const char *)reason.data);
+        fetcher_remarks_add(&done->reading, FETCHER_REFUSAL, 0, bytes_of_text(text));
+        if (count == 0) log_escape(done->refusal, sizeof done->refusal, bytes_of_text(text));
+    }
+}
+
 /* Reads the command's report. Rows that it refused do not keep the edition from counting. */
 static void report_read(struct fetching *fetching, struct bytes report) {
     struct ask_fetch_done *done = &fetching->done;
     struct jsontree tree;
     struct jsonwalk_fault fault;
     uint32_t root;
-    char reason[FETCHER_ERROR_BYTES - 40];
     if (jsontree_init(&tree) == OK && jsontree_add(&tree, report, &root, &fault) == OK) {
-        const uint32_t refusals = jsontree_member(&tree, root, bytes_of_text("refusals"));
-        const uint32_t first = refusals ? jsontree_at(&tree, refusals)->child : 0;
+        const uint32_t list = jsontree_member(&tree, root, bytes_of_text("list"));
+        uint32_t note = first_of(&tree, root, "notes");
         done->objects = number_of(&tree, root, "accepted") + number_of(&tree, root, "known");
         done->refused = number_of(&tree, root, "refused");
-        if (first) log_escape(reason, sizeof reason, jsontree_string(&tree, first, "reason"));
-        if (first)
-            snprintf(done->refusal, sizeof done->refusal, "line %llu: %s", (unsigned long long)number_of(&tree, first, "line"),
-                     reason);
+        done->ended = list ? number_of(&tree, list, "ended") : 0;
         done->published = jsonpick_true(report, "list.taken");
+        refusals_read(done, &tree, root);
+        for (size_t count = 0; note && count < NOTES_MAX; note = jsontree_at(&tree, note)->next, count++)
+            fetcher_remarks_add(&done->reading, FETCHER_NOTE, 0, jsontree_at(&tree, note)->text);
+        for (uint32_t left = first_of(&tree, root, "left_out"); left; left = jsontree_at(&tree, left)->next)
+            fetcher_remarks_add(&done->reading, FETCHER_LEFT_OUT, number_of(&tree, left, "count"),
+                                jsontree_string(&tree, left, "reason"));
     }
     jsontree_free(&tree);
 }
@@ -201,7 +244,7 @@ static void input_publish(struct fetching *fetching) {
     } else if (sandbox_enter_publishing(fetching)) {
         fetching->done.read = true;
         client_given(fetching->link.channel.fd);
-        command_run(&fetching->job);
+        command_run(fetching);
         report_read(fetching, mapped(report));
         if (!fetching->done.published) error_take(&fetching->done, mapped(messages));
     }

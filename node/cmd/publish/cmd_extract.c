@@ -3,6 +3,7 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/base/log.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/textfile.h"
@@ -23,6 +24,7 @@
 #include <unistd.h>
 
 #define TEXT_BYTES_MAX (256u * 1024 * 1024)
+#define LINKS_TOLD_MAX 10
 
 /* --- reading --- */
 
@@ -98,6 +100,20 @@ static void rows_json(struct buf *out, const struct report *report, struct bytes
     }
 }
 
+/* What the last line does not tell apart. */
+static void notes_write(const struct invocation *invocation, const struct report *report) {
+    for (size_t i = 0; i < report->left.count; i++)
+        command_fail(invocation, OUTCOME_SUCCESS, "note: left out %" PRIu64 ": %s", report->left.list[i].count,
+                     report->left.list[i].reason);
+    for (size_t i = 0, told = 0; i < report->count && told < LINKS_TOLD_MAX; i++) {
+        char safe[256];
+        if (report_takes(report, &report->rows[i]) || report->rows[i].aside != EXTRACT_LINKED) continue;
+        log_escape(safe, sizeof safe, report_value(report, &report->rows[i]));
+        command_fail(invocation, OUTCOME_SUCCESS, "note: a link behind the text counts as a reference: %s", safe);
+        told++;
+    }
+}
+
 static void rows_write(const struct invocation *invocation, const struct report *report) {
     struct buf out = {0}, marking = {0};
     textlabel_put(&marking, &report->label);
@@ -114,6 +130,7 @@ static void rows_write(const struct invocation *invocation, const struct report 
     buf_free(&out);
     buf_free(&marking);
     const uint64_t *aside = report->aside;
+    notes_write(invocation, report);
     if (aside[EXTRACT_BROKEN] > 0)
         command_fail(invocation, OUTCOME_SUCCESS,
                      "note: e-mail addresses left out because their top-level domain does not exist: %" PRIu64,
@@ -121,8 +138,9 @@ static void rows_write(const struct invocation *invocation, const struct report 
     command_fail(invocation, OUTCOME_SUCCESS,
                  "%" PRIu64 " value%s; left out: %" PRIu64 " harmless, %" PRIu64 " not defanged although others are, %" PRIu64
                  " references, %" PRIu64 " like file names or code, %" PRIu64 " certificate or other fingerprints%s",
-                 report->taken, report->taken == 1 ? "" : "s", report->harmless_count, aside[EXTRACT_PLAIN], aside[EXTRACT_CITED],
-                 aside[EXTRACT_CODE], aside[EXTRACT_FINGERPRINT], report->taken < report->count ? " (--all takes them too)" : "");
+                 report->taken, report->taken == 1 ? "" : "s", report->harmless_count + aside[EXTRACT_HARMLESS],
+                 aside[EXTRACT_PLAIN], aside[EXTRACT_CITED] + aside[EXTRACT_LINKED], aside[EXTRACT_CODE],
+                 aside[EXTRACT_FINGERPRINT], report->taken < report->count ? " (--all takes them too)" : "");
 }
 
 /* Null: there is no node, or it has no never-block list. */

@@ -34,10 +34,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define CHUNK_BYTES        (256 * 1024)
-#define UNSENT_MAX         20000              /* refused entries of which it is asked whether they are still published */
-#define LISTED_MAX         20                 /* refusals on text output without --verbose */
-#define REFUSALS_BYTES_MAX (64 * 1024 * 1024) /* of JSON that waits for the end; further ones are counted only */
+#define CHUNK_BYTES (256 * 1024)
+#define UNSENT_MAX  20000 /* refused entries of which it is asked whether they are still published */
 
 /* --- the ids of what goes out --- */
 
@@ -66,62 +64,12 @@ static void id_remove(struct publish_ids *ids, struct bytes id) {
 
 /* --- refusals --- */
 
-/* The file in which a place is: answers come later than their objects were read. */
-static const char *path_of(const struct work *work, const struct intake_place *place) {
-    return work->folder ? misp_folder_path(work->folder, place->source) : work->path;
-}
-
 static struct intake_place place_here(const struct work *work, const struct intake_place *place) {
     struct intake_place here = *place;
     if (work->folder) here.source = misp_folder_index(work->folder);
     if (work->task->part) here.line += work->task->part->lines_before;
     if (work->task->part) here.byte_offset += work->task->part->bytes_before;
     return here;
-}
-
-static void refusal_json(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
-                         struct bytes reason, bool allow) {
-    struct json_out json = json_out_of(&work->refusals);
-    if (work->refusals.size > REFUSALS_BYTES_MAX) {
-        work->left_out++;
-        return;
-    }
-    json.comma = work->refusals.size > 0;
-    json_out_object(&json);
-    if (work->lint) json_out_keys(&json, KEY("allow", allow));
-    json_out_keys(&json, KEY("file", path_of(work, place)), KEY("line", place->line),
-                  KEY_IF(place->sheet > 0, KEY("sheet", place->sheet)), KEY_IF(place->column > 0, KEY("column", place->column)));
-    json_out_keys(&json, KEY("byte", place->byte_offset), KEY("index", place->index), id.size > 0 ? KEY("id", id) : KEY_NIL("id"),
-                  rule.size > 0 ? KEY("rule", rule) : KEY_NIL("rule"), KEY("reason", reason));
-    json_out_object_end(&json);
-}
-
-static void refusal_text(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
-                         struct bytes reason, bool allow) {
-    char safe[2048], line[INTAKE_LINE_BYTES];
-    struct buf *out = &work->refusals;
-    if (work->listed == LISTED_MAX && !work->lint && !command_has(work->invocation, "verbose")) {
-        work->left_out++;
-        return;
-    }
-    progress_end(&work->progress);
-    work->listed++;
-    log_escape(safe, sizeof safe, bytes_of_text(path_of(work, place)));
-    buf_put_format(out, "%s: %s", allow ? "may go" : "refused", intake_line_text(line, place));
-    if (place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
-    buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
-    if (id.size > 0) {
-        log_escape(safe, sizeof safe, id);
-        buf_put_format(out, ", %s", safe);
-    }
-    log_escape(safe, sizeof safe, reason);
-    buf_put_format(out, ": %s", safe);
-    if (rule.size > 0) {
-        log_escape(safe, sizeof safe, rule);
-        buf_put_format(out, " [%s]", safe);
-    }
-    buf_put_text(out, "\n");
-    command_print_buf(out);
 }
 
 /* The first reading told of all but the objects that are taken now. */
@@ -147,11 +95,16 @@ static void on_unsent(void *context, const char *id) {
 static void on_engine_refused(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                               struct bytes reason) {
     struct work *work = context;
+    if (is_edition(work) && edition_expired(rule)) {
+        left_out_add(&work->left, EDITION_EXPIRED, 1);
+        work->expired++;
+        return;
+    }
     unsent_note(work, id);
     work->sourceless += bytes_equal_text(rule, DERIVED_HELD);
     if (work->ids) id_remove(work->ids, id);
     cover_drop(&work->cover, id);
-    (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, false);
+    publish_refusal(work, place, id, rule, reason, false);
 }
 
 static void on_engine_recalled(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
@@ -174,15 +127,15 @@ static bool on_again(void *context, struct bytes id) {
 static void on_engine_allowed(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                               struct bytes reason) {
     struct work *work = context;
-    (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, true);
+    publish_refusal(work, place, id, rule, reason, true);
 }
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct work *work = context;
     struct intake_place here = place_here(work, place);
     if (told_before(work)) return;
-    if (place->retracted && is_edition(work)) {
-        left_out_add(&work->left, "rows that are marked as no indicator, or whose time is over", 1);
+    if (place->sound && is_edition(work)) {
+        left_out_add(&work->left, place->sound, 1);
         return;
     }
     work->refused_here++;
@@ -198,7 +151,7 @@ static void on_unsure(void *context, const struct intake_place *place, struct by
     marking_talk_next(talk);
     work->refused_here++, talk->objects++;
     if (told_before(work)) return;
-    for (size_t i = 0; i < count; i++) marking_questions_add(&talk->questions, &unsure[i], path_of(work, &here), here.line);
+    for (size_t i = 0; i < count; i++) marking_questions_add(&talk->questions, &unsure[i], publish_path_of(work, &here), here.line);
     snprintf(reason, sizeof reason, "the marking \"%.*s\" is not understood",
              (int)(unsure->name.size < 200 ? unsure->name.size : 200), (const char *)unsure->name.data);
     if (work->invocation->json || command_has(work->invocation, "verbose"))
@@ -212,10 +165,8 @@ static void on_answered(void *context, const struct answer *answer, struct bytes
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
     struct work *work = context;
-    if (command_has(work->invocation, "quiet") || told_before(work)) return;
-    progress_end(&work->progress);
     const struct intake_place here = place_here(work, place);
-    input_format_note(work->invocation, &here, text);
+    if (!told_before(work)) publish_note(work, &here, text);
 }
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
@@ -266,7 +217,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct intake_place here = place_here(work, place);
     struct marking_talk *talk = work->task->talk;
     char why[STIXCHECK_REASON_BYTES];
-    if (talk && !work->covering && !marking_talk_takes(talk)) return OK;
+    if (work->edition.refused && item->valid_until_ms != 0 && item->valid_until_ms <= work->options.now_ms)
+        left_out_add(&work->left, EDITION_EXPIRED, 1);
+    if (work->edition.refused || (talk && !work->covering && !marking_talk_takes(talk))) return OK;
     if (!publish_validate(work, item, place, why)) {
         work->refused_here++;
         on_engine_refused(context, &here, item->id, bytes_of_text("stix.invalid"), bytes_of_text(why));
@@ -319,14 +272,17 @@ static enum outcome source_publish(struct work *work, struct source *source) {
 static enum outcome input_read(struct work *work, int fd) {
     struct source source;
     const char *path = work->folder ? "an event of the feed" : work->path;
-    enum err err = source_open(&source, fd, work->task->data, work->invocation->dir);
+    enum err err = source_open(&source, fd, work->task->data, work->invocation);
     if (err != OK) return command_fail(work->invocation, command_outcome(err), "%s: %s", path, source.reason);
+    source_apply(&source, &work->options);
     enum outcome outcome =
         preview(&work->derived, work->task->part ? NULL : &work->survey, work->invocation, &work->options, &source, path, true);
     if (outcome == OUTCOME_SUCCESS && is_edition(work) && !work->folder)
         outcome = edition_begin_file(&work->edition, work->client, &work->options, &source);
     publication_input_begin(work->publication, &work->derived, &source);
     if (outcome == OUTCOME_SUCCESS) outcome = source_publish(work, &source);
+    /* An edition that is not taken still gets its account. */
+    if (work->edition.doubted) (void)source_publish(work, &source);
     publication_input_end(work->publication);
     source_close(&source);
     return outcome;
@@ -454,6 +410,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         if (outcome == OUTCOME_SUCCESS) outcome = cover_publish(work);
         if (whole) publication_whole(work->publication, work->complete && work->refused_here == 0);
         commit = publication_commit(work->publication, &work->counts);
+        work->counts.refused -= work->expired < work->counts.refused ? work->expired : work->counts.refused;
         if (commit == OUTCOME_SUCCESS && !request->edition) id_fetch(work, client);
         if (commit == OUTCOME_SUCCESS) omitted_fetch(work, client, bytes_of_buf(&audience));
         progress_end(&work->progress);
@@ -541,6 +498,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     enum outcome outcome =
         invocation->command == &cmd_publish ? still_recalled_options(&work->recalled, invocation) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options_age(invocation, &work->options);
     if (outcome == OUTCOME_SUCCESS) outcome = budget_options(invocation, &work->budget);
     if (outcome == OUTCOME_SUCCESS) outcome = work_open(work, &fd);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
@@ -578,6 +536,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     cover_free(&work->cover);
     survey_free(&work->survey);
     buf_free(&work->refusals);
+    buf_free(&work->notes);
     buf_free(&work->layout);
     buf_free(&work->omitted);
     still_recalled_free(&work->recalled);

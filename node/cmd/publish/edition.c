@@ -57,11 +57,18 @@ enum outcome edition_options(const struct invocation *invocation, const char *pa
 
 /* --- the first reading --- */
 
+static bool partial;
+
+void edition_partial(void) { partial = true; }
+
+bool edition_expired(struct bytes rule) { return bytes_equal_text(rule, "expired"); }
+
 struct counting {
     struct edition_run *run;
     const struct misp_folder *folder; /* null: a single file */
     const char *file;                 /* the event's, of a feed */
     struct budget *budget;
+    uint64_t now_ms;
 };
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
@@ -70,6 +77,10 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     uint8_t hash[HASH_BYTES];
     (void)place;
     if (!budget_takes(counting->budget, marks->size / sizeof(uint64_t) + 1)) return ERR_LIMIT;
+    if (item->valid_until_ms != 0 && item->valid_until_ms <= counting->now_ms) {
+        counting->run->found.retracted += counting->now_ms - item->valid_until_ms < INTAKE_LATELY_MS;
+        return OK;
+    }
     hash_of(hash, "comity-edition", item->id, bytes_of(NULL, 0));
     buf_put_raw(marks, hash, sizeof(uint64_t));
     return buf_result(marks);
@@ -80,13 +91,16 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     struct edition_run *run = counting->run;
     char line[INTAKE_LINE_BYTES];
     (void)id;
-    if (place->retracted)
-        run->found.retracted++;
-    else
-        run->found.unreadable++;
-    if (!place->retracted && !run->found.cut)
+    run->found.retracted += place->retracted;
+    run->found.unreadable += !place->sound;
+    if (!place->sound && !run->found.cut)
         snprintf(run->refusal, sizeof run->refusal, "%s%s%s: %s", counting->file ? counting->file : "", counting->file ? ", " : "",
                  intake_line_text(line, place), reason);
+}
+
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)reason;
+    if (place->retracted) ((const struct counting *)context)->run->found.retracted += count;
 }
 
 /* An event that is not what the feed's manifest says was not fetched whole. */
@@ -101,6 +115,7 @@ static bool on_misp_judge(void *context, const struct misp_event *event, char re
 static enum err input_count(struct counting *counting, const struct intake_options *given, const struct source *source) {
     const struct intake_options options = {.format = given->format,
                                            .now_ms = given->now_ms,
+                                           .since_ms = given->since_ms,
                                            .tlp = given->tlp,
                                            .marks = given->marks,
                                            .answers = given->answers,
@@ -111,7 +126,9 @@ static enum err input_count(struct counting *counting, const struct intake_optio
                                            .context = counting,
                                            .accept = on_accept,
                                            .refuse = on_refuse,
+                                           .leave_out = given->since_ms > 0 ? on_leave_out : NULL,
                                            .misp_judge = on_misp_judge};
+    counting->now_ms = given->now_ms;
     const enum err err = intake_read(&options, source_input(source), NULL);
     counting->run->found.cut |= err != OK;
     return err == ERR_MEMORY || err == ERR_IO ? err : OK;
@@ -130,9 +147,11 @@ static enum outcome begin(struct edition_run *run, struct client *client, struct
     for (size_t at = 0; at < run->marks.size; at += width)
         run->found.count += at == 0 || mark_compare(run->marks.data + at - width, run->marks.data + at) != 0;
     buf_free(&run->marks);
+    run->found.partial = partial;
     const enum outcome outcome = client_exchange(client, QUESTION_OF(EDITION, ask_edition, &run->found), NULL, NULL, NULL);
     run->begun = outcome == OUTCOME_SUCCESS;
     run->refused = !run->begun;
+    run->doubted = outcome == OUTCOME_REFUSED;
     log_escape(safe, sizeof safe, bytes_of_text(run->refusal));
     return outcome == OUTCOME_REFUSED && safe[0] ? command_fail(client->invocation, outcome, "refused: %s", safe) : outcome;
 }
@@ -151,7 +170,7 @@ enum outcome edition_begin_folder(struct edition_run *run, struct client *client
         struct source source;
         const int fd = open(counting.file, O_RDONLY | O_CLOEXEC | O_NOFOLLOW);
         const char *fault = fd < 0 ? strerror(errno) : NULL;
-        if (!fault && source_open(&source, fd, bytes_of(NULL, 0), client->invocation->dir) != OK) fault = source.reason;
+        if (!fault && source_open(&source, fd, bytes_of(NULL, 0), client->invocation) != OK) fault = source.reason;
         if (fault) {
             on_refuse(&counting, &(struct intake_place){.line = 1}, NULL, fault);
             run->found.cut = true;

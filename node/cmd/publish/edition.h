@@ -22,15 +22,23 @@ struct edition_run {
     struct buf marks;                       /* of the ids, while they are counted */
     char refusal[INTAKE_REASON_BYTES + 64]; /* the last one of the first reading, with its place */
     bool begun, refused, ended;
+    bool doubted;          /* the engine has refused it after the first reading, which was complete */
     uint64_t left, shared; /* objects that have left the list; those of them that another publication has */
 };
 void edition_run_free(struct edition_run *run);
+
+/* Says that the input of this process lacks entries which may still be in the list. */
+void edition_partial(void);
 
 /* Reads a file, or all events of a feed, without sending anything, and asks the engine whether it takes the edition. */
 enum outcome edition_begin_file(struct edition_run *run, struct client *client, const struct intake_options *options,
                                 const struct source *source) MUST_USE;
 enum outcome edition_begin_folder(struct edition_run *run, struct client *client, const struct intake_options *options,
                                   struct misp_folder *folder) MUST_USE;
+#define EDITION_EXPIRED "objects whose time is over" /* the reason for leaving them out */
+/* Is this the refusal of an object whose time is over? Such ones belong to a source's normal life. */
+bool edition_expired(struct bytes rule);
+
 /* Call when all of the edition is on disk. */
 enum outcome edition_end(struct edition_run *run, struct client *client) MUST_USE;
 

@@ -1,4 +1,8 @@
 #include "node/cmd/publish/lint_alone.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/publish/edition.h"
+#include "node/cmd/publish/marking_questions.h"
+#include "node/cmd/publish/preview.h"
 #include "node/formats/json/document_map.h"
 
 #include "node/base/clock.h"
@@ -7,6 +11,7 @@
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/json/left_out_json.h"
+#include "node/formats/stix/stixcheck.h"
 #include "node/formats/table/survey.h"
 #include "node/cmd/publish/source.h"
 #include "node/cmd/publish/marking_options.h"
@@ -15,6 +20,7 @@
 
 #include <errno.h>
 #include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
@@ -25,21 +31,21 @@ struct reading {
     const struct invocation *invocation;
     struct buf out, columns, refusals;
     struct left_out left;
-    uint64_t objects, values[OBSERVABLE_KIND_COUNT], refused;
+    uint64_t objects, values[OBSERVABLE_KIND_COUNT], refused, now_ms;
+    struct derived derived;
+    struct stixcheck *check; /* with --strict */
+    struct marking_talk talk;
+    struct buf references; /* scratch */
 };
-
-static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
-    struct reading *reading = context;
-    (void)place;
-    reading->objects++;
-    for (size_t i = 0; i < item->observable_count; i++) reading->values[item->observables[i].kind] += !observable_doubles(item, i);
-    return OK;
-}
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct reading *reading = context;
     char safe[1024], line[INTAKE_LINE_BYTES];
     (void)id;
+    if (place->sound && command_has(reading->invocation, "edition")) {
+        left_out_add(&reading->left, place->sound, 1);
+        return;
+    }
     reading->refused++;
     if (reading->refused > LISTED_MAX && !command_has(reading->invocation, "verbose")) return;
     if (!reading->invocation->json) {
@@ -50,6 +56,42 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     struct json_out json = json_out_of(&reading->refusals);
     json.comma = reading->refusals.size > 0;
     json_out_map(&json, KEY("line", place->line), KEY_IF(place->sheet > 0, KEY("sheet", place->sheet)), KEY("reason", reason));
+}
+
+/* What `comity publish` refuses whatever the node holds and whoever the recipients are; null: it does not. */
+static const char *objection(struct reading *reading, const struct item *item, struct intake_place *place, char *reason) {
+    if (item->valid_until_ms != 0 && item->valid_until_ms <= reading->now_ms) {
+        place->sound = EDITION_EXPIRED;
+        return "valid_until has passed: an expired object is not published";
+    }
+    if (reading->check && !place->generated && !place->converted && !stixcheck_valid(reading->check, item, place->shape, reason))
+        return reason;
+    buf_clear(&reading->references);
+    return derived_refuses(&reading->derived, item, place, &reading->references, reason) ? reason : NULL;
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct reading *reading = context;
+    struct intake_place here = *place;
+    char room[DERIVED_REASON_BYTES + STIXCHECK_REASON_BYTES];
+    const char *reason = objection(reading, item, &here, room);
+    if (reason) {
+        on_refuse(context, &here, NULL, reason);
+        return OK;
+    }
+    reading->objects++;
+    for (size_t i = 0; i < item->observable_count; i++) reading->values[item->observables[i].kind] += !observable_doubles(item, i);
+    return OK;
+}
+
+static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
+                      size_t count) {
+    char reason[2 * INTAKE_REASON_BYTES];
+    (void)id;
+    (void)count;
+    snprintf(reason, sizeof reason, "the marking \"%.*s\" is not understood: --marking says what it means",
+             (int)(unsure->name.size < 200 ? unsure->name.size : 200), (const char *)unsure->name.data);
+    on_refuse(context, place, NULL, reason);
 }
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
@@ -116,14 +158,18 @@ static enum outcome file_read(struct reading *reading, int fd, struct intake_opt
                               enum intake_format *format) {
     struct source source;
     struct survey survey = {0};
-    enum err err = source_open(&source, fd, bytes_of(NULL, 0), reading->invocation->dir);
+    enum err err = source_open(&source, fd, bytes_of(NULL, 0), reading->invocation);
     if (err != OK) on_refuse(reading, &(struct intake_place){.line = 1}, NULL, source.reason);
+    enum outcome outcome = OUTCOME_SUCCESS;
     if (err == OK) {
-        err = intake_survey(&survey, &options, source_input(&source));
-        if (err == OK) err = intake_read(&options, source_input(&source), format);
+        source_apply(&source, &options);
+        outcome = preview(&reading->derived, &survey, reading->invocation, &options, &source, path, true);
+        if (reading->derived.put_off) reading->derived.active = false;
+        if (outcome == OUTCOME_SUCCESS) err = intake_read(&options, source_input(&source), format);
         source_close(&source);
     }
     survey_free(&survey);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     if (err == ERR_IO) return command_fail(reading->invocation, OUTCOME_INTERNAL, "reading %s: %s", path, strerror(errno));
     if (err == ERR_MEMORY) return command_fail(reading->invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     return err != OK || reading->refused > 0 ? OUTCOME_REFUSED : OUTCOME_SUCCESS;
@@ -145,6 +191,9 @@ enum outcome lint_alone(const struct invocation *invocation) {
                                      .context = &reading,
                                      .accept = on_accept,
                                      .refuse = on_refuse,
+                                     .unsure = on_unsure,
+                                     .answers = &reading.talk.answers,
+                                     .source = marking_talk_source(invocation, path),
                                      .note = on_note,
                                      .leave_out = on_leave_out,
                                      .layout = on_layout};
@@ -153,9 +202,17 @@ enum outcome lint_alone(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &options.format);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS && !marks_empty(&marks)) options.marks = &marks;
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options_age(invocation, &options);
+    if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &options.tlp);
+    if (outcome == OUTCOME_SUCCESS) outcome = marking_talk_open(&reading.talk, invocation);
     int fd;
     if (outcome == OUTCOME_SUCCESS) outcome = setup_input(invocation, path, &fd);
-    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (outcome != OUTCOME_SUCCESS) {
+        marking_talk_close(&reading.talk);
+        return outcome;
+    }
+    reading.now_ms = options.now_ms;
+    if (command_has(invocation, "strict")) reading.check = stixcheck_new();
     bool standard = fd == STDIN_FILENO;
     enum intake_format format = INTAKE_AUTO;
     outcome = file_read(&reading, fd, options, standard ? "standard input" : path, &format);
@@ -166,6 +223,10 @@ enum outcome lint_alone(const struct invocation *invocation) {
             report_text(&reading, format);
         command_print_buf(&reading.out);
     }
+    marking_talk_close(&reading.talk);
+    derived_free(&reading.derived);
+    stixcheck_free(reading.check);
+    buf_free(&reading.references);
     buf_free(&reading.out);
     buf_free(&reading.columns);
     buf_free(&reading.refusals);

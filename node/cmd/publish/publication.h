@@ -25,7 +25,7 @@ void publication_tell_recalled(struct publication *publication, publication_refu
 /* Is this object to be published although it was recalled? */
 typedef bool publication_again(void *context, struct bytes id);
 void publication_ask_again(struct publication *publication, publication_again *again);
-/* Also tell of accepted objects: in a dry run (FRAME_ASK_LINT) of all, otherwise of those with CONTROL_RULE_OLDER. */
+/* Also tell of accepted objects: in a dry run (FRAME_ASK_LINT) of all, otherwise of those about which the engine has a word. */
 void publication_tell_allowed(struct publication *publication, publication_refused *allowed);
 
 /* The facts that the whole input gives about its objects (borrowed, as is the source): an object that tells of a stricter one is

@@ -119,6 +119,8 @@ static const struct command_option options_known[] = {
     FOLLOW_OPTION,
     FILE_LINK_OPTIONS("with --file, "),
     TABLE_OPTIONS,
+    SELECTION_OPTIONS,
+    SOURCE_OPTIONS,
     {"max-objects", "N", "the most rules that a file of rules may have; 1000000 by default"},
     {"max-work", "TIME", "the processor time for reading a file of rules; by default 2s, and 1s more for each MiB"},
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},

@@ -1,6 +1,7 @@
 #include "node/cmd/publish/publish_report.h"
 #include "gossip/codec/pack.h"
 #include "node/base/log.h"
+#include "node/control/protocol.h"
 #include "node/formats/json/document_map.h"
 
 #include "node/cmd/publish/input_format.h"
@@ -9,6 +10,7 @@
 #include "node/formats/json/document.h"
 
 #include <inttypes.h>
+#include <stdio.h>
 
 uint64_t publish_part_resume_line(const struct publish_part *part) {
     return part->before && list_section_aside(&part->after) ? part->resume_line : part->lines_before + part->lines + 1;
@@ -49,10 +51,12 @@ static void still_published_text(const struct work *work, struct buf *out) {
 void publish_report_older(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                           struct bytes reason) {
     struct work *work = context;
-    (void)place;
-    (void)rule;
-    (void)reason;
-    if (work->older++ == 0) log_escape(work->older_example, sizeof work->older_example, id);
+    char text[2 * INTAKE_REASON_BYTES];
+    snprintf(text, sizeof text, "%.*s", (int)reason.size, (const char *)reason.data);
+    if (bytes_equal_text(rule, CONTROL_RULE_DISPLACES))
+        publish_note(work, place, text);
+    else if (work->older++ == 0)
+        log_escape(work->older_example, sizeof work->older_example, id);
 }
 
 static void older_text(const struct work *work, struct buf *out) {
@@ -99,6 +103,12 @@ static void report_json(const struct work *work, struct bytes audience, bool com
     }
     json_out_keys(&json, KEY("complete", work->complete), KEY("format", intake_format_name(work->format)));
     if (work->format == INTAKE_MISP || work->left.count > 0) left_out_json(&json, &work->left);
+    if (work->notes.size > 0) {
+        json_out_key(&json, "notes");
+        json_out_array(&json);
+        json_out_raw(&json, bytes_of_buf(&work->notes));
+        json_out_array_end(&json);
+    }
     if (work->format == INTAKE_MISP) {
         json_out_keys(&json, KEY("withdrawn", work->misp.withdrawn), KEY("events_gone", work->losses.events),
                       KEY("missing_kept", work->losses.kept + work->losses.parts));
@@ -238,7 +248,13 @@ void publish_report(const struct work *work, struct bytes audience, enum outcome
         part->durable = outcome == OUTCOME_SUCCESS && !part->cut_short;
         if (!part->durable) return;
     }
-    if (work->edition.refused && !work->invocation->json) return; /* the engine has said all */
+    if (work->edition.refused && !work->invocation->json) { /* the engine has said the rest */
+        struct buf out = {0};
+        left_out_text(&out, &work->left);
+        command_print_buf(&out);
+        buf_free(&out);
+        return;
+    }
     (work->invocation->json ? report_json : report_text)(work, audience, committed);
 }
 

@@ -34,6 +34,8 @@ struct work {
        being built */
     struct buf refusals;
     uint64_t refused_here, listed, left_out;
+    struct buf notes; /* as comma-separated JSON strings */
+    uint64_t expired; /* objects of an edition that the engine has refused because their time is over; they count as left out */
     uint64_t bytes_read, bytes_all; /* progress through the input; bytes_all is 0 if its size is unknown */
     struct progress progress;
     bool complete; /* the input was read to its end without error */
@@ -75,7 +77,15 @@ void publish_report(const struct work *work, struct bytes audience, enum outcome
 void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
 /* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
-/* A publication_refused for objects with CONTROL_RULE_OLDER. */
+/* A publication_refused for objects with CONTROL_RULE_OLDER or CONTROL_RULE_DISPLACES. */
 void publish_report_older(void *context, const struct intake_place *place, struct bytes id, struct bytes rule, struct bytes reason);
+
+/* publish_refusals.c */
+/* The file in which a place is: answers come later than their objects were read. */
+const char *publish_path_of(const struct work *work, const struct intake_place *place);
+/* Reports an object that is refused or, in a rehearsal, allowed. */
+void publish_refusal(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule, struct bytes reason,
+                     bool allow);
+void publish_note(struct work *work, const struct intake_place *place, const char *text);
 
 #endif

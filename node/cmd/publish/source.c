@@ -2,6 +2,7 @@
 #include "node/cmd/publish/source.h"
 
 #include "node/base/dir.h"
+#include "node/base/fields.h"
 #include "node/cmd/cli/textfile.h"
 
 #include <errno.h>
@@ -77,9 +78,23 @@ static enum err system_fail(struct source *source) {
     return ERR_IO;
 }
 
+enum outcome source_size_option(const struct invocation *invocation, uint64_t *out) {
+    static const char units[] = "KMG";
+    const char *text = command_value(invocation, "max-size");
+    if (!text) return OUTCOME_SUCCESS;
+    const size_t digits = strspn(text, "0123456789");
+    const char *unit = text[digits] && !text[digits + 1] ? strchr(units, text[digits]) : NULL;
+    const unsigned shift = unit ? 10 * (unsigned)(unit - units + 1) : 0;
+    if ((unit || !text[digits]) && fields_number(out, bytes_of(text, digits), SOURCE_SIZE_MAX >> shift) && *out > 0) {
+        *out <<= shift;
+        return OUTCOME_SUCCESS;
+    }
+    return command_usage(invocation, "--max-size %s: write a size such as 500K or 20M, up to 2G", text);
+}
+
 /* Copies the rest of the input's text into the temporary file. */
-static enum err keep(struct source *source, int from) {
-    struct textfile input = {.fd = from, .purpose = CONVERSION_TABLES, .bytes_max = SOURCE_UNPACKED_MAX};
+static enum err keep(struct source *source, int from, uint64_t bytes_max) {
+    struct textfile input = {.fd = from, .purpose = CONVERSION_TABLES, .bytes_max = bytes_max, .archive = &source->archive};
     uint8_t *piece = malloc(PIECE_BYTES);
     enum err err = piece ? OK : system_fail(source);
     uint64_t at = 0;
@@ -94,18 +109,34 @@ static enum err keep(struct source *source, int from) {
     return err == OK && source_again(source) != OK ? system_fail(source) : err;
 }
 
-enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) {
-    *source = (struct source){.fd = fd, .data = data};
+enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation) {
+    uint64_t bytes_max = SOURCE_UNPACKED_MAX;
+    *source = (struct source){.fd = fd, .data = data, .archive.member = command_value(invocation, "member")};
+    if (source_size_option(invocation, &bytes_max) != OUTCOME_SUCCESS) {
+        snprintf(source->reason, sizeof source->reason, "it was not read");
+        return ERR_RANGE;
+    }
     if (fd < 0 || ((source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first))) return OK;
     source->first = 0;
-    source->fd = temporary(dir);
+    source->fd = temporary(invocation->dir);
     if (source->fd < 0) return system_fail(source);
     source->sealed = true;
     randombytes_buf(source->key, sizeof source->key);
     randombytes_buf(source->nonce, sizeof source->nonce);
-    enum err err = keep(source, fd);
+    enum err err = keep(source, fd, bytes_max);
     if (err != OK) source_close(source);
     return err;
+}
+
+void source_apply(const struct source *source, struct intake_options *options) {
+    const struct archive_wish *archive = &source->archive;
+    const struct intake_place start = {.line = 1};
+    char text[INTAKE_REASON_BYTES];
+    if (archive->others > 0 && options->leave_out) options->leave_out(options->context, &start, archive->reason, archive->others);
+    if (archive->tlp <= options->tlp || archive->tlp == TLP_CLEAR) return;
+    options->tlp = archive->tlp;
+    snprintf(text, sizeof text, "the archive's README says %s, which covers all of it", tlp_name(archive->tlp));
+    if (options->note) options->note(options->context, &start, text);
 }
 
 void source_close(struct source *source) {

@@ -3,6 +3,7 @@
 #ifndef NODE_SOURCE_H
 #define NODE_SOURCE_H
 
+#include "node/cmd/cli/command.h"
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/intake.h"
 
@@ -14,13 +15,26 @@ struct source {
     uint64_t at;       /* bytes read so far */
     uint8_t key[32], nonce[24];
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* why the input could not be opened */
+    struct archive_wish archive;             /* what was taken out of an archive */
 };
 
-#define SOURCE_UNPACKED_MAX (4ull << 30) /* the most bytes that gzip input may expand to */
+#define SOURCE_OPTIONS                                                                                                             \
+    {"member", "PATTERN",                                                                                                          \
+     "the files to take out of a tar or ZIP archive, such as '*.csv'; by default its only list, or its rules"},                    \
+    {                                                                                                                              \
+        "max-size", "SIZE", "the most that a packed file may unpack to, such as 20M"                                               \
+    }
+
+#define SOURCE_SIZE_MAX     (UINT64_C(2) << 30) /* that --max-size may give */
+#define SOURCE_UNPACKED_MAX (4ull << 30)        /* the most bytes that gzip input may expand to */
 
 /* Opens an input so that it can be read more than once. A pipe or a compressed file is first read to its end, into a temporary file
-   in `dir`. After any error, source->reason has the message. */
-enum err source_open(struct source *source, int fd, struct bytes data, const char *dir) MUST_USE;
+   in the node's directory. The options --member and --max-size apply. After any error, source->reason has the message. */
+enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation) MUST_USE;
+/* Call before the input is read: counts an archive's other files as left out, and applies the label of its README. */
+void source_apply(const struct source *source, struct intake_options *options);
+/* Reads --max-size into *out, if it is given. */
+enum outcome source_size_option(const struct invocation *invocation, uint64_t *out) MUST_USE;
 void source_close(struct source *source);
 
 /* As read(2), but it fills the buffer unless the input ends. */

@@ -2,6 +2,7 @@
 #include "node/formats/json/document_map.h"
 
 #include "node/base/log.h"
+#include "node/formats/text/when.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -17,7 +18,8 @@ static enum outcome kind_refuse(const struct invocation *invocation, const char 
 
 enum outcome table_options(const struct invocation *invocation, struct column_choices *out) {
     const char *order = command_value(invocation, "dates"), *text;
-    *out = (struct column_choices){0};
+    const char *rows = command_value(invocation, "rows");
+    *out = (struct column_choices){.rows = bytes_of_text(rows ? rows : "")};
     for (size_t i = 0; (text = command_value_at(invocation, "column", i)) != NULL; i++) {
         const char *equals = strrchr(text, '=');
         struct column_choice *choice = &out->list[out->count];
@@ -32,6 +34,16 @@ enum outcome table_options(const struct invocation *invocation, struct column_ch
     out->dates = strcmp(order, "day-first") == 0 ? DATE_DAY_FIRST : strcmp(order, "month-first") == 0 ? DATE_MONTH_FIRST : 0;
     return out->dates ? OUTCOME_SUCCESS
                       : command_usage(invocation, "--dates %s: unknown; valid values: day-first and month-first", order);
+}
+
+enum outcome table_options_age(const struct invocation *invocation, struct intake_options *options) {
+    const char *span = command_value(invocation, "max-age");
+    uint64_t age_ms;
+    if (!span) return OUTCOME_SUCCESS;
+    if (!when_parse(&age_ms, bytes_of_text(span), 0) || age_ms == 0 || strchr(span, ':'))
+        return command_usage(invocation, "--max-age %s: give a span such as 12h, 30d or 2w", span);
+    options->since_ms = age_ms < options->now_ms ? options->now_ms - age_ms : 0;
+    return OUTCOME_SUCCESS;
 }
 
 static const char *delimiter_text(char delimiter, char out[static 4]) {

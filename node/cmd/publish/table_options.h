@@ -5,6 +5,7 @@
 #include "node/cmd/cli/command.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/table/table.h"
+#include "node/formats/text/input.h"
 
 /* The options that describe a CSV table's columns, as rows for a command's table of options. */
 #define TABLE_OPTIONS                                                                                                              \
@@ -13,6 +14,14 @@
     {                                                                                                                              \
         "dates", "ORDER", "day-first or month-first: what 01/02/2031 means in a table"                                             \
     }
+
+#define SELECTION_OPTIONS                                                                                                          \
+    {"rows", "KEY", "the key under which JSON has its list, such as data.items; by default the keys' names decide"}, {             \
+        "max-age", "SPAN", "leave out objects, MISP events and dated rows that are older than this, such as 30d"                   \
+    }
+
+/* Sets options->since_ms from --max-age and options->now_ms. */
+enum outcome table_options_age(const struct invocation *invocation, struct intake_options *options) MUST_USE;
 
 /* Parses the options that describe columns. `out` points into the invocation's arguments. */
 enum outcome table_options(const struct invocation *invocation, struct column_choices *out) MUST_USE;

@@ -359,6 +359,7 @@ static enum outcome run(const struct invocation *invocation) {
     const struct rule_format *rules = rule_format_find(invocation->arguments[0]);
     if (rules) return rule_export(invocation, rules);
     if (command_has(invocation, "test-with")) return command_usage(invocation, "--test-with is for suricata-rules");
+    if (command_has(invocation, "external")) return command_usage(invocation, "--external is for yara");
     enum outcome outcome = options_read(&work, &options, &ask);
     if (outcome == OUTCOME_SUCCESS && invocation->json && !work.path)
         outcome = command_usage(invocation, "--json prints the report: give --out PATH for the export itself");
@@ -402,6 +403,7 @@ static const struct command_option options_known[] = {
     {"misp-published", NULL,
      "for misp-feed: events above TLP:CLEAR are published too. First set the feed's distribution in MISP to \"Inherit from feed\", "
      "or MISP passes these events on to other servers"},
+    {"external", "NAME[=VALUE]", "for yara: a variable that your scanner defines, such as filename; may be repeated"},
     {"test-with", "FILE", "for suricata-rules: also leave out what `suricata -T` refuses with this configuration"},
     REASON_OPTION,
     {"quiet", NULL, "print no report"},

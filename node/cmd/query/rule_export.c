@@ -6,6 +6,7 @@
 #include "node/cmd/query/cmd_feed.h"
 #include "node/cmd/query/rule_judges.h"
 #include "node/cmd/query/rule_list.h"
+#include "node/cmd/query/yara_child.h"
 #include "node/control/fetch_wire.h"
 #include "node/control/requests_objects.h"
 #include "node/export/export.h"
@@ -168,10 +169,14 @@ static enum outcome options_read(const struct work *work, struct ask_feed *ask) 
     const char *filter = command_value(invocation, "filter"), *subscription = command_value(invocation, "subscription");
     for (size_t i = 0; i < invocation->given_count; i++) {
         const char *name = invocation->command->options[invocation->given[i].option].name;
-        bool known = false;
+        bool known = work->format->language == RULE_YARA && strcmp(name, "external") == 0;
         for (size_t k = 0; k < sizeof own / sizeof *own - (work->format->language != RULE_SURICATA); k++)
             known |= strcmp(name, own[k]) == 0;
         if (!known) return command_usage(invocation, "--%s is not for %s", name, work->format->name);
+    }
+    for (size_t i = 0; command_value_at(invocation, "external", i); i++) {
+        const char *definition = command_value_at(invocation, "external", i), *problem = yara_child_declare(definition);
+        if (problem) return command_usage(invocation, "--external %s: %s", definition, problem);
     }
     if (invocation->json && !command_has(invocation, "out"))
         return command_usage(invocation, "--json prints the report: give --out PATH for the export itself");

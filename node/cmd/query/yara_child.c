@@ -13,6 +13,8 @@
 #include <unistd.h>
 
 #define COMPILE_SECONDS          20
+#define EXTERNALS_MAX            64
+#define NAME_BYTES               129
 #define COMPILE_BYTES_PER_SECOND 50000 /* beyond those */
 
 /* These functions are the same in all versions 4, and their compiler and rules are opaque. */
@@ -20,6 +22,10 @@ static struct {
     int (*initialize)(void);
     int (*compiler_create)(void **compiler);
     void (*compiler_set_include_callback)(void *compiler, void *callback, void *release, void *context);
+    int (*compiler_define_string_variable)(void *compiler, const char *name, const char *value);
+    int (*compiler_define_integer_variable)(void *compiler, const char *name, int64_t value);
+    int (*compiler_define_float_variable)(void *compiler, const char *name, double value);
+    int (*compiler_define_boolean_variable)(void *compiler, const char *name, int value);
     int (*compiler_add_string)(void *compiler, const char *text, const char *space);
     char *(*compiler_get_error_message)(void *compiler, char *out, int size);
     int (*compiler_get_rules)(void *compiler, void **rules);
@@ -33,6 +39,36 @@ struct stats {
     uint32_t rules, others[1023];
 };
 
+static struct external {
+    char name[NAME_BYTES];
+    const char *value; /* only its type matters */
+} externals[EXTERNALS_MAX];
+static size_t external_count;
+
+const char *yara_child_declare(const char *definition) {
+    const size_t size = strspn(definition, "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_");
+    if (size == 0 || size >= NAME_BYTES || isdigit((uint8_t)*definition) || (definition[size] && definition[size] != '='))
+        return "write NAME for a text, or NAME=VALUE as for `yara -d`";
+    if (external_count == EXTERNALS_MAX) return "at most 64 can be declared";
+    struct external *external = &externals[external_count];
+    snprintf(external->name, sizeof external->name, "%.*s", (int)size, definition);
+    external->value = definition + size + (definition[size] == '=');
+    for (size_t i = 0; i < external_count; i++)
+        if (strcmp(externals[i].name, external->name) == 0) return "it is declared twice";
+    external_count++;
+    return NULL;
+}
+
+static int external_define(void *compiler, const struct external *external) {
+    const char *digits = external->value + (external->value[0] == '-'), *behind = digits + strspn(digits, "0123456789");
+    if (behind > digits && !*behind) return yara.compiler_define_integer_variable(compiler, external->name, 0);
+    if (behind > digits && *behind == '.' && behind[1] && !behind[1 + strspn(behind + 1, "0123456789")])
+        return yara.compiler_define_float_variable(compiler, external->name, 0);
+    if (strcmp(external->value, "true") == 0 || strcmp(external->value, "false") == 0)
+        return yara.compiler_define_boolean_variable(compiler, external->name, 0);
+    return yara.compiler_define_string_variable(compiler, external->name, "");
+}
+
 static bool find(void *function, void *library, const char *name) {
     void *address = dlsym(library, name);
     memcpy(function, &address, sizeof address);
@@ -45,8 +81,10 @@ static bool library_load(void) {
     for (size_t i = 0; i < sizeof names / sizeof *names && !library; i++) library = dlopen(names[i], RTLD_NOW | RTLD_LOCAL);
 #define FIND(name) find(&yara.name, library, "yr_" #name)
     return library && FIND(initialize) && FIND(compiler_create) && FIND(compiler_set_include_callback) &&
-           FIND(compiler_add_string) && FIND(compiler_get_error_message) && FIND(compiler_get_rules) && FIND(compiler_destroy) &&
-           FIND(rules_get_stats) && FIND(rules_destroy) && yara.initialize() == 0;
+           FIND(compiler_define_string_variable) && FIND(compiler_define_integer_variable) &&
+           FIND(compiler_define_float_variable) && FIND(compiler_define_boolean_variable) && FIND(compiler_add_string) &&
+           FIND(compiler_get_error_message) && FIND(compiler_get_rules) && FIND(compiler_destroy) && FIND(rules_get_stats) &&
+           FIND(rules_destroy) && yara.initialize() == 0;
 }
 
 void yara_child_begin(int output) {
@@ -63,10 +101,15 @@ static size_t compile(const struct buf *text, struct rule_fault *fault) {
     alarm(COMPILE_SECONDS + (unsigned)(text->size / COMPILE_BYTES_PER_SECOND));
     if (text->failed || yara.compiler_create(&compiler) != 0) _exit(EXIT_FAILURE);
     yara.compiler_set_include_callback(compiler, NULL, NULL, NULL);
-    if (yara.compiler_add_string(compiler, (const char *)text->data, NULL) != 0)
-        rule_broken(fault, "YARA says: %s", yara.compiler_get_error_message(compiler, message, sizeof message));
-    else if (yara.compiler_get_rules(compiler, &rules) != 0 || yara.rules_get_stats(rules, &stats) != 0)
+    for (size_t i = 0; i < external_count; i++)
+        if (external_define(compiler, &externals[i]) != 0) _exit(EXIT_FAILURE);
+    if (yara.compiler_add_string(compiler, (const char *)text->data, NULL) != 0) {
+        (void)yara.compiler_get_error_message(compiler, message, sizeof message);
+        rule_broken(fault, "YARA says: %s%s", message,
+                    strstr(message, "undefined identifier") ? "; --external declares a variable" : "");
+    } else if (yara.compiler_get_rules(compiler, &rules) != 0 || yara.rules_get_stats(rules, &stats) != 0) {
         rule_broken(fault, "YARA cannot finish compiling it");
+    }
     if (rules) yara.rules_destroy(rules);
     yara.compiler_destroy(compiler);
     return stats.rules;

@@ -22,9 +22,11 @@ uint64_t fetcher_wait_ms(const struct engine *engine, const struct fetched_list 
     return now_ms < list->tried_ms || now_ms - list->tried_ms >= list->pause_ms ? 0 : list->tried_ms + list->pause_ms - now_ms;
 }
 
-static uint64_t pause_after_failure(const struct fetched_list *list, uint64_t asked_ms) {
+static uint64_t pause_after_failure(const struct fetched_list *list, const struct ask_fetch_done *done) {
     const uint64_t every_ms = list->wish.every_ms, last_ms = every_ms > PAUSE_LAST_MS ? every_ms : PAUSE_LAST_MS;
-    uint64_t pause_ms = every_ms < PAUSE_FIRST_MS ? every_ms : PAUSE_FIRST_MS;
+    /* Content that was refused will hardly be better in a few minutes. */
+    const uint64_t first_ms = done->read ? PAUSE_LAST_MS : PAUSE_FIRST_MS;
+    uint64_t pause_ms = every_ms < first_ms ? every_ms : first_ms, asked_ms = done->wait_ms;
     for (uint64_t i = 1; i < list->failures && pause_ms < last_ms; i++) pause_ms *= 2;
     if (pause_ms > last_ms) pause_ms = last_ms;
     if (asked_ms > DAY_MS) asked_ms = DAY_MS;
@@ -33,12 +35,22 @@ static uint64_t pause_after_failure(const struct fetched_list *list, uint64_t as
 
 /* --- the end of a job --- */
 
+static void account_take(struct fetched_list *list, const struct ask_fetch_done *done) {
+    if (!done->same) list->downloading = done->downloading;
+    if (!done->read) return;
+    list->reading = done->reading;
+    list->ended = done->ended;
+    list->refused = done->refused;
+    log_escape(list->refusal, sizeof list->refusal, bytes_of_text(done->refusal));
+}
+
 static void result_take(struct engine *engine, struct fetched_list *list, const struct ask_fetch_done *done) {
     const bool failed_before = list->failures > 0;
     list->tried_ms = engine_wall_ms(engine);
     list->runs++;
-    list->failures = done->error[0] ? list->failures + 1 : 0;
-    list->pause_ms = done->error[0] ? pause_after_failure(list, done->wait_ms) : list->wish.every_ms;
+    list->failures = !done->error[0] ? 0 : done->resumes ? 1 : list->failures + 1;
+    list->pause_ms = done->error[0] ? pause_after_failure(list, done) : list->wish.every_ms;
+    account_take(list, done);
     list->error_quotes = done->read;
     log_escape(list->error, sizeof list->error, bytes_of_text(done->error));
     /* The log has no error's text, which may quote the content. */
@@ -51,8 +63,6 @@ static void result_take(struct engine *engine, struct fetched_list *list, const 
     if (!done->published) return;
     list->published_ms = list->tried_ms;
     list->objects = done->objects;
-    list->refused = done->refused;
-    log_escape(list->refusal, sizeof list->refusal, bytes_of_text(done->refusal));
 }
 
 /* The process's connection loses its rights, and leaves the list to the next edition. */
@@ -118,7 +128,10 @@ static void job_begin(struct engine *engine, const struct fetched_list *list) {
     struct fetched_lists *all = fetched_lists_of(engine);
     struct buf settings = {0};
     job = (struct fetcher_job){.log_level = engine->settings.log_level, .wish = list->wish, .certain = list->certain};
-    if (!list->certain && engine_wall_ms(engine) - list->published_ms < REPUBLISH_MS) job.seen = list->seen;
+    const uint64_t age_ms = engine_wall_ms(engine) - list->published_ms, valid_ms = list->wish.valid_for_ms;
+    job.seen = list->seen;
+    /* Values with an end are renewed by an edition in the second half of their time. */
+    job.afresh = list->certain || age_ms >= REPUBLISH_MS || (valid_ms > 0 && age_ms >= valid_ms / 8);
     snprintf(job.dir, sizeof job.dir, "%.*s", (int)sizeof job.dir - 1, engine->settings.dir);
     snprintf(job.name, sizeof job.name, "%s", list->name);
     fetched_list_to(engine, list, true, job.to);

@@ -18,6 +18,7 @@
 
 #define EVERY_MS_MIN    60000 /* of another machine */
 #define MATTER_FAILURES 3
+#define STALE_S         (30 * 86400)
 
 static struct fetched_list list; /* the row at hand; large, and only one thread runs here */
 
@@ -30,21 +31,44 @@ static uint64_t age_s(const struct engine *engine) {
     return list.checked_ms != 0 && now_ms > list.checked_ms ? (now_ms - list.checked_ms) / 1000 : 0;
 }
 
+/* Since the content last changed, as far as the server tells or this node has seen. */
+static uint64_t unchanged_s(const struct engine *engine) {
+    const uint64_t dated_ms = list.seen.dated_ms, now_ms = engine_wall_ms(engine);
+    const uint64_t since_ms = dated_ms != 0 && dated_ms < list.changed_ms ? dated_ms : list.changed_ms;
+    return since_ms != 0 && now_ms > since_ms ? (now_ms - since_ms) / 1000 : 0;
+}
+
+static void remarks_put(struct document_rows rows[static 3], const struct fetcher_remarks *remarks) {
+    for (const struct fetcher_remark *remark = remarks->list; remark < remarks->list + remarks->count; remark++)
+        if (remark->kind == FETCHER_LEFT_OUT)
+            document_row(&rows[remark->kind], KEY("count", remark->count), KEY("reason", remark->text));
+        else
+            document_row(&rows[remark->kind], KEY("text", remark->text));
+}
+
 /* An address may hold a key, so only `whole` shows more than its origin. */
 static void row_put(const struct engine *engine, struct document_rows *rows, bool whole, bool quotes) {
-    static const char *const kinds[] = {"file", "misp-feed", "taxii"};
+    static const char *const kinds[] = {"file", "misp-feed", "taxii", "misp-server"};
+    struct document_rows remarks[3] = {0};
     const char *state = is_running(engine) ? "fetching" : list.failures > 0 ? "failing" : list.checked_ms ? "current" : "new";
     char to[FETCHER_TEXT_BYTES];
     struct origin_url origin;
     origin_url_read(&origin, list.wish.url);
     fetched_list_to(engine, &list, false, to);
     const char *error = list.error[0] && list.error_quotes && !quotes ? "its content was not accepted" : list.error;
+    if (whole) remarks_put(remarks, &list.downloading);
+    if (whole) remarks_put(remarks, &list.reading);
+    const struct bytes hosts = bytes_of(list.wish.hosts, strlen(list.wish.hosts) - (list.wish.hosts[0] != 0));
     document_row(rows, KEY("age_s", age_s(engine)), KEY_TIME("changed", list.changed_ms), KEY_TIME("checked", list.checked_ms),
-                 KEY("error", error), KEY("every_s", list.wish.every_ms / 1000), KEY("failures", list.failures),
-                 KEY("format", kinds[list.wish.kind]), KEY("label", tlp_name(list.wish.tlp)), KEY("name", list.name),
-                 KEY("next_s", fetcher_wait_ms(engine, &list) / 1000), KEY("objects", list.objects),
-                 KEY("refusal", quotes ? list.refusal : ""), KEY("refused", list.refused), KEY("runs", list.runs),
-                 KEY("state", state), KEY("to", to), KEY("url", whole ? list.wish.url : origin.text));
+                 KEY("ended", list.ended), KEY("error", error), KEY("every_s", list.wish.every_ms / 1000),
+                 KEY("failures", list.failures), KEY("format", kinds[list.wish.kind]), KEY("label", tlp_name(list.wish.tlp)),
+                 KEY("left_out", &remarks[FETCHER_LEFT_OUT]), KEY("name", list.name),
+                 KEY("next_s", fetcher_wait_ms(engine, &list) / 1000), KEY("notes", &remarks[FETCHER_NOTE]),
+                 KEY("objects", list.objects), KEY("redirect_to", hosts), KEY("refusal", quotes ? list.refusal : ""),
+                 KEY("refusals", &remarks[FETCHER_REFUSAL]), KEY("refused", list.refused), KEY("runs", list.runs),
+                 KEY("stale", (bool)(unchanged_s(engine) > STALE_S)), KEY("state", state), KEY("to", to),
+                 KEY("unchanged_s", unchanged_s(engine)), KEY("url", whole ? list.wish.url : origin.text));
+    for (size_t i = 0; i < sizeof remarks / sizeof *remarks; i++) buf_free(&remarks[i].values);
 }
 
 static enum err rows_reply(struct client *client, const struct frame *frame, struct document_rows *rows) {
@@ -119,11 +143,14 @@ void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor
 
 /* --- changing --- */
 
-static const char *wish_problem(const struct fetcher_wish *wish) {
+static const char *wish_problem(const struct fetcher_wish *wish, struct bytes to) {
     struct origin_url origin;
     const char *problem = origin_url_read(&origin, wish->url);
     if (problem) return problem;
     if (wish->credentials[0] && !origin.secure && !origin.loopback) return "credentials are sent only by https://";
+    if (wish->certificate[0] && !origin.secure) return "a client certificate needs https://";
+    if (wish->kind == FETCHER_MISP_SERVER && wish->organisations.count == 0 && !bytes_equal_text(to, LIST_SELF))
+        return "partners get a MISP's events in this agency's name, so say with --org whose events those may be";
     if (wish->every_ms < EVERY_MS_MIN && !origin.loopback) return "another machine is asked at most once a minute: raise --every";
     return wish->words.count > FETCHER_WORDS_MAX ? "it has too many options" : NULL;
 }
@@ -149,7 +176,7 @@ static enum err kept_reply(struct engine *engine, struct client *client, const s
 
 enum err fetcher_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_fetch_add *ask = frame->record;
-    const char *problem = wish_problem(&ask->wish);
+    const char *problem = wish_problem(&ask->wish, ask->to);
     struct buf ids = {0};
     if (!list_name_valid(ask->name))
         return server_refuse(client, ERR_FORMAT,
@@ -157,13 +184,18 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
     if (problem) return server_refuse(client, ERR_RANGE, "this address is not fetched: %s", problem);
     const size_t index = fetched_list_find(engine, ask->name, &list);
     if (index != SIZE_MAX && !ask->replace)
-        return server_refuse(client, ERR_EXISTS, "this list is fetched already: --replace changes it");
+        return server_refuse(client, ERR_EXISTS, "a list of this name was added before: --replace changes it");
     if (index != SIZE_MAX && (list.agencies.size + list.group.size == 0) != bytes_equal_text(ask->to, LIST_SELF))
         return server_refuse(client, ERR_EXISTS,
                              "a list for self and one for partners are two lists: `comity fetch remove` ends this one");
+    /* The cache has the last values of events that are missing or unpublished now. */
+    const bool cached = index != SIZE_MAX && list.wish.kind == ask->wish.kind && strcmp(list.wish.url, ask->wish.url) == 0;
+    uint8_t key[FETCHER_KEY_BYTES];
+    memcpy(key, list.key, sizeof key);
+    if (!cached) randombytes_buf(key, sizeof key);
     list = (struct fetched_list){.wish = ask->wish};
     memcpy(list.name, ask->name.data, ask->name.size);
-    randombytes_buf(list.key, sizeof list.key);
+    memcpy(list.key, key, sizeof key);
     const struct bytes stranger = fetched_list_to_read(engine, ask->to, &ids, &list);
     enum err err = buf_result(&ids);
     if (stranger.size > 0)
@@ -171,7 +203,7 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
                             (int)stranger.size, (const char *)stranger.data);
     if (err == OK) {
         fetcher_stop(engine, list.name);
-        cache_remove(engine, list.name);
+        if (!cached) cache_remove(engine, list.name);
         err = kept_reply(engine, client, frame, index, ask->name);
     }
     buf_free(&ids);
@@ -185,6 +217,19 @@ enum err fetcher_ask_now(struct engine *engine, struct client *client, const str
     fetcher_of(engine)->again |= is_running(engine);
     list.pause_ms = 0;
     list.certain = ask->certain;
+    return kept_reply(engine, client, frame, index, ask->name);
+}
+
+enum err fetcher_ask_allow(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    const size_t index = fetched_list_find(engine, ask->name, &list);
+    char host[FETCHER_PATH_BYTES];
+    if (index == SIZE_MAX) return unknown(client);
+    snprintf(host, sizeof host, "%.*s", (int)ask->note.size, (const char *)ask->note.data);
+    const char *problem = origin_url_hosts_add(list.wish.hosts, sizeof list.wish.hosts, host);
+    if (problem) return server_refuse(client, ERR_RANGE, "this host is not taken: %s", problem);
+    fetcher_of(engine)->again |= is_running(engine);
+    list.pause_ms = 0;
     return kept_reply(engine, client, frame, index, ask->name);
 }
 

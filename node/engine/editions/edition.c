@@ -50,7 +50,7 @@ void editions_free(struct engine *engine) { buf_free(&editions_open_of(engine)->
 /* Says why an edition with `count` objects is too small to be believed. False: it is not. */
 static bool is_short(char out[static LIST_FAULT_BYTES], const struct ask_edition *asked, uint64_t count, uint64_t last) {
     const uint64_t rows = count + asked->retracted;
-    if (asked->certain || (rows > 0 && (2 * rows >= last || last - rows <= FEW))) return false;
+    if (asked->certain || asked->partial || (rows > 0 && (2 * rows >= last || last - rows <= FEW))) return false;
     if (rows == 0)
         snprintf(out, LIST_FAULT_BYTES, "it has nothing that can be published");
     else
@@ -121,9 +121,12 @@ void edition_note(struct client *client, struct bytes encoded, const struct item
     struct edition *edition = edition_of(client);
     struct item item;
     const bool refused = verdict->err != OK && verdict->err != ERR_EXISTS;
-    /* What a list may not say is no sign of a failed download. */
-    *(refused && verdict->rule && strcmp(verdict->rule, RELAYED_RULE) == 0 ? &edition->asked.retracted : &edition->refused) +=
-        refused;
+    const char *rule = refused && verdict->rule ? verdict->rule : "";
+    /* Neither what a list may not say nor what has expired is a sign of a failed download. */
+    if (strcmp(rule, RELAYED_RULE) == 0)
+        edition->asked.retracted++;
+    else if (strcmp(rule, "expired") != 0)
+        edition->refused += refused;
     if (!list_set(edition->list) || refused || item_decode(&item, encoded) != OK) return;
     const uint64_t mark = inflight_mark_of(&edition->seen, item.id);
     (void)inflight_add(&edition->seen, mark);
@@ -205,7 +208,7 @@ static enum err end_answer(struct engine *engine, struct client *client) {
     const struct edition *edition = edition_of(client);
     const struct list_row *known = list_row_find(engine, edition->list);
     struct buf body = {0};
-    if (known && !edition->lint && (known->fault[0] || known->count != edition->seen.marks.count)) {
+    if (known && !edition->lint && !edition->asked.partial && (known->fault[0] || known->count != edition->seen.marks.count)) {
         struct list_row row = *known;
         row.count = edition->seen.marks.count;
         row.fault[0] = 0;
@@ -292,6 +295,8 @@ enum err edition_end_ask(struct engine *engine, struct client *client, const str
     if (is_short(fault, &edition->asked, edition->seen.marks.count, last_count(engine, edition->list)) ||
         is_broken(fault, &edition->asked, edition->seen.marks.count, edition->refused))
         return edition_refuse(engine, client, fault, "Nothing has left the list");
+    client->tag = frame->tag;
+    if (edition->asked.partial) return end_answer(engine, client);
     engine_settle(engine);
     edition->at_ms = engine_wall_ms(engine) + 1;
     edition->wait = (struct ending_wait){ending_of(engine)->next, ending_of(engine)->next, false};

@@ -27,8 +27,12 @@ struct fetched_list {
     bool certain;      /* the next edition counts, however little is left in it */
     char error[FETCHER_ERROR_BYTES];
     bool error_quotes; /* the error arose from the content, and may repeat some of it */
-    uint64_t objects, refused;
+    uint64_t objects;  /* of the last edition that was taken */
+    /* The account of the last edition that was read, taken or not, and of the last download. */
+    uint64_t refused;
     char refusal[FETCHER_ERROR_BYTES];
+    uint64_t ended;
+    struct fetcher_remarks downloading, reading;
 };
 SCHEMA_FOR(fetched_list);
 

@@ -16,8 +16,9 @@ struct item_verdict {
     /* the item is an unchanged indicator that all recipients already have; publishing it again says that its source still lists
        it */
     bool repeats;
-    bool older; /* if it is accepted, a later version of the agency still counts */
-    bool ends;  /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
+    bool older;           /* if it is accepted, a later version of the agency still counts */
+    const char *replaces; /* if it is accepted, what the user has to hear about the version that it replaces; null: nothing */
+    bool ends;            /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
 };
 #define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 #define ITEMS_RECALLED                                                                                                             \

@@ -1,4 +1,5 @@
 #include "node/engine/publish/items.h"
+#include "node/engine/publish/rule_identity.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/origin.h"
 #include "node/engine/publish/outdated.h"
@@ -22,6 +23,7 @@ void items_look(struct engine *engine, struct publication *publication, const st
     bool busy;
     if (!publication->user.set) return;
     outdated_judge(engine, publication, item, flags, verdict);
+    if (verdict->err == OK) rule_identity_judge(engine, publication, item, flags, verdict);
     if (verdict->err != OK) return;
     if (!list_kept(publication->list) &&
         origin_refuses(engine, publication, item, flags, publisher->hits, publisher->hit_count, reason)) {

@@ -6,7 +6,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define RECORD_BYTES_MAX 4096 /* upper limit on the size of any request's decoded struct */
+#define RECORD_BYTES_MAX 32768 /* upper limit on the size of any request's decoded struct */
 
 bool request_record(const struct request *request, struct frame *frame) {
     static _Alignas(max_align_t) uint8_t record[RECORD_BYTES_MAX];

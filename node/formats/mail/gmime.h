@@ -14,6 +14,7 @@
     X(g_mime_message_get_addresses) X(internet_address_list_length) X(internet_address_list_get_address) \
     X(internet_address_mailbox_get_type) X(internet_address_mailbox_get_addr) X(internet_address_group_get_members) \
     X(g_mime_object_get_header_list) X(g_mime_header_list_get_count) X(g_mime_header_list_get_header_at) \
+    X(g_mime_object_get_header) \
     X(g_mime_header_get_name) X(g_mime_header_get_value) X(g_mime_object_get_content_type) \
     X(g_mime_object_get_content_type_parameter) X(g_mime_object_get_content_id) X(g_mime_content_type_is_type) \
     X(g_mime_multipart_get_type) X(g_mime_multipart_get_count) X(g_mime_multipart_get_part) X(g_mime_multipart_get_prologue) \

@@ -5,6 +5,7 @@
 #include "node/formats/text/encoding.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/html.h"
+#include "node/formats/values/extract.h"
 
 #include <nettle/md5.h>
 #include <nettle/sha1.h>
@@ -18,7 +19,8 @@ struct reading {
     struct conversion *out;
     struct buf text; /* of the mail under way, with those attached to it */
     struct mail_sides sides;
-    size_t depth;
+    const char *base; /* of the part under way, for its relative links; null: it has none */
+    size_t depth, enclosures;
     uint64_t mails; /* begun so far */
     enum err err;
 };
@@ -43,13 +45,26 @@ static bool searches(const struct reading *reading) { return reading->out->purpo
 
 /* --- bodies and attachments --- */
 
+/* Does a browser open a file of this name? */
+static bool is_page(const char *name) {
+    static const char *const endings[] = {".html", ".htm", ".shtml", ".xhtml", ".svg", ".hta", NULL};
+    const char *dot = name ? strrchr(name, '.') : NULL;
+    for (const char *const *ending = endings; dot && *ending; ending++)
+        if (strcasecmp(dot, *ending) == 0) return true;
+    return false;
+}
+
 static void body_put(struct reading *reading, GMimeObject *part, struct bytes body) {
     struct buf windows = {0}, *text = &reading->text;
+    const size_t start = text->size;
     body = encoding_utf8(&windows, body);
     /* RFC 3676: the space before a line's end was put in to break a long word, such as a link. */
     const bool broken = has_parameter(reading, part, "format", "flowed") && has_parameter(reading, part, "delsp", "yes");
-    if (has_type(reading, part, "text", "html") || (!has_type(reading, part, "text", "plain") && html_likely(body))) {
-        html_text(text, body, true);
+    const bool page =
+        is_a(reading, part, reading->g->g_mime_part_get_type()) && is_page(reading->g->g_mime_part_get_filename((GMimePart *)part));
+    if (page || has_type(reading, part, "text", "html") || (!has_type(reading, part, "text", "plain") && html_likely(body))) {
+        const char *base = reading->base ? reading->base : "";
+        html_text(text, body, (struct html_reading){true, searches(reading), bytes_of_text(base), &reading->out->left});
         if (!searches(reading)) body.size = 0;
     }
     for (size_t at = 0; at < body.size; at++) {
@@ -59,6 +74,8 @@ static void body_put(struct reading *reading, GMimeObject *part, struct bytes bo
         else if (body.data[at] != '\r')
             buf_put_u8(text, body.data[at]);
     }
+    for (size_t at = start; at < text->size; at++)
+        if (text->data[at] == '\v') text->data[at] = ' '; /* no mail can end its enclosure */
     buf_put_text(text, "\n\n");
     text->failed |= windows.failed;
     buf_free(&windows);
@@ -113,11 +130,15 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
         has_type(reading, object, "application", "pkcs7-mime") || has_type(reading, object, "application", "x-pkcs7-mime");
     const bool wrapping = signature || picture || sealed || (!name && has_type(reading, object, "message", "*"));
     if (!body && (!wrapping || searches(reading))) hashes_put(reading, name, content);
-    if (text) {
+    struct encoding encoding = {0};
+    /* A browser goes by the bytes, whatever the part's type and charset say. */
+    const bool wide = encoding_find(&encoding, content) && encoding.form != ENCODING_PLAIN;
+    if (wide) content = encoding_read(&encoding, content);
+    if (text && !wide) {
         char *decoded = g->g_mime_text_part_get_text((GMimeTextPart *)part);
         body_put(reading, object, decoded ? bytes_of_text(decoded) : content);
         g->g_free(decoded);
-    } else if (html_likely(content)) {
+    } else if (text || html_likely(content) || is_page(name)) {
         body_put(reading, object, content);
     } else {
         left_out_add(&reading->out->left,
@@ -126,6 +147,8 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
                                 : "the content of attachments, whose hashes are listed",
                      1);
     }
+    reading->text.failed |= encoding.text.failed;
+    encoding_free(&encoding);
 }
 
 static void leaf_read(struct reading *reading, GMimeObject *object) {
@@ -143,6 +166,9 @@ static void part_read(struct reading *reading, GMimeObject *part) {
     const struct gmime *g = reading->g;
     if (reading->depth == DEPTH_MAX) reading->err = ERR_CORRUPT;
     if (!part || reading->err != OK) return;
+    const char *outer = reading->base, *base = g->g_mime_object_get_header(part, "Content-Base");
+    if (!base) base = g->g_mime_object_get_header(part, "Content-Location");
+    if (base && strstr(base, "://")) reading->base = base;
     reading->depth++;
     if (has_type(reading, part, "multipart", "encrypted")) {
         left_out_add(&reading->out->left, "encrypted parts", 1);
@@ -159,6 +185,7 @@ static void part_read(struct reading *reading, GMimeObject *part) {
         leaf_read(reading, part);
     }
     reading->depth--;
+    reading->base = outer;
 }
 
 /* --- the header --- */
@@ -236,10 +263,14 @@ static void senders_read(struct reading *reading, GMimeMessage *message, bool fo
 static void message_read(struct reading *reading, GMimeMessage *message) {
     if (!message) return;
     const uint64_t number = ++reading->mails;
+    const bool enclosed = reading->depth > 0 && !searches(reading) && reading->enclosures++ == 0;
+    if (enclosed) buf_put_text(&reading->text, "\n" EXTRACT_ENCLOSED_BEGIN "\n\n");
     header_read(reading, message);
     part_read(reading, reading->g->g_mime_message_get_mime_part(message));
     /* Who attaches a mail reports it. */
     if (!searches(reading)) senders_read(reading, message, reading->mails > number);
+    if (enclosed) buf_put_text(&reading->text, "\n" EXTRACT_ENCLOSED_END "\n\n");
+    if (enclosed) reading->enclosures = 0;
 }
 
 /* Each mail of a mailbox has a receiving side of its own. */

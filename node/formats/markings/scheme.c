@@ -138,9 +138,10 @@ enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp
 /* True for placeholders that mean "no marking", and for threats and scanners' verdicts, which are also called classifications. */
 static bool says_nothing(const char *words, enum scheme_name name) {
     static const char *const empty[] = {"", "n a", "na", "nan", "null", "undefined", "not set", "not specified"};
-    static const char *const open[] = {"none",     "public",  "unclassified", "not classified", "unmarked",   "not protectively marked",
-                                       "benign",   "unknown", "clean",        "harmless",       "undetected", "unrated",
-                                       "informational", "legitimate", "goodware"};
+    static const char *const open[] = {
+        "none",          "public",     "unclassified", "not classified", "unmarked",   "not protectively marked",
+        "benign",        "unknown",    "clean",        "harmless",       "undetected", "unrated",
+        "informational", "legitimate", "goodware"};
     return AMONG(words, empty) || (name == SCHEME_NAME_LEVEL && (AMONG(words, open) || verdict_words_threats(words)));
 }
 

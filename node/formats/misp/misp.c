@@ -40,10 +40,12 @@ struct misp {
 /* --- what is told --- */
 
 static void refuse(struct misp *misp, struct bytes uuid, const char *reason) {
-    char id[UUID_CHARS + 1];
-    bool known = uuid_valid(uuid);
-    if (known) memcpy(id, uuid.data, UUID_CHARS), id[UUID_CHARS] = 0;
-    misp->options->refuse(misp->options->context, &misp->place, known ? id : NULL, reason);
+    char id[UUID_CHARS + 1] = "";
+    if (uuid_valid(uuid)) memcpy(id, uuid.data, UUID_CHARS);
+    const bool narrow = strncmp(reason, "distribution ", strlen("distribution ")) == 0; /* its author keeps it back */
+    struct intake_place place = narrow ? intake_retracted(misp->place) : misp->place;
+    if (narrow) place.sound = "events and attributes whose distribution is 0 (your organisation only) or 4 (a sharing group)";
+    misp->options->refuse(misp->options->context, &place, id[0] ? id : NULL, reason);
 }
 
 /* `type` is of an attribute, or empty. */
@@ -533,7 +535,7 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
     misp->left_count = 0;
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;
     bool answer = searched(event);
-    if (!answer && !event_judge(misp, event)) return OK;
+    if ((!answer && !event_judge(misp, event)) || intake_too_old(misp->options, seconds(event->timestamp), *place)) return OK;
     for (size_t i = 0, count; i < event->attribute_count && err == OK; i += count) {
         const struct misp_attribute *first = &event->attributes[i];
         for (count = 1; !answer && first->object > 0 && i + count < event->attribute_count && first[count].object == first->object;)
@@ -570,6 +572,7 @@ struct misp *misp_new(const struct intake_options *options, uint64_t offset_firs
     misp->inner.accept = on_item;
     misp->inner.refuse = on_inner_refuse;
     misp->inner.note = NULL;
+    misp->inner.since_ms = 0;
     misp->inner.unsure = options->unsure ? on_inner_unsure : NULL;
     misp->inner.answered = options->answered ? on_inner_answered : NULL;
     misp->inner.containers = on_inner_containers;

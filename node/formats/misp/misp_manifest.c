@@ -27,14 +27,6 @@ static struct intake_place place_at(struct bytes text, size_t offset) {
     return place;
 }
 
-static void uuid_lower(char out[static UUID_CHARS + 1], struct bytes uuid) {
-    for (size_t i = 0; i < UUID_CHARS; i++) {
-        uint8_t c = uuid.data[i];
-        out[i] = (char)(c >= 'A' && c <= 'F' ? c + ('a' - 'A') : c);
-    }
-    out[UUID_CHARS] = 0;
-}
-
 /* --- manifest.json: {"UUID": {"timestamp": "...", ...}, ...} --- */
 
 static void on_open(void *context, bool object) {

@@ -11,6 +11,8 @@
 #define MISP_UUID_AGAIN "within the event of another author"
 /* The text from which new UUIDs are derived for attributes and objects that did not fit into the first part of a large event. */
 #define MISP_UUID_LATER "within a later part"
+/* The text from which, with its name, an agency gets its UUID as an organisation. */
+#define MISP_UUID_ORGANISATION "organisation"
 
 /* Derives a UUID for something in a MISP export that has none, from the texts `what`, `a` and `b`. The same texts always give the
    same UUID. */

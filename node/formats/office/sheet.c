@@ -1,11 +1,15 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/office/sheet.h"
 
 #include "node/formats/office/xml.h"
+#include "node/formats/text/link.h"
 #include "node/formats/values/prose.h"
 
 #include <ctype.h>
 #include <stdlib.h>
 #include <unistr.h>
+
+#define FORMULA_BYTES 8192
 
 /* The first column of cells that are merged over several rows. */
 struct merge {
@@ -20,6 +24,8 @@ struct reading {
     struct buf struck;  /* those of its runs that are struck through */
     bool taking, phonetic, striking;
     bool formula, valued; /* the cell has these */
+    bool coding;          /* the formula's text is coming */
+    struct buf code;
     char type[16];
     uint32_t row, column, style; /* of the cell under way; `column` counts from 1 */
     bool hidden;                 /* its row is */
@@ -48,6 +54,7 @@ static void string_put(struct buf *out, struct bytes text) {
 
 static void on_text(void *context, struct bytes text) {
     struct reading *reading = context;
+    if (reading->coding && reading->code.size < FORMULA_BYTES) buf_put(&reading->code, text);
     if (reading->taking && !reading->phonetic) buf_put(&reading->content, text);
     if (reading->taking && !reading->phonetic && reading->striking) buf_put(&reading->struck, text);
 }
@@ -59,7 +66,8 @@ static void run_note(struct reading *reading, const char *name, const char **att
 
 /* Is all of the text under way struck through, or a value in it? */
 static bool content_struck(const struct reading *reading) {
-    return reading->struck.size > 0 && (reading->struck.size == reading->content.size || prose_valued(bytes_of_buf(&reading->struck)));
+    return reading->struck.size > 0 &&
+           (reading->struck.size == reading->content.size || prose_valued(bytes_of_buf(&reading->struck)));
 }
 
 static void content_end(struct reading *reading) {
@@ -90,13 +98,15 @@ static void string_close(void *context, const char *name) {
 static enum err result_of(struct reading *reading, struct package *package, enum err err) {
     buf_free(&reading->content);
     buf_free(&reading->struck);
+    buf_free(&reading->code);
     free(reading->merges);
     if (err != OK) return err;
     if (reading->err == ERR_CORRUPT)
         return package_fail(package, ERR_CORRUPT,
                             "this workbook is damaged (a cell has no place or text): open it, and save it again");
     if (reading->err == ERR_TOO_BIG) return package_fail(package, ERR_TOO_BIG, "a sheet has too many cells: save it as CSV");
-    if (reading->err != OK || reading->book->ends.failed || reading->book->struck.failed) return package_fail(package, ERR_MEMORY, err_text(ERR_MEMORY));
+    if (reading->err != OK || reading->book->ends.failed || reading->book->struck.failed)
+        return package_fail(package, ERR_MEMORY, err_text(ERR_MEMORY));
     return package_text_result(package, &reading->book->texts);
 }
 
@@ -243,11 +253,29 @@ static bool is_header(const char *name) {
     return size > 6 && name[0] != 'h' && (xml_is(name + size - 6, "Header") || xml_is(name + size - 6, "Footer"));
 }
 
+/* HYPERLINK("https://a.example", "Open the invoice") */
+static void formula_read(struct reading *reading) {
+    static const char start[] = "HYPERLINK(\"";
+    const struct bytes code = bytes_of_buf(&reading->code);
+    const uint8_t *at = code.size > 0 ? memmem(code.data, code.size, start, strlen(start)) : NULL;
+    const uint8_t *end = at ? memchr(at + strlen(start), '"', code.size - (size_t)(at - code.data) - strlen(start)) : NULL;
+    struct buf *links = &reading->book->links;
+    const size_t before = links->size;
+    if (end) buf_put_text(links, LINK_BEHIND_TEXT);
+    if (end &&
+        link_resolve(links, bytes_of(NULL, 0), bytes_of(at + strlen(start), (size_t)(end - at) - strlen(start))) == LINK_WRITTEN)
+        buf_put_text(links, "\n\n");
+    else
+        links->size = before;
+    buf_clear(&reading->code);
+}
+
 static void on_open(void *context, const char *name, const char **attributes) {
     struct reading *reading = context;
     reading->taking = xml_is(name, "v") || xml_is(name, "t") || is_header(name);
     reading->phonetic |= xml_is(name, "rPh");
     reading->formula |= xml_is(name, "f");
+    reading->coding = xml_is(name, "f");
     reading->valued |= xml_is(name, "v");
     run_note(reading, name, attributes);
     if (xml_is(name, "is") || xml_is(name, "c") || is_header(name)) content_end(reading);
@@ -272,6 +300,8 @@ static void on_close(void *context, const char *name) {
     struct reading *reading = context;
     reading->taking = false;
     reading->phonetic &= !xml_is(name, "rPh");
+    if (reading->coding) formula_read(reading);
+    reading->coding = false;
     if (xml_is(name, "c")) cell_end(reading);
     if (is_header(name)) header_read(reading);
 }

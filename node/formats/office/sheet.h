@@ -16,6 +16,7 @@ struct sheet_book {
     struct buf ends;    /* a uint32_t for each shared string: where it ends in `texts` */
     struct buf struck;  /* a byte for each shared string: whether it is struck through */
     struct buf formats; /* a struct cell_format for each style of cells */
+    struct buf links;   /* lines (LINK_BEHIND_TEXT) for the formulas HYPERLINK of all sheets so far */
     bool from_1904;
 };
 

@@ -3,6 +3,7 @@
 #include "gossip/codec/pack.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/rules/rule_names.h"
+#include "node/formats/rules/sigma_collection.h"
 #include "node/formats/rules/sigma_text.h"
 #include "node/formats/rules/suricata_text.h"
 #include "node/formats/rules/yara_text.h"
@@ -95,7 +96,25 @@ static enum err yara_file_read(struct reading *reading) {
     return err;
 }
 
+/* `number`: of the rule among those of a collection, which share their id. */
+static enum err sigma_rule_read(struct reading *reading, struct bytes text, unsigned number) {
+    const struct intake_options *options = reading->options;
+    struct sigma_rule rule;
+    struct rule_fault fault = {0};
+    char key[SIGMA_TEXT_BYTES + 16], note[INTAKE_REASON_BYTES];
+    if (!sigma_read(&rule, text, options->budget, &fault)) return refuse(reading, fault.why);
+    const int size = snprintf(key, sizeof key, "%s", rule.id[0] ? rule.id : rule.title);
+    if (number > 1) snprintf(key + size, sizeof key - (size_t)size, "#%u", number);
+    if (rule.faulty && options->note) {
+        snprintf(note, sizeof note, "readers export this rule without its \"%s\", which pySigma would refuse",
+                 sigma_faulty_key(rule.faulty));
+        options->note(options->context, &reading->place, note);
+    }
+    return deliver(reading, bytes_of_text(key), bytes_of_text(rule.title), text, rule.label);
+}
+
 static enum err sigma_file_read(struct reading *reading) {
+    struct sigma_collection collection = {0};
     uint64_t lines = 0;
     enum err err = OK;
     for (struct bytes text = reading->text; text.size > 0;) {
@@ -104,20 +123,19 @@ static enum err sigma_file_read(struct reading *reading) {
     }
     for (struct bytes text = reading->text; text.size > 0 && err == OK;) {
         const struct bytes document = sigma_document(&text, &lines);
-        struct sigma_rule rule;
-        struct rule_fault fault = {0};
+        struct bytes rule;
         if (sigma_blank(document)) continue;
         const bool first = reading->place.index == 0;
         place_move(reading, document.data);
         /* The comments at the head of the file are about all of it. */
         for (struct bytes head = document, line; first && head.size > 0 && sigma_blank(line = rule_line(&head));)
             rule_label_read(&reading->label, line);
-        if (sigma_read(&rule, document, reading->options->budget, &fault))
-            err =
-                deliver(reading, bytes_of_text(rule.id[0] ? rule.id : rule.title), bytes_of_text(rule.title), document, rule.label);
-        else
-            err = refuse(reading, fault.why);
+        err = sigma_collection_take(&collection, document, &rule);
+        /* A member that yields to another in a collection may have a label. */
+        if (rule.data != document.data) sigma_labels_read(&reading->label, document);
+        if (err == OK) err = rule.size > 0 ? sigma_rule_read(reading, rule, collection.number) : work_left(reading);
     }
+    sigma_collection_free(&collection);
     return err;
 }
 

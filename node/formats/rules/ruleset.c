@@ -141,10 +141,11 @@ static void sigma_join(struct joining *joining, struct ruleset_entry *entry) {
     }
     if (!name_kept) suffixed(name, sizeof name, joining, entry, bytes_of_text(rule.name));
     entry->renamed = !id_kept || !name_kept;
-    sigma_put(&entry->text, document, id_kept ? NULL : id, name_kept ? NULL : name);
+    sigma_put(&entry->text, document, rule.faulty, id_kept ? NULL : id, name_kept ? NULL : name);
     if (sigma_read(&written, bytes_of_buf(&entry->text), &joining->budget, &entry->fault) &&
         ((!id_kept && strcmp(written.id, id) != 0) || (!name_kept && strcmp(written.name, name) != 0)))
         rule_broken(&entry->fault, "another rule has its id or name, which is written so that it cannot be changed");
+    if (written.faulty) rule_broken(&entry->fault, "%s is not well formed", sigma_faulty_key(written.faulty));
 }
 
 static void suricata_rule_join(struct joining *joining, struct ruleset_entry *entry, struct bytes line) {

@@ -1,5 +1,8 @@
 #include "node/formats/rules/sigma_text.h"
 
+#include "node/formats/rules/sigma_values.h"
+#include "node/formats/text/uuid.h"
+
 #include <ctype.h>
 #include <fnmatch.h>
 #include <stdio.h>
@@ -10,9 +13,10 @@
 #define DEPTH_MAX   16
 #define MEMBERS_MAX 1024 /* of one map */
 
-static const char MODIFIERS[] =
-    "all base64 base64offset cased cidr contains day dotall endswith exists expand fieldref gt gte hour i ignorecase lt "
-    "lte m minute month multiline neq re s startswith utf16 utf16be utf16le week wide windash year";
+/* Keys without which a rule detects the same. */
+static const char *const optional[] = {"tags",   "falsepositives", "references", "related", "fields",   "scope", "level",
+                                       "status", "description",    "author",     "license", "taxonomy", "date",  "modified"};
+#define OPTIONAL_COUNT (sizeof optional / sizeof *optional)
 
 /* --- lines --- */
 
@@ -54,9 +58,21 @@ bool sigma_blank(struct bytes document) {
     return true;
 }
 
-void sigma_put(struct buf *out, struct bytes document, const char *id, const char *name) {
-    while (document.size > 0) {
+const char *sigma_faulty_key(unsigned faulty) { return optional[__builtin_ctz(faulty)]; }
+
+static bool opens_faulty(struct bytes line, unsigned faulty) {
+    for (size_t i = 0; i < OPTIONAL_COUNT; i++)
+        if ((faulty >> i & 1) && opens(line, optional[i]) && line.size > strlen(optional[i]) &&
+            strchr(": ", line.data[strlen(optional[i])]))
+            return true;
+    return false;
+}
+
+void sigma_put(struct buf *out, struct bytes document, unsigned faulty, const char *id, const char *name) {
+    for (bool passing = false; document.size > 0;) {
         const struct bytes line = rule_line(&document);
+        if (line.size > 0 && line.data[0] > ' ' && line.data[0] != '-' && line.data[0] != '#') passing = opens_faulty(line, faulty);
+        if (passing) buf_put_text(out, "# ");
         if (id && opens(line, "id:"))
             buf_put_format(out, "id: %s", id);
         else if (name && opens(line, "name:"))
@@ -118,6 +134,11 @@ static struct bytes text_of(const yaml_node_t *node) {
     for (const int *item = (list)->data.sequence.items.start; item < (list)->data.sequence.items.top; item++)
 /* NOLINTEND(bugprone-macro-parentheses) */
 
+static enum sigma_type type_of(const yaml_node_t *node) {
+    if (node->type != YAML_SCALAR_NODE) return SIGMA_UNREADABLE;
+    return sigma_type_of((const char *)text_of(node).data, node->data.scalar.style == YAML_PLAIN_SCALAR_STYLE);
+}
+
 static const yaml_node_t *member(struct reading *reading, const yaml_node_t *map, const char *key) {
     EACH_PAIR(pair, map)
     if (bytes_equal_text(text_of(node_at(reading, pair->key)), key)) return node_at(reading, pair->value);
@@ -137,24 +158,31 @@ static bool keys_good(struct reading *reading, const yaml_node_t *map) {
 
 /* --- the detection --- */
 
-static void fields_check(struct reading *reading, const yaml_node_t *map) {
-    EACH_PAIR(pair, map) {
-        const yaml_node_t *value = node_at(reading, pair->value);
-        const char *field = (const char *)text_of(node_at(reading, pair->key)).data;
-        bool nested = is_map(value);
-        for (const char *bar = strchr(field, '|'); bar; bar = strchr(bar + 1, '|')) {
-            const struct bytes modifier = bytes_of(bar + 1, strcspn(bar + 1, "|"));
-            if (!rule_word_in(modifier, MODIFIERS)) rule_broken(reading->fault, "there is no modifier %.*s", RULE_QUOTE(modifier));
-        }
-        if (is_list(value)) EACH_ITEM(item, value) nested |= node_at(reading, *item)->type != YAML_SCALAR_NODE;
-        if (nested) rule_broken(reading->fault, "the field %.60s needs a value or a list of values", field);
-    }
+static void value_check(struct reading *reading, const char *field, const yaml_node_t *value) {
+    if (budget_spent(reading->budget))
+        rule_broken(reading->fault, RULE_TOO_SLOW);
+    else if (value->type != YAML_SCALAR_NODE)
+        rule_broken(reading->fault, "the field %.60s needs a value or a list of values", field);
+    else
+        sigma_value_check(field, (const char *)text_of(value).data, type_of(value), reading->fault);
 }
 
 static void search_check(struct reading *reading, const yaml_node_t *search) {
-    if (is_map(search)) fields_check(reading, search);
-    if (is_list(search)) EACH_ITEM(item, search)
-    if (is_map(node_at(reading, *item))) fields_check(reading, node_at(reading, *item));
+    if (is_list(search)) {
+        EACH_ITEM(item, search) search_check(reading, node_at(reading, *item));
+    } else if (!is_map(search)) {
+        value_check(reading, "", search);
+    } else {
+        if (search->data.mapping.pairs.top == search->data.mapping.pairs.start) rule_broken(reading->fault, "a search is empty");
+        EACH_PAIR(pair, search) {
+            const yaml_node_t *key = node_at(reading, pair->key), *value = node_at(reading, pair->value);
+            const char *field = (const char *)text_of(key).data;
+            if (type_of(key) != SIGMA_STRING) rule_broken(reading->fault, "put the field %.60s in quotes", field);
+            sigma_value_check(field, NULL, SIGMA_NULL, reading->fault);
+            if (is_list(value)) EACH_ITEM(item, value) value_check(reading, field, node_at(reading, *item));
+            if (!is_list(value)) value_check(reading, field, value);
+        }
+    }
 }
 
 static bool names_search(struct reading *reading, const yaml_node_t *detection, struct bytes word, bool several) {
@@ -210,31 +238,71 @@ static void detection_check(struct reading *reading, const yaml_node_t *detectio
 
 /* --- the rule --- */
 
-static bool is_date(struct bytes text) {
-    unsigned parts[3] = {0}, count = 0;
-    for (size_t i = 0; i < text.size && count < 3; i++) {
-        if (text.data[i] == '-' || text.data[i] == '/')
-            count++;
-        else if (isdigit(text.data[i]) && parts[count] < 1000)
-            parts[count] = parts[count] * 10 + (text.data[i] - '0');
-        else
-            return false;
-    }
-    return count == 2 && parts[0] >= 1000 && parts[1] >= 1 && parts[1] <= 12 && parts[2] >= 1 && parts[2] <= 31;
+static bool is_uuid(const yaml_node_t *node) {
+    const char *text = (const char *)text_of(node).data;
+    size_t digits = 0;
+    for (; isxdigit((uint8_t)*text) || *text == '-'; text++) digits += *text != '-';
+    return node && !*text && digits == 2 * UUID_BYTES && type_of(node) == SIGMA_STRING;
 }
 
-static void member_check(struct reading *reading, struct bytes key, const yaml_node_t *value) {
+static bool item_good(struct reading *reading, struct bytes key, const yaml_node_t *item) {
+    if (bytes_equal_text(key, "tags")) return type_of(item) == SIGMA_STRING && strchr((const char *)text_of(item).data, '.');
+    if (!bytes_equal_text(key, "related")) return item->type != YAML_SCALAR_NODE || type_of(item) != SIGMA_UNREADABLE;
+    return is_map(item) && is_uuid(member(reading, item, "id")) &&
+           rule_word_in(text_of(member(reading, item, "type")), "correlation derived merged obsolete renamed similar");
+}
+
+/* Does pySigma take this value of an optional key? */
+static bool optional_good(struct reading *reading, struct bytes key, const yaml_node_t *value) {
     const struct bytes text = text_of(value);
+    if (type_of(value) == SIGMA_NULL) return true;
+    if (bytes_equal_text(key, "level")) return rule_word_in(text, "informational low medium high critical");
+    if (bytes_equal_text(key, "status")) return rule_word_in(text, "stable test experimental deprecated unsupported");
+    if (rule_word_in(key, "date modified")) return type_of(value) == SIGMA_DATE || sigma_date((const char *)text.data);
+    if (rule_word_in(key, "description author license taxonomy"))
+        return type_of(value) == SIGMA_STRING && (text.size > 0 || !bytes_equal_text(key, "taxonomy"));
+    if (!is_list(value)) return false;
+    EACH_ITEM(item, value) {
+        if (!item_good(reading, key, node_at(reading, *item))) return false;
+    }
+    return true;
+}
+
+/* Has the node a scalar at which PyYAML stops, such as the 30th of February? */
+static bool unreadable(struct reading *reading, const yaml_node_t *node) {
+    bool found = node->type == YAML_SCALAR_NODE && type_of(node) == SIGMA_UNREADABLE;
+    if (is_list(node)) EACH_ITEM(item, node) found = found || unreadable(reading, node_at(reading, *item));
+    if (!is_map(node)) return found;
+    for (const yaml_node_pair_t *pair = node->data.mapping.pairs.start; !found && pair < node->data.mapping.pairs.top; pair++)
+        found = unreadable(reading, node_at(reading, pair->key)) || unreadable(reading, node_at(reading, pair->value));
+    return found;
+}
+
+static void member_check(struct sigma_rule *out, struct reading *reading, struct bytes key, const yaml_node_t *value) {
     bool good = true;
+    for (size_t i = 0; i < OPTIONAL_COUNT; i++) {
+        if (!bytes_equal_text(key, optional[i])) continue;
+        if (!optional_good(reading, key, value) || unreadable(reading, value)) out->faulty |= 1u << i;
+        return;
+    }
     if (bytes_equal_text(key, "filter")) rule_never(reading->fault, "a filter makes exceptions to other rules");
     if (rule_word_in(key, "correlation action"))
         rule_broken(reading->fault, "a correlation or a collection depends on other rules");
-    if (bytes_equal_text(key, "level")) good = rule_word_in(text, "informational low medium high critical");
-    if (bytes_equal_text(key, "status")) good = rule_word_in(text, "stable test experimental deprecated unsupported");
-    if (rule_word_in(key, "date modified")) good = is_date(text);
-    if (rule_word_in(key, "title id name author")) good = text.size > 0;
-    if (rule_word_in(key, "tags references related fields")) good = is_list(value);
-    if (!good) rule_broken(reading->fault, "%.*s is not well formed", RULE_QUOTE(key));
+    if (rule_word_in(key, "title id name"))
+        good = text_of(value).size > 0 && (bytes_equal_text(key, "id") || type_of(value) == SIGMA_STRING);
+    if (bytes_equal_text(key, "title") && text_of(value).size > SIGMA_TEXT_BYTES)
+        rule_broken(reading->fault, "its title has more than 256 characters");
+    if (bytes_equal_text(key, "logsource") && is_map(value)) EACH_PAIR(pair, value) {
+            const enum sigma_type type = type_of(node_at(reading, pair->value));
+            if (rule_word_in(text_of(node_at(reading, pair->key)), "category product service definition"))
+                good = good && (type == SIGMA_STRING || type == SIGMA_NULL);
+        }
+    if (!good || (!bytes_equal_text(key, "detection") && unreadable(reading, value)))
+        rule_broken(reading->fault, "%.*s is not well formed", RULE_QUOTE(key));
+}
+
+static bool has_text(struct reading *reading, const yaml_node_t *map, const char *key) {
+    return member(reading, map, key) && type_of(member(reading, map, key)) == SIGMA_STRING;
 }
 
 static void text_copy(char out[static SIGMA_TEXT_BYTES + 1], const yaml_node_t *node) {
@@ -244,21 +312,20 @@ static void text_copy(char out[static SIGMA_TEXT_BYTES + 1], const yaml_node_t *
 static void root_read(struct sigma_rule *out, struct reading *reading, const yaml_node_t *root) {
     for (const yaml_node_t *node = reading->document.nodes.start; node < reading->document.nodes.top; node++)
         if (is_map(node) && !keys_good(reading, node)) return;
-    EACH_PAIR(pair, root) member_check(reading, text_of(node_at(reading, pair->key)), node_at(reading, pair->value));
+    EACH_PAIR(pair, root) member_check(out, reading, text_of(node_at(reading, pair->key)), node_at(reading, pair->value));
     const yaml_node_t *source = member(reading, root, "logsource"), *detection = member(reading, root, "detection");
     text_copy(out->title, member(reading, root, "title"));
     text_copy(out->id, member(reading, root, "id"));
     text_copy(out->name, member(reading, root, "name"));
-    const bool sourced = is_map(source) && (member(reading, source, "category") || member(reading, source, "product") ||
-                                            member(reading, source, "service"));
+    const bool sourced = is_map(source) && (has_text(reading, source, "category") || has_text(reading, source, "product") ||
+                                            has_text(reading, source, "service"));
     if (!out->title[0] || !sourced || !is_map(detection))
         rule_broken(reading->fault, "a rule needs a title, a logsource and a detection");
     else
         detection_check(reading, detection);
 }
 
-/* What a rule looks for may be a label that is not its own. */
-static void labels_read(struct textlabel *label, struct bytes document) {
+void sigma_labels_read(struct textlabel *label, struct bytes document) {
     for (bool searching = false; document.size > 0;) {
         const struct bytes line = rule_line(&document), trimmed = rule_trim(line);
         if (line.size > 0 && isalpha(line.data[0])) searching = opens(line, "detection:");
@@ -287,6 +354,6 @@ bool sigma_read(struct sigma_rule *out, struct bytes document, struct budget *bu
                     parser.problem ? parser.problem : "out of memory");
     }
     yaml_parser_delete(&parser);
-    labels_read(&out->label, document);
+    sigma_labels_read(&out->label, document);
     return fault->kind == RULE_FITS;
 }

@@ -131,6 +131,10 @@ static enum err person_index(struct stix *stix) {
 
 static enum err finish(struct stix *stix, const struct intake_place *place) {
     struct intake_place shaped = *place;
+    /* Recent objects refer to old definitions and identities. */
+    const bool timeless = stix->item.modified_ms == 0 || bytes_equal_text(stix->item.type, "identity") ||
+                          memmem(stix->item.type.data, stix->item.type.size, "-definition", strlen("-definition"));
+    if (!timeless && intake_too_old(stix->options, stix->item.modified_ms, *place)) return OK;
     if (unknown_markings_report(&stix->unclear, place, stix->item.id)) return OK;
     shaped.shape = jsonwalk_shape(stix->walk);
     shaped.references = bytes_of_buf(&stix->object.references);

@@ -262,6 +262,20 @@ static void doubts_count(const struct csv *csv) {
     }
 }
 
+/* With --max-age, a row is left out if it has dates, and all of them are too old. */
+static bool row_old(struct csv *csv) {
+    uint64_t latest_ms = 0, moment_ms;
+    for (size_t i = 0; csv->options->since_ms > 0 && i < csv->table.count; i++) {
+        const struct table_column *column = &csv->table.columns[i];
+        if (column->until_ms == 0 || column->column.use != COLUMN_LEFT_OUT || column->by == TABLE_BY_OPERATOR) continue;
+        if (date_parse_until(&moment_ms, csvrow_field(&csv->row, i), csv->table.dates) == DATE_GOOD && moment_ms > latest_ms)
+            latest_ms = moment_ms;
+    }
+    if (!intake_too_old(csv->options, latest_ms, csv->place)) return false;
+    survey_value(csv->options->survey, csv->place.line);
+    return true;
+}
+
 static enum err row_take(struct csv *csv) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
     enum err err = OK;
@@ -270,6 +284,7 @@ static enum err row_take(struct csv *csv) {
     csv->gave = false;
     if (csv->table.count > 1 && heading_read(csv, cell_alone(&csv->row))) return OK;
     csv->garbled = !row_sound(csv);
+    if (!csv->garbled && row_old(csv)) return OK;
     if (!csv->garbled && csvsource_row(&csv->source, &csv->row, &source))
         err = values_take(csv, &source);
     else if (!csv->garbled)
@@ -304,8 +319,7 @@ static void comment_check(struct csv *csv, struct bytes line) {
     arena_reset(&csv->source.arena);
     for (size_t i = 0; i < csv->source.value_count && !valued; i++)
         valued = csvsource_values(&csv->source, row, i, &csv->values) == CSVSOURCE_VALUES;
-    if (valued && !spaced)
-        refuse(csv, "the row begins with #, as a comment does: put its first cell in quotes if it is none");
+    if (valued && !spaced) refuse(csv, "the row begins with #, as a comment does: put its first cell in quotes if it is none");
     if (!valued || !spaced) return;
     leave_out(csv, "rows that begin with #");
     if (csv->options->note)
@@ -317,9 +331,11 @@ static void line_classify(struct csv *csv, struct bytes line) {
     if (csv->place.line == csv->table.names_line) return;
     generate_comment(&csv->generate, blanks_off(line));
     comment_check(csv, line);
-    while (line.size > 0 && (line.data[line.size - 1] <= ' ' || line.data[line.size - 1] == (uint8_t)csv->table.delimiter)) line.size--;
+    while (line.size > 0 && (line.data[line.size - 1] <= ' ' || line.data[line.size - 1] == (uint8_t)csv->table.delimiter))
+        line.size--;
     /* A comment such as "# Whitelist: see the site" is no heading. */
-    if (line.size > 0 && line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size - 1)) (void)heading_read(csv, line);
+    const bool brief = line.size > 0 && line.size <= HEADING_BYTES_MAX && !memchr(line.data, ':', line.size - 1);
+    if (brief && (line.data[0] == '#' || csv->source.section != PROSE_HARMLESS)) (void)heading_read(csv, line);
 }
 
 /* A comment, or the rest of a line that is too long. Returns what it takes; 0: its end is still to come. */
@@ -420,6 +436,10 @@ static void columns_note(struct csv *csv) {
     }
     if (count > 0) csv->options->note(csv->options->context, &place, text);
     until_note(csv, &place);
+    bool dated = false;
+    for (size_t i = 0; i < table->count; i++)
+        dated |= table->columns[i].until_ms != 0 && table->columns[i].column.use == COLUMN_LEFT_OUT;
+    if (!dated && csv->options->since_ms > 0) csv->options->note(csv->options->context, &place, INTAKE_UNDATED);
 }
 
 /* A title may say that the hashes are fingerprints. It is believed if the table has one column of hashes, whose name and types say

@@ -42,10 +42,10 @@ struct csvsource {
     /* the row was not UTF-8 and was read as Windows-1252; its non-ASCII letters are a guess, so a value that contains one is
        refused */
     bool windows;
-    bool garbled;       /* the cell that was refused last is no value of any kind */
-    bool retracted;     /* the row or cell that was refused last says that it is no indicator, or no longer one */
-    bool other_kind;    /* the cell that was refused last is sound, but of a kind that is not published */
-    const char *held;   /* if a column that only seems to cancel rows has refused the last one: `held_reason` */
+    bool garbled;     /* the cell that was refused last is no value of any kind */
+    bool retracted;   /* the row or cell that was refused last says that it is no indicator, or no longer one */
+    bool other_kind;  /* the cell that was refused last is sound, but of a kind that is not published */
+    const char *held; /* if a column that only seems to cancel rows has refused the last one: `held_reason` */
     char held_reason[CSVSOURCE_REASON_BYTES];
     struct arena arena; /* memory for the current row */
     char reason[CSVSOURCE_REASON_BYTES];

@@ -17,7 +17,8 @@ void csvstatus_column(struct csvstatus *statuses, const struct table_column *col
     if (use == COLUMN_MARKING || (use == COLUMN_STATUS && reading == ROWSTATUS_NONE)) reading = ROWSTATUS_WORDS;
     if (use == COLUMN_REMOVED) reading = ROWSTATUS_AGAINST;
     if (unknown && column->some_dates && !rowstatus_other_dates(name)) reading = ROWSTATUS_DATED;
-    if (unknown && reading == ROWSTATUS_NONE && (fold_find(name, "category") || fold_find(name, "class") || fold_find(name, "result")))
+    if (unknown && reading == ROWSTATUS_NONE &&
+        (fold_find(name, "category") || fold_find(name, "class") || fold_find(name, "result")))
         reading = ROWSTATUS_WORDS;
     if (reading != ROWSTATUS_NONE || unknown || use == COLUMN_LABELS || use == COLUMN_DESCRIPTION || use == COLUMN_TYPE)
         statuses->columns[statuses->count++] = (struct csvstatus_column){field, reading, use};
@@ -43,7 +44,8 @@ const struct csvstatus_column *csvstatus_objects(const struct csvstatus *statuse
         const struct bytes cell = csvrow_field(row, status->field);
         if (cell.size == 0) continue;
         if (status->use == COLUMN_LABELS ? tag_objects(cell) : rowstatus_objects(status->reading, cell)) return status;
-        if (is_formula(status, cell) || (status->reading == ROWSTATUS_DATED && rowstatus_objects(ROWSTATUS_NONE, cell))) return status;
+        if (is_formula(status, cell) || (status->reading == ROWSTATUS_DATED && rowstatus_objects(ROWSTATUS_NONE, cell)))
+            return status;
     }
     return NULL;
 }
@@ -53,12 +55,13 @@ void csvstatus_reason(char out[static TABLE_REASON_BYTES], const struct csvstatu
     if (is_formula(status, cell))
         snprintf(out, TABLE_REASON_BYTES, "it is not known whether this row holds: open the workbook, and save it again");
     else if (status->reading == ROWSTATUS_DATED)
-        snprintf(out, TABLE_REASON_BYTES, "this may say that the row was removed; decide with --column %zu=removed or --column %zu=none",
-                 number, number);
+        snprintf(out, TABLE_REASON_BYTES,
+                 "this may say that the row was removed; decide with --column %zu=removed or --column %zu=none", number, number);
     else if (status->use == COLUMN_MARKING || status->use == COLUMN_LABELS) /* without the column, labels would be lost */
         snprintf(out, TABLE_REASON_BYTES, "the table says that this row is no indicator");
     else
-        snprintf(out, TABLE_REASON_BYTES, "the table says that this row is no indicator; --column %zu=none disregards that", number);
+        snprintf(out, TABLE_REASON_BYTES, "the table says that this row is no indicator; --column %zu=none disregards that",
+                 number);
 }
 
 void csvstatus_held(char out[static TABLE_REASON_BYTES], const struct csvstatus_column *status, struct bytes name) {

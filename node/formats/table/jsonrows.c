@@ -17,8 +17,9 @@
 struct record {
     struct bytes keys[CSV_COLUMNS_MAX], values[CSV_COLUMNS_MAX];
     size_t count, depth;
-    bool nested; /* the object has a nested object */
-    bool full;   /* the JSON object has more members than the most columns that a table may have */
+    bool nested;  /* the object has a nested object */
+    bool listing; /* it has an array under a key that names values */
+    bool full;    /* the JSON object has more members than the most columns that a table may have */
     struct arena arena;
 };
 
@@ -49,6 +50,8 @@ struct jsonrows {
 static void on_open(void *context, bool object) {
     struct record *record = context;
     record->nested = record->nested || (object && record->depth > 0);
+    if (!object && record->depth == 1 && record->count > 0)
+        record->listing |= column_of_name(record->keys[record->count - 1]).use == COLUMN_VALUE;
     record->depth++;
 }
 static void on_close(void *context, bool object) {
@@ -91,7 +94,7 @@ static const struct jsonwalk_events events = {on_open, on_close, on_key, on_stri
 static enum err record_read(struct record *record, struct jsonwalk *walk, struct bytes text, struct jsonwalk_fault *fault) {
     arena_reset(&record->arena);
     record->count = record->depth = 0;
-    record->nested = record->full = false;
+    record->nested = record->full = record->listing = false;
     return jsonwalk_run(walk, text, record, fault);
 }
 
@@ -356,6 +359,10 @@ void jsonrows_free(struct jsonrows *records) {
 
 enum err jsonrows_feed(struct jsonrows *records, struct bytes chunk) { return json_feed(records->json, chunk); }
 
+enum err jsonrows_row(struct jsonrows *records, struct bytes text, const struct intake_place *place) {
+    return on_value(records, text, place);
+}
+
 enum err jsonrows_finish(struct jsonrows *records) {
     enum err err = json_finish(records->json), begun = records->begun ? OK : begin(records);
     if (begun == OK) begun = csv_finish(records->csv);
@@ -407,7 +414,12 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     struct jsonwalk *walk = record ? jsonwalk_new(&events) : NULL;
     struct jsonwalk_fault fault;
     bool values = false, people = false, others = false, type = false, id = false;
-    if (walk && record_read(record, walk, bytes_of(head.data + at, size), &fault) == OK && !record->nested)
+    /* A single object with arrays, such as {"domains": [...], "whitelist": [...]}, has lists and is no row. */
+    size_t behind = at + size;
+    while (behind < head.size && head.data[behind] <= ' ') behind++;
+    const bool alone = behind == head.size && !memchr(head.data, '[', at);
+    if (walk && record_read(record, walk, bytes_of(head.data + at, size), &fault) == OK && !record->nested &&
+        !(alone && record->listing))
         for (size_t i = 0; i < record->count; i++) {
             values = values || column_of_name(record->keys[i]).use == COLUMN_VALUE;
             people = people || column_of_name(record->keys[i]).use == COLUMN_PERSON;

@@ -14,6 +14,8 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
 void jsonrows_free(struct jsonrows *rows);
 enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk) MUST_USE;
 enum err jsonrows_finish(struct jsonrows *rows) MUST_USE;
+/* In place of jsonrows_feed: takes one object. */
+enum err jsonrows_row(struct jsonrows *rows, struct bytes text, const struct intake_place *place) MUST_USE;
 
 /* True if the input begins with a flat JSON object that can be a table's row, and is neither STIX nor MISP. Sets *more if the first
    object is incomplete. */

@@ -23,6 +23,8 @@ static const struct noun {
     {"ipaddress", KINDS_ADDRESS},
     {"ipaddresses", KINDS_ADDRESS},
     {"ipaddr", KINDS_ADDRESS},
+    {"ip4addr", KINDS_OF(OBSERVABLE_IPV4)},
+    {"ip6addr", KINDS_OF(OBSERVABLE_IPV6)},
     {"dstip", KINDS_ADDRESS},
     {"srcip", KINDS_ADDRESS},
     {"cidr", KINDS_ADDRESS},

@@ -27,16 +27,27 @@ static void on_found(void *context, const struct extract_value *found) {
     report->rows[report->count++] = row;
 }
 
+/* A report's links are its sources. A document that has nothing but links is a lure, and they are the findings. */
+static void links_settle(struct report *report) {
+    const bool lure = report->taken == 0;
+    for (size_t i = 0; i < report->count; i++)
+        if (report->rows[i].aside == EXTRACT_LINKED && lure) report->rows[i].aside = EXTRACT_INDICATOR;
+    if (!lure) return;
+    report->taken = report->aside[EXTRACT_LINKED];
+    report->aside[EXTRACT_LINKED] = 0;
+}
+
 enum err report_read(struct report *report, struct bytes text) {
     struct buf windows = {0}, page = {0};
     text = encoding_utf8(&windows, text);
     if (html_likely(text)) {
         (void)textlabel_read(&report->label, html_title(text));
-        html_text(&page, text, false);
+        html_text(&page, text, (struct html_reading){.left = &report->left});
         text = bytes_of_buf(&page);
     }
     (void)textlabel_read(&report->label, text);
     const bool good = !windows.failed && !page.failed && extract_text(text, on_found, report) == OK && !report->texts.failed;
+    links_settle(report);
     buf_free(&windows);
     buf_free(&page);
     return good ? OK : ERR_MEMORY;

@@ -10,8 +10,7 @@
 
 /* Words that, in any column, show that their row is not an indicator, besides those of verdict_words.h. They are normalised by
    fold(), and separated by bars. */
-static const char certain[] =
-    "|inactive|not for detection|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
+static const char certain[] = "|inactive|not for detection|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
 /* Words that mark a table's row as not being an indicator, but only if they stand in a column such as "status". "Offline" is not
    among them: feeds still want an offline server blocked. */
 static const char likely[] =
@@ -33,9 +32,9 @@ static bool has_stem(const char *folded, const char *const *stems) {
 
 /* "DeleteDate", "removed_at", "DataWykreslenia": a word for removal, alone or with words for its time. */
 static bool names_removal(char *name) {
-    static const char *const stems[] = {"delet",   "remov",   "delist", "unlist", "revoc",  "revok",   "withdraw", "retract",
-                                        "gelösch", "löschd",  "entfern", "supprim", "suppress", "retrait", "elimina",  "rimo",
-                                        "verwijder", "wykreś", "wykres", "usuni",  NULL};
+    static const char *const stems[] = {"delet",   "remov",   "delist",    "unlist",  "revoc",   "revok",    "withdraw",
+                                        "retract", "gelösch", "löschd",    "entfern", "supprim", "suppress", "retrait",
+                                        "elimina", "rimo",    "verwijder", "wykreś",  "wykres",  "usuni",    NULL};
     static const char times[] = "|at|on|date|time|timestamp|utc|flag|since|am|datum|le|de|di|op|fecha|data|";
     bool removal = false;
     for (char *rest, *word = strtok_r(name, " ", &rest); word; word = strtok_r(NULL, " ", &rest)) {
@@ -48,11 +47,11 @@ static bool names_removal(char *name) {
 }
 
 bool rowstatus_other_dates(const char *folded) {
-    static const char *const stems[] = {
-        "last",   "first",  "seen",  "updat",  "modif",   "chang",  "edit",  "creat", "add",    "insert", "regist", "report",
-        "submi",  "publi",  "verif", "check",  "review",  "detect", "observ", "scan", "online", "offline", "expir", "compil",
-        "whois",  "sight",  "letzt", "zuletzt", "erst",   "geänd",  "aktual", "derni", "premi",  "últim",  "ultim", "laatst",
-        "ostatni", "birth", "geb",   NULL};
+    static const char *const stems[] = {"last",   "first",  "seen",   "updat",   "modif",   "chang",   "edit",   "creat",
+                                        "add",    "insert", "regist", "report",  "submi",   "publi",   "verif",  "check",
+                                        "review", "detect", "observ", "scan",    "online",  "offline", "expir",  "compil",
+                                        "whois",  "sight",  "letzt",  "zuletzt", "erst",    "geänd",   "aktual", "derni",
+                                        "premi",  "últim",  "ultim",  "laatst",  "ostatni", "birth",   "geb",    NULL};
     return has_stem(folded, stems);
 }
 
@@ -73,7 +72,8 @@ enum rowstatus rowstatus_of_name(const char *folded) {
         if (strlen(name) > strlen(ends[i]) && strcmp(name + strlen(name) - strlen(ends[i]), ends[i]) == 0)
             name[strlen(name) - strlen(ends[i])] = 0;
     const bool against = among(certain, name) || among("|benign|harmless|false positive|falsepositive|whitelisted|allowlisted|"
-                                                       "not malicious|non malicious|do not block|known good|", name);
+                                                       "not malicious|non malicious|do not block|known good|",
+                                                       name);
     return against || names_removal(name) ? ROWSTATUS_AGAINST : ROWSTATUS_NONE;
 }
 

@@ -472,8 +472,8 @@ static bool singles_settle(struct judging *judging) {
             leave_out(column, NULL);
             use = COLUMN_LEFT_OUT;
         }
-        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_PERSON ||
-            use == COLUMN_REMOVED)
+        if (use == COLUMN_LEFT_OUT || use == COLUMN_VALUE || use == COLUMN_MARKING || use == COLUMN_STATUS ||
+            use == COLUMN_PERSON || use == COLUMN_REMOVED)
             continue;
         if (seen[use] == SIZE_MAX) {
             seen[use] = i;
@@ -488,6 +488,13 @@ static bool singles_settle(struct judging *judging) {
 
 static void dates_settle(struct judging *judging, const struct column_choices *choices) {
     struct table *table = judging->table;
+    /* A register dates every entry, and has a second date for those that were struck off. */
+    const struct tablecells *cells = judging->cells;
+    bool dated = false;
+    for (size_t i = 0; i < table->count; i++) dated = dated || (cells->rows > 0 && cells->columns[i].dates >= cells->rows);
+    for (size_t i = 0; dated && i < table->count; i++)
+        table->columns[i].some_dates =
+            cells->columns[i].dates == cells->columns[i].filled && cells->columns[i].filled < cells->rows;
     if (choices && choices->dates != DATE_ORDER_UNKNOWN) {
         table->dates = choices->dates;
         return;
@@ -498,16 +505,6 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
         if (orders[DATE_DAY_FIRST] > 0 && orders[DATE_MONTH_FIRST] == 0) table->dates = DATE_DAY_FIRST;
         if (orders[DATE_MONTH_FIRST] > 0 && orders[DATE_DAY_FIRST] == 0) table->dates = DATE_MONTH_FIRST;
     }
-}
-
-/* A register dates every entry, and has a second date for those that were struck off. */
-static void removals_settle(struct judging *judging) {
-    const struct tablecells *cells = judging->cells;
-    struct table *table = judging->table;
-    bool dated = false;
-    for (size_t i = 0; i < table->count; i++) dated = dated || (cells->rows > 0 && cells->columns[i].dates >= cells->rows);
-    for (size_t i = 0; dated && i < table->count; i++)
-        table->columns[i].some_dates = cells->columns[i].dates == cells->columns[i].filled && cells->columns[i].filled < cells->rows;
 }
 
 /* True if the input could be either a list of URLs that contain the delimiter ("http://a.example/x,5") or a table with a column of
@@ -576,7 +573,6 @@ bool tablecells_judge(struct tablecells *cells, struct table *table, const struc
     labels_settle(&judging);
     if (!singles_settle(&judging)) return false;
     dates_settle(&judging, choices);
-    removals_settle(&judging);
     if (delimiter_unclear(&judging, choices)) return false;
     bool values = false;
     for (size_t i = 0; i < table->count; i++) {

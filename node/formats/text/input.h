@@ -94,6 +94,7 @@ struct intake_options {
     uint64_t now_ms;                        /* the current time, used as created, modified and valid_from of generated objects */
     struct list_id list;                    /* generated objects get ids of their own in this list; zeros: none */
     uint64_t valid_for_ms;                  /* generated indicators without an end get one so far ahead; 0: none */
+    uint64_t since_ms;                      /* rows and objects that are dated before this are left out; 0: none is */
     /* the TLP label given with --tlp; each object gets the stricter of this label and its own */
     enum tlp tlp;
     /* markings from --pap and similar options, added to each object's own; not owned; null: none */
@@ -152,5 +153,19 @@ struct intake_options {
 
 /* Has the operator said that the input is personal data? Only then are columns, lines and attributes about people published. */
 static inline bool intake_personal(const struct intake_options *options) { return options->marks && options->marks->personal; }
+
+#define INTAKE_UNDATED "--max-age does nothing here, because the values have no dates"
+
+/* An entry whose time ran out within this span before an edition may have been in the last one, and so excuses its own absence.
+   One that ran out long ago says nothing about the edition's size. */
+#define INTAKE_LATELY_MS (31 * 24 * 3600 * UINT64_C(1000))
+
+/* If an entry of this time is too old, counts it as left out and returns true. 0: it has no time. */
+static inline bool intake_too_old(const struct intake_options *options, uint64_t moment_ms, struct intake_place place) {
+    if (moment_ms == 0 || moment_ms >= options->since_ms) return false;
+    place.retracted = options->since_ms - moment_ms < INTAKE_LATELY_MS;
+    if (options->leave_out) options->leave_out(options->context, &place, "entries that are older than --max-age", 1);
+    return true;
+}
 
 #endif

@@ -50,3 +50,11 @@ bool uuid_parse(uint8_t out[static UUID_BYTES], struct bytes text) {
     }
     return true;
 }
+
+void uuid_lower(char out[static UUID_CHARS + 1], struct bytes uuid) {
+    for (size_t i = 0; i < UUID_CHARS; i++) {
+        uint8_t c = uuid.data[i];
+        out[i] = (char)(c >= 'A' && c <= 'F' ? c + ('a' - 'A') : c);
+    }
+    out[UUID_CHARS] = 0;
+}

@@ -16,4 +16,7 @@ bool uuid_valid(struct bytes text);
 /* Its bytes. False: it is not valid. */
 bool uuid_parse(uint8_t out[static UUID_BYTES], struct bytes text);
 
+/* Copies the text of a UUID, which has UUID_CHARS characters, in lower case. */
+void uuid_lower(char out[static UUID_CHARS + 1], struct bytes uuid);
+
 #endif

@@ -2,6 +2,7 @@
 #include "node/formats/values/extract.h"
 
 #include "node/formats/text/fold.h"
+#include "node/formats/text/link.h"
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/prose.h"
@@ -114,8 +115,8 @@ struct first {
 };
 
 /* Flags for a value found in a report: it was seen; it was defanged; it stood alone on a line (LISTED); it appears at least once
-   outside the report's references and code snippets (FIRM). */
-enum mark { SEEN, DEFANGED, LISTED, FIRM, MARK_COUNT };
+   outside the report's references and code snippets (FIRM); the report calls it harmless. */
+enum mark { SEEN, DEFANGED, LISTED, FIRM, HARMLESS, MARK_COUNT };
 
 /* Whether the current line of the report is under a heading such as "JA3 fingerprints": no; yes, before the first fingerprint; yes,
    within their list. */
@@ -139,6 +140,8 @@ struct extracting {
        fingerprint (enum tlsprint) */
     struct valueset prints;
     enum prose_heading section;
+    bool enclosed; /* see EXTRACT_ENCLOSED_BEGIN */
+    bool struck;   /* the current word stands between "~~" and "~~" */
     struct valueset marks[MARK_COUNT];
     /* for each group of kinds (kind_group): the report defangs at least one value of that group */
     bool defangs[OBSERVABLE_KIND_COUNT];
@@ -311,7 +314,9 @@ static void value_note(struct extracting *extracting, struct observable value, b
         buf_put(&extracting->values, value.value);
         mark(extracting, SEEN, value);
     }
-    extracting->defangs[kind_group(value.kind)] |= defanged;
+    extracting->defangs[kind_group(value.kind)] |= defanged && !extracting->enclosed;
+    if (extracting->struck || (extracting->section == PROSE_HARMLESS && extracting->leads)) mark(extracting, HARMLESS, value);
+    if (aside == EXTRACT_INDICATOR && extracting->enclosed) mark(extracting, LISTED, value);
     if (defanged) mark(extracting, DEFANGED, value);
     if (aside == EXTRACT_INDICATOR) mark(extracting, FIRM, value);
     if (aside == EXTRACT_INDICATOR && extracting->alone && value.kind != OBSERVABLE_URL) mark(extracting, LISTED, value);
@@ -387,6 +392,8 @@ static void token_take(void *context, const struct valuescan_token *token) {
     if (!defanged && kind_group(kind) == OBSERVABLE_DOMAIN &&
         (extracting->section == PROSE_REFERENCES || is_link(extracting, text) || (at && lists_recipients(extracting->line))))
         aside = EXTRACT_CITED;
+    const struct bytes front = bytes_of(extracting->line.data, extracting->line.size > 5 ? 5 : 0);
+    if (bytes_equal_text(front, LINK_BEHIND_TEXT)) aside = EXTRACT_LINKED;
     if (aside != EXTRACT_CODE) extracting->covered = end_of(text);
     const bool numeric = kind == OBSERVABLE_IPV4 || (url && !scheme && !name);
     if (!defanged && (is_piece(extracting, text, scheme) || (numeric && is_folder(extracting, host)))) {
@@ -449,7 +456,13 @@ static void line_remember(struct extracting *extracting) {
 static void line_look(struct extracting *extracting, struct bytes line) {
     const enum prose_heading heading = prose_heading(line);
     bool first = true;
-    if (heading != PROSE_NO_HEADING) extracting->section = heading;
+    size_t struck_end = 0;
+    if (line.size >= 4 &&
+        (memmem(line.data, line.size, EXTRACT_ENCLOSED_BEGIN, 4) || memmem(line.data, line.size, EXTRACT_ENCLOSED_END, 4))) {
+        extracting->enclosed = memmem(line.data, line.size, EXTRACT_ENCLOSED_BEGIN, 4) != NULL;
+        extracting->section = PROSE_NO_HEADING;
+    }
+    if (heading != PROSE_NO_HEADING && !extracting->enclosed) extracting->section = heading;
     while (line.size > 0 && is_blank(line.data[line.size - 1])) line.size--;
     extracting->line = line;
     extracting->hashed = false;
@@ -460,6 +473,12 @@ static void line_look(struct extracting *extracting, struct bytes line) {
             size = is_blank(line.data[at]) ? observable_spaced_fang_size(bytes_of(line.data + at, line.size - at)) : 1;
         const struct bytes word = bytes_of(line.data + start, at - start);
         extracting->alone = first && at == line.size && isalnum(word.data[0]) && isalnum(line.data[at - 1]);
+        if (word.data[0] == '~' && start >= struck_end && !extracting->enclosed) {
+            const size_t size =
+                prose_struck_size(bytes_of(word.data, line.size - start < NEAR_BYTES ? line.size - start : NEAR_BYTES));
+            struck_end = size > 0 ? start + size : struck_end;
+        }
+        extracting->struck = start < struck_end;
         extracting->leads = first;
         first = first && word.size < 4 && !isalpha(word.data[0]);
         word_look(extracting, word);
@@ -475,7 +494,9 @@ static void values_tell(const struct extracting *extracting, extract_found *foun
         struct extract_value told = {.value = {first.kind, bytes_of(extracting->values.data + first.value_at, first.value_size)}};
         told.defanged = marked(extracting, DEFANGED, told.value);
         told.print = fingerprint_noted(extracting, told.value);
-        if (told.print != TLSPRINT_NONE)
+        if (marked(extracting, HARMLESS, told.value))
+            told.aside = EXTRACT_HARMLESS;
+        else if (told.print != TLSPRINT_NONE)
             told.aside = EXTRACT_FINGERPRINT;
         else if (!marked(extracting, FIRM, told.value))
             told.aside = first.aside;

@@ -6,6 +6,11 @@
 
 #define EXTRACT_SENTENCE_BYTES 400
 
+/* Lines around a text that the report only encloses, such as an attached mail. Its author did not defang it, and its headings are
+   not the report's. */
+#define EXTRACT_ENCLOSED_BEGIN "\v[[\v"
+#define EXTRACT_ENCLOSED_END   "\v]]\v"
+
 /* Reasons why a value found in a report is set aside as probably not an indicator. */
 enum extract_aside {
     EXTRACT_INDICATOR,
@@ -16,6 +21,8 @@ enum extract_aside {
     EXTRACT_CODE,
     EXTRACT_FINGERPRINT, /* labelled as a certificate's thumbprint or serial number, a JA3 or the like: not a file hash */
     EXTRACT_BROKEN,      /* an e-mail address on a line of its own whose top-level domain does not exist */
+    EXTRACT_HARMLESS,    /* the report strikes it through, or lists it under a heading such as "Legitimate domains" */
+    EXTRACT_LINKED,      /* it appears only as the target of a link behind a document's text (LINK_BEHIND_TEXT) */
     EXTRACT_ASIDE_COUNT
 };
 

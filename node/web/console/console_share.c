@@ -352,7 +352,7 @@ static enum err cover_read(struct sharing *sharing) {
 
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
     enum intake_format format = INTAKE_AUTO;
-    sharing->left_out.count = 0;
+    sharing->left_out = sharing->report.left;
     buf_clear(&sharing->notes);
     enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
     if (err != ERR_MEMORY && sharing->words.title.size > 0) err = cover_read(sharing);

@@ -1,8 +1,6 @@
 #!/usr/bin/python3
 """The node fetches lists from nginx, from another node, and from a server that misbehaves. All of them are on the loopback."""
-import contextlib
 import gzip
-import http.server
 import json
 import os
 import re
@@ -11,11 +9,11 @@ import shutil
 import socket
 import subprocess
 import sys
-import threading
 import time
 import uuid
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from fetch.serving import blocked, fetch, names, server  # noqa: E402
 from lib import OK, REFUSED, USAGE, bundle, check, check_equal, free_port, indicator, main, must, skip, story  # noqa: E402
 from web import enable, start, token  # noqa: E402
 
@@ -29,20 +27,6 @@ http {
   server { listen 127.0.0.1:%(port)d; root %(folder)s/www; location = /moved { return 302 /drop.txt; } }
 }
 """
-
-
-def blocked(node):
-    return node("export", "list", "--quiet").text.split()
-
-
-def names(count, first=0):
-    return sorted("n%d.example" % number for number in range(first, first + count))
-
-
-def fetch(node, *words):
-    """The exit code and the list's row."""
-    result = node("fetch", *words, "--json")
-    return result.code, (result.value["lists"][0] if result.out else result.err.decode())
 
 
 class Nginx:
@@ -78,30 +62,6 @@ class Nginx:
             lines = file.read().splitlines()
             file.truncate(0)
         return lines
-
-
-@contextlib.contextmanager
-def server(answer):
-    """Yields the address of a server whose `answer` gets each request, and returns the status, the headers and the body."""
-    class Handler(http.server.BaseHTTPRequestHandler):
-        def do_GET(self):
-            status, headers, body = answer(self)
-            with contextlib.suppress(OSError):
-                self.send_response(status)
-                for name, value in {"Content-Length": len(body), **headers}.items():
-                    self.send_header(name, value)
-                self.end_headers()
-                self.wfile.write(body)
-
-        def log_message(self, *_):
-            pass
-
-    with http.server.ThreadingHTTPServer(("127.0.0.1", 0), Handler) as running:
-        threading.Thread(target=running.serve_forever, args=(0.05,), daemon=True).start()
-        try:
-            yield "http://127.0.0.1:%d/" % running.server_port
-        finally:
-            running.shutdown()
 
 
 def fresh(place):

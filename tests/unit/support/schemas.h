@@ -13,7 +13,7 @@ SCHEMAS(SCHEMAS_DECLARE)
 static const struct schema *(*const schemas[])(void) = {SCHEMAS(SCHEMAS_NAME)};
 #define SCHEMAS_NAMED      (sizeof schemas / sizeof *schemas)
 #define SCHEMAS_COUNT      (SCHEMAS_NAMED + MESSAGE_SAID)
-#define SCHEMAS_STRUCT_MAX 16384 /* size of the largest record's struct */
+#define SCHEMAS_STRUCT_MAX 32768 /* size of the largest record's struct */
 
 /* Iterates over the named tables, then the link messages by number. */
 static inline const struct schema *schema_listed(size_t i) {

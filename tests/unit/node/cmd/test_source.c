@@ -15,6 +15,9 @@
 
 #define SIZE (3u * 256 * 1024 + 77)
 
+static const struct command optionless = {0};
+static const struct invocation plain = {.command = &optionless, .dir = "/tmp"};
+
 static uint8_t content[SIZE];
 
 static void read_twice(struct source *source, struct bytes wanted) {
@@ -48,7 +51,7 @@ static void a_pipe_is_kept_sealed(void **state) {
         _exit(0);
     }
     close(ends[1]);
-    assert_int_equal(source_open(&source, ends[0], bytes_of(NULL, 0), "/tmp"), OK);
+    assert_int_equal(source_open(&source, ends[0], bytes_of(NULL, 0), &plain), OK);
     waitpid(child, NULL, 0);
     assert_int_equal(pread(source.fd, kept, sizeof kept, 0), sizeof kept);
     assert_memory_not_equal(kept, content, sizeof kept);
@@ -66,7 +69,7 @@ static void a_file_begins_where_it_stood(void **state) {
     unlink(name);
     assert_int_equal(write(fd, content, SIZE), SIZE);
     lseek(fd, 1000, SEEK_SET);
-    assert_int_equal(source_open(&source, fd, bytes_of(NULL, 0), "/tmp"), OK);
+    assert_int_equal(source_open(&source, fd, bytes_of(NULL, 0), &plain), OK);
     read_twice(&source, bytes_of(content + 1000, SIZE - 1000));
     source_close(&source);
     close(fd);
@@ -87,7 +90,7 @@ static void a_packed_file(void **state) {
         if (turn == 1) assert_int_equal(ftruncate(fd, size - 100), 0);
         if (turn == 2) assert_int_equal(pwrite(fd, "damaged!", 8, size / 2), 8);
         lseek(fd, 0, SEEK_SET);
-        enum err err = source_open(&source, fd, bytes_of(NULL, 0), "/tmp");
+        enum err err = source_open(&source, fd, bytes_of(NULL, 0), &plain);
         if (turn > 0) {
             assert_int_equal(err, ERR_CORRUPT);
             assert_non_null(strstr(source.reason, "gzip"));
@@ -103,7 +106,7 @@ static void a_packed_file(void **state) {
 static void bytes_in_memory(void **state) {
     struct source source;
     (void)state;
-    assert_int_equal(source_open(&source, -1, bytes_of(content, 300000), "/tmp"), OK);
+    assert_int_equal(source_open(&source, -1, bytes_of(content, 300000), &plain), OK);
     read_twice(&source, bytes_of(content, 300000));
     source_close(&source);
 }

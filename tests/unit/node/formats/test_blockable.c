@@ -201,7 +201,12 @@ static void test_conjunctions(void **state) {
         {PATTERN("[" TYPE("dst_ref", "ipv6-addr") " AND " TARGET "]"), 0},
         {PATTERN("[" TARGET " AND network-traffic:src_ref.value = '192.0.2.8']"), 0},
         {PATTERN("[" TARGET " AND (" TYPE("dst_ref", "ipv4-addr") " AND network-traffic:dst_port IN (1, 2))]"), 0},
-        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = 'a.exe']"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = 'a.exe']"), 1},
+        {PATTERN("[file:name = 'a.exe' AND file:size = 7 AND file:hashes.MD5 = '" MD5 "']"), 1},
+        {PATTERN("[file:name = 'a.exe' AND file:size = 7]"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name != 'a.exe']"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = '/tmp/a.exe']"), 0},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:parent_directory_ref.path = '/tmp']"), 0},
         {PATTERN("[file:hashes.MD5 = '" MD5 "'] AND [file:hashes.'SHA-1' = '" SHA1 "']"), 0},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {

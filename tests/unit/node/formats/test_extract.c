@@ -72,7 +72,7 @@ static void test_html(void **state) {
     const char *page = "<!DOCTYPE html><html><head><title>x</title></head><body><script>a<b</script><p>evil<b>[.]</b>com&#46; "
                        "&lt;x&gt;</p><!-- <p> -->end<br"
                        "/>&unknown; & <unclosed";
-    html_text(&out, bytes_of_text(page), false);
+    html_text(&out, bytes_of_text(page), (struct html_reading){0});
     buf_put_u8(&out, 0);
     assert_non_null(strstr((const char *)out.data, "evil[.]com. <x>\nend\n&unknown; & "));
     assert_null(strstr((const char *)out.data, "a<b"));

@@ -1,0 +1,206 @@
+/* A MISP server, by its REST API. Its index lists the events with what shows a change, and only changed ones are downloaded. The
+   cache has each event as it counts: as it was last published, without what later drafts took back (misp_draft.h).
+
+   An event ends only when the server has said of that very event that it is gone or no longer selected. So the edition needs no
+   further guard, and a recall never waits for a person because it leaves the list small. */
+#include "node/fetcher/gathering.h"
+#include "node/formats/misp/misp_draft.h"
+#include "node/formats/misp/misp_select.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#define JSON_MEDIA  "application/json"
+#define PAGE_ROWS   1000
+#define FEW         5 /* so many events may be deleted at once from any list */
+#define VIEW_PARTS  "includeAttachments:0/includeEventCorrelations:0/includeFeedCorrelations:0/includeWarninglistHits:0"
+#define UNPUBLISHED "events that are not published; what they take back applies"
+
+struct listed {
+    char uuid[UUID_CHARS + 1];
+    uint64_t version, timestamp;
+    bool published;
+};
+
+struct server {
+    struct gathering *work;
+    struct misp_select select;
+    struct jsontree tree;
+    struct listed *events; /* those that are selected */
+    size_t count, capacity;
+    size_t deleted;
+};
+
+static const char *const reasons[] = {[MISP_FROM_MESH] = "events that came into this MISP from a node's feed",
+                                      [MISP_OTHER_CREATOR] = "events of other organisations than those of --org",
+                                      [MISP_UNTAGGED] =
+                                          "events that show none of the tags of --tag; MISP hides a tag that is not exportable",
+                                      [MISP_BARRED_TAG] = "events with a tag that --tag excludes",
+                                      [MISP_TOO_OLD] = GATHERING_OLD};
+
+/* --- the index --- */
+
+static bool row_take(struct server *server, uint32_t row) {
+    const struct jsontree *tree = &server->tree;
+    const struct bytes uuid = jsontree_string(tree, row, "uuid");
+    char name[UUID_CHARS + 1] = "";
+    if (uuid.size == UUID_CHARS) uuid_lower(name, uuid);
+    if (strspn(name, "0123456789abcdef-") != UUID_CHARS)
+        return GATHERING_FAIL(server->work, "the answer is no index of MISP events: give the server's address, without a path");
+    const enum misp_selected selected = misp_select_judge(&server->select, tree, row);
+    if (selected != MISP_SELECTED) {
+        struct event_cached *entry = event_cache_find(server->work->cache, name);
+        if (entry) entry->settled = true;
+        gathering_left_out(server->work, 1, reasons[selected]);
+        return true;
+    }
+    struct listed *events = array_room(server->events, server->count, &server->capacity, sizeof *events);
+    if (!events) return GATHERING_FAIL(server->work, "%s", err_text(ERR_MEMORY));
+    server->events = events;
+    events[server->count] = (struct listed){.version = misp_select_version(tree, row),
+                                            .timestamp = misp_select_number(tree, row, "timestamp"),
+                                            .published = misp_select_number(tree, row, "published") != 0};
+    memcpy(events[server->count++].uuid, name, sizeof name);
+    return true;
+}
+
+static bool index_page(struct server *server, uint64_t page, size_t *rows) {
+    struct gathering *work = server->work;
+    struct jsonwalk_fault fault;
+    struct buf body = {0};
+    uint32_t root;
+    misp_select_request(&body, &server->select, page, PAGE_ROWS);
+    buf_put_u8(&body, 0);
+    gathering_url(work, "/events/index", "events/index");
+    bool good = !body.failed && gathering_get(work, (struct download_request){.accept = JSON_MEDIA, .json = (char *)body.data});
+    buf_free(&body);
+    jsontree_clear(&server->tree);
+    if (!good) return false;
+    if (jsontree_add(&server->tree, bytes_of_buf(&work->page), &root, &fault) != OK ||
+        jsontree_at(&server->tree, root)->kind != JSONTREE_ARRAY)
+        return GATHERING_FAIL(work, "the answer is no index of MISP events: check the server's address and the key");
+    *rows = 0;
+    for (uint32_t row = jsontree_at(&server->tree, root)->child; row && good; row = jsontree_at(&server->tree, row)->next, ++*rows)
+        good = row_take(server, row);
+    return good;
+}
+
+static int listed_order(const void *a, const void *b) { return memcmp(a, b, UUID_CHARS); }
+
+static bool index_read(struct server *server) {
+    size_t rows = PAGE_ROWS;
+    for (uint64_t page = 1; rows == PAGE_ROWS; page++)
+        if (!index_page(server, page, &rows)) return false;
+    if (server->count > 1) qsort(server->events, server->count, sizeof *server->events, listed_order);
+    return true;
+}
+
+/* --- one event --- */
+
+/* Adds work->page to the tree, and returns its member "Event" if that is this event; otherwise 0. */
+static uint32_t page_read(struct server *server, const char *uuid) {
+    struct jsonwalk_fault fault;
+    char name[UUID_CHARS + 1] = "";
+    uint32_t root;
+    if (jsontree_add(&server->tree, bytes_of_buf(&server->work->page), &root, &fault) != OK) return 0;
+    const uint32_t event = jsontree_member(&server->tree, root, bytes_of_text("Event"));
+    if (event && jsontree_string(&server->tree, event, "uuid").size == UUID_CHARS)
+        uuid_lower(name, jsontree_string(&server->tree, event, "uuid"));
+    return strcmp(name, uuid) == 0 ? event : 0;
+}
+
+/* 0: out->error says why not. */
+static uint32_t event_get(struct server *server, const struct listed *listed) {
+    struct gathering *work = server->work;
+    char path[sizeof "events/view//" VIEW_PARTS + UUID_CHARS];
+    snprintf(path, sizeof path, "events/view/%s/" VIEW_PARTS, listed->uuid);
+    gathering_url(work, "/events/index", path);
+    jsontree_clear(&server->tree);
+    if (!gathering_get(work, (struct download_request){.accept = JSON_MEDIA})) return 0;
+    const uint32_t event = page_read(server, listed->uuid);
+    const bool stale = event && misp_select_number(&server->tree, event, "timestamp") < listed->timestamp;
+    if (!event || stale)
+        (void)GATHERING_FAIL(work, "%s", stale ? "it is older than the index says" : "the answer is not this event");
+    return stale ? 0 : event;
+}
+
+/* `event` is in the tree, and its text in work->page. */
+static bool event_take(struct server *server, const struct listed *listed, uint32_t event) {
+    struct gathering *work = server->work;
+    struct event_cached *entry = event_cache_find(work->cache, listed->uuid);
+    const enum misp_selected selected = misp_select_judge(&server->select, &server->tree, event);
+    work->failures = 0;
+    work->out->resumes = true;
+    if (entry) entry->settled = true;
+    if (selected != MISP_SELECTED) return true;
+    if (!misp_select_number(&server->tree, event, "published")) {
+        const uint32_t taken = event_cache_read(work->cache, entry, &work->page) ? page_read(server, listed->uuid) : 0;
+        gathering_left_out(work, 1, UNPUBLISHED);
+        buf_clear(&work->page);
+        if (!taken) return true;
+        if (misp_draft_apply(&work->page, &server->tree, taken, event) != OK)
+            return GATHERING_FAIL(work, "%s", err_text(ERR_MEMORY));
+    }
+    event_cache_put(work->cache, listed->uuid, listed->version, bytes_of_buf(&work->page));
+    return gathering_event(work);
+}
+
+static bool listed_gather(struct server *server, const struct listed *listed) {
+    struct gathering *work = server->work;
+    struct event_cached *entry = event_cache_find(work->cache, listed->uuid);
+    bool had = false;
+    if (1000 * listed->timestamp > work->out->seen.dated_ms) work->out->seen.dated_ms = 1000 * listed->timestamp;
+    /* Two edits within a second look like one, so a draft is asked for again once a day. */
+    const bool current = entry && entry->version == listed->version && (listed->published || !work->job->afresh);
+    if (current && !gathering_event_cached(work, entry, &had)) return false;
+    if (had || (!entry && !listed->published)) {
+        gathering_left_out(work, !listed->published, UNPUBLISHED);
+        return true;
+    }
+    const uint32_t event = event_get(server, listed);
+    return event ? event_take(server, listed, event) : gathering_event_missing(work, listed->uuid);
+}
+
+/* An event that the index no longer lists is asked for: the index may be stale, or have changed between two pages. */
+static bool unlisted_gather(struct server *server, const struct event_cached *entry) {
+    struct gathering *work = server->work;
+    struct listed listed = {0};
+    memcpy(listed.uuid, entry->name, sizeof listed.uuid);
+    const uint32_t event = event_get(server, &listed);
+    if (event) return event_take(server, &listed, event);
+    if (work->answer.status != 404) return gathering_event_missing(work, listed.uuid);
+    work->out->error[0] = 0;
+    server->deleted++;
+    return true;
+}
+
+static bool events_gather(struct server *server) {
+    struct gathering *work = server->work;
+    const struct event_cache *cache = work->cache;
+    bool good = true;
+    for (size_t i = 0; i < server->count && good; i++)
+        if (i == 0 || listed_order(&server->events[i - 1], &server->events[i]) != 0)
+            good = listed_gather(server, &server->events[i]);
+    for (size_t i = 0; i < cache->count && good; i++)
+        if (!cache->entries[i].settled) good = unlisted_gather(server, &cache->entries[i]);
+    if (good && !work->job->certain && server->deleted > FEW && 2 * server->deleted > cache->count)
+        return GATHERING_FAIL(work,
+                              "%zu of %zu events are gone from the server. If that is right: `comity fetch now %.64s "
+                              "--recall-missing`",
+                              server->deleted, cache->count, work->job->name);
+    if (good && work->events == 0) gathering_note(work, "no published event is selected: check --tag, --org and --max-age");
+    return good && gathering_events_end(work);
+}
+
+bool gather_misp(struct gathering *work) {
+    const struct fetcher_wish *wish = &work->job->wish;
+    struct server server = {.work = work, .select = {wish->tags, wish->organisations, work->since_s}};
+    const bool listed = jsontree_init(&server.tree) == OK && index_read(&server), good = listed && events_gather(&server);
+    if (!good) event_cache_keep_rest(work->cache);
+    work->out->cached = listed;
+    work->out->certain = true;
+    work->out->resumes &= !good && work->answer.limited;
+    jsontree_free(&server.tree);
+    free(server.events);
+    return good;
+}

@@ -1,0 +1,25 @@
+/* archive: the feed in a tar or ZIP archive that has other files too, as one input. It is unpacked in memory, and no name in it is
+   ever used as a path. Pure. */
+#ifndef NODE_ARCHIVE_H
+#define NODE_ARCHIVE_H
+
+#include "gossip/records/label.h"
+#include "node/formats/office/package.h"
+
+#define ARCHIVE_TOO_BIG "it unpacks to more than is allowed: raise --max-size if that is right"
+
+struct archive_wish {
+    const char *member; /* a pattern of fnmatch(3) for the files to take, with or without their folders; null: their names decide */
+    /* What was passed over: */
+    uint64_t others;
+    char reason[PACKAGE_REASON_BYTES];
+    enum tlp tlp; /* that a README names for the whole archive */
+};
+
+bool archive_is_tar(struct bytes head);
+
+/* Appends the text of a tar archive, or of the open ZIP archive `package`, within text->size_max. Rule files and JSON are joined;
+   several lists become the sheets of a workbook (workbook.h). An error leaves its reason in `package`, which is zeroed for a tar. */
+enum err archive_read(struct buf *text, struct bytes file, struct package *package, struct archive_wish *wish) MUST_USE;
+
+#endif
