@@ -222,7 +222,7 @@ static void node_text(struct buf *out, const struct request *request, const stru
     char hex[2 * NODE_ID_BYTES + 1], safe[AGENCY_ENDPOINT_BYTES_MAX * 4 + 1];
     agency_node_id(id, request->agency.id, body->node.sign_public);
     hex_encode(hex, bytes_of(id, NODE_ID_BYTES));
-    buf_put_format(out, "%s node %s until %" PRIu64 " days after this record's date.\n",
+    buf_put_format(out, "%s node %s until %llu days after this record's date.\n",
                    agency_node_find(&request->agency, id) ? "Renews" : "Adds the NEW", hex,
                    (body->node.not_after_ms - body->time_ms) / DAY_MS);
     for (size_t i = 0; i < body->node.endpoint_count; i++) {
