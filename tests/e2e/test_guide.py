@@ -150,6 +150,7 @@ class Scene:
         self.police.publish_good(bundle([indicator("botnet.example")]), "amber", ["cert.example"])
         self.own.publish_good(bundle([indicator("mistake.example")]), "green", ["police.example"])
         for node, line in ((self.own, "group create nightfall"), (self.own, "group add nightfall police.example court.example"),
+                           (self.own, "group profile nightfall --networks 192.0.2.0/24"),
                            (self.police, "request send --to cert.example --kind context --about one.example")):
             done = node(*line.split())
             check_equal(done.code, 0, line, done)

@@ -131,7 +131,7 @@ static void test_twenty(void **state) {
 
     /* k has lost all its keys. Its name passes to the new ones only where a person says so. */
     world_crash(world, LOST);
-    const size_t anew = world_found_anew(world, "k");
+    const size_t anew = world_agency(world, "k", true);
     world_crash(world, A);
     both_sign(world, B, C, "remove", "k");
     world_refused(world, B, "comity trust remove k", "group add net %s", cards_file(world, anew, anew));
@@ -266,6 +266,48 @@ static void test_profiles(void **state) {
     world_close(world);
 }
 
+/* The decision holds at all of an agency's nodes. One that a stolen node made is taken back. */
+static void test_siblings(void **state) {
+    struct world *world = *state = founded(4, C, 8);
+    const size_t second = world_join(world, "--from %s", world_dir(world, B));
+    char id[40];
+    world_start(world, second);
+    world_run(world, 3 * MINUTE);
+    admit(world, D, D);
+    world_must(world, A, "group remove net c");
+    world_run(world, MINUTE);
+    world_must(world, second, "publish %s --tlp green --to-all", world_file(world, "all.txt", "all.example\n"));
+    world_run(world, 20 * SECOND);
+    assert_true(world_finds(world, D, "all.example"));
+    assert_false(world_finds(world, C, "all.example"));
+    world_must(world, second, "group follow net --tlp-max amber+strict");
+    world_run(world, MINUTE);
+    world_publish(world, B, "strict.example", "amber+strict", "d");
+    assert_int_equal(sscanf(strstr(world_must(world, second, "status"), "node "), "node %32s", id), 1);
+    world_stop(world, second);
+    world_must(world, B, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, B));
+    world_run(world, MINUTE);
+    assert_int_equal(world_ask(world, B, "publish %s --tlp amber+strict --to d", world_file(world, "d.txt", "d.example\n")), 3);
+    world_close(world);
+}
+
+/* Two members only dial out. TLP:AMBER passes between them, and `publish` says what does not. */
+static void test_dial_out(void **state) {
+    struct world *world = *state = founded(2, B, 9);
+    const size_t north = world_agency(world, "north", false), south = world_agency(world, "south", false);
+    admit(world, north, south);
+    world_publish(world, north, "amber.example", "amber", "south");
+    assert_null(strstr(world_said(world), "warning"));
+    world_must(world, north, "trust accept south");
+    world_publish(world, north, "strict.example", "amber+strict", "south");
+    assert_non_null(strstr(world_said(world), "cannot reach south"));
+    world_run(world, 20 * SECOND);
+    assert_true(world_finds(world, south, "amber.example"));
+    assert_says(world, south, "group show net", "never direct");
+    assert_silent(world, south, "status", "no link with");
+    world_close(world);
+}
+
 static bool but_one(size_t by, size_t whom) { return by != 15 || whom != A; }
 
 /* Sixteen agencies are too many to link with all. p has not pinned a. */
@@ -304,6 +346,8 @@ int main(int argc, char **argv) {
                                        world_test(test_history_at_first_pin),
                                        world_test(test_profiles),
                                        world_test(test_truth),
-                                       world_test(test_twenty)};
+                                       world_test(test_twenty),
+                                       world_test(test_siblings),
+                                       world_test(test_dial_out)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

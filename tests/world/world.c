@@ -135,9 +135,11 @@ size_t world_join(struct world *world, const char *how, ...) {
     return index;
 }
 
-size_t world_found_anew(struct world *world, const char *agency) {
+size_t world_agency(struct world *world, const char *name, bool listens) {
     const size_t index = node_place(world);
-    world_must(world, index, "init --agency %s --listen tcp://192.0.2.%zu:7000 --no-passphrase", agency, index + 1);
+    char listen[48] = "";
+    if (listens) (void)snprintf(listen, sizeof listen, " --listen tcp://192.0.2.%zu:7000", index + 1);
+    world_must(world, index, "init --agency %s --no-passphrase%s", name, listen);
     world_start(world, index);
     return index;
 }

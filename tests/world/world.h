@@ -40,7 +40,7 @@ int world_teardown(void **state);
 /* Adds a node with `comity node add HOW`. It runs once world_start is called. */
 size_t world_join(struct world *world, const char *how, ...) __attribute__((format(printf, 2, 3)));
 /* Adds and starts an agency of this name with new keys, which has pinned nobody. */
-size_t world_found_anew(struct world *world, const char *agency);
+size_t world_agency(struct world *world, const char *name, bool listens);
 const char *world_dir(const struct world *world, size_t node); /* the node's directory; the first cards are beside it, as a.card */
 
 /* Moves the next root key out of the node's directory, as operators should. Until then the node has an open matter. */
