@@ -1,6 +1,7 @@
 #include "node/engine/misp/compare.h"
 
 #include "node/engine/objects/versions.h"
+#include "node/engine/policy/fetched_lists.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/misp/misp_uuid.h"
 
@@ -142,13 +143,23 @@ static uint32_t attribute_bytes(struct comparing *comparing, struct misp_written
     return (uint32_t)comparing->text.size + (attribute.back ? SPARE_BYTES : SPARE_BYTES / 4);
 }
 
+/* Do this author's events come from the agency's own MISP? */
+static bool from_own_misp(struct comparing *comparing, const uint8_t author[static AGENCY_ID_BYTES]) {
+    if (memcmp(author, comparing->engine->agency_id, AGENCY_ID_BYTES) == 0) return true;
+    if (memcmp(author, comparing->last_author, AGENCY_ID_BYTES) != 0) {
+        memcpy(comparing->last_author, author, AGENCY_ID_BYTES);
+        comparing->last_is_misp = fetched_list_is_misp(comparing->engine, author);
+    }
+    return comparing->last_is_misp;
+}
+
 /* Records the timestamp that the agency's own MISP gave its event, so that the feed never offers that MISP a later one. Otherwise
    that MISP would overwrite and unpublish its event, and the event's next publication would recall it everywhere. The timestamp is
    kept with whichever event has the UUID, because a partner's copy may have come first. */
 static void source_note(struct comparing *comparing) {
     const struct offer *offer = comparing->offer;
     uint8_t uuid[UUID_BYTES];
-    if (!offer->back || memcmp(offer->object.view.author, comparing->engine->agency_id, AGENCY_ID_BYTES) != 0) return;
+    if (!offer->back || !from_own_misp(comparing, offer->object.view.author)) return;
     struct misp_head *keeper = uuid_parse(uuid, offer->back->event_uuid) ? catalogue_event(comparing->catalogue, uuid) : NULL;
     const uint64_t said_s = misp_seconds(offer->back->event_timestamp);
     if (!keeper || keeper->kind != MISP_EVENT_ORIGINAL || said_s <= keeper->source_s) return;

@@ -14,6 +14,8 @@ struct comparing {
     /* number of objects and attributes examined so far in this step of updating the MISP catalogue, to limit the step's work */
     size_t work;
     struct buf text;
+    uint8_t last_author[AGENCY_ID_BYTES]; /* and whether it is a list from a MISP server */
+    bool last_is_misp;
 };
 
 /* Adds or updates the MISP catalogue's attribute rows for the object in offer->object, and clears their flag `stale`. The rows of

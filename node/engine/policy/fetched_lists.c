@@ -38,6 +38,17 @@ size_t fetched_list_find(const struct engine *engine, struct bytes name, struct 
     return SIZE_MAX;
 }
 
+bool fetched_list_is_misp(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]) {
+    static struct fetched_list list;
+    uint8_t id[AGENCY_ID_BYTES];
+    for (size_t i = 0; list_is_author(author) && i < fetched_lists_of(engine)->rows.count; i++) {
+        if (!fetched_list_at(engine, i, &list) || list.wish.kind != FETCHER_MISP_SERVER) continue;
+        list_author(id, list_id_of(engine->agency_id, bytes_of_text(list.name), true));
+        if (memcmp(id, author, sizeof id) == 0) return true;
+    }
+    return false;
+}
+
 enum err fetched_list_keep(struct engine *engine, size_t index, const struct fetched_list *list) {
     const struct records_cause cause = {.agency_id = engine->agency_id};
     struct store_batch *batch = store_batch_new(engine->store);

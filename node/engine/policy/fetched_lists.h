@@ -50,6 +50,8 @@ void fetched_lists_free(struct engine *engine);
 /* Views of `out` live until the row changes. fetched_list_find returns the row's index, or SIZE_MAX. */
 bool fetched_list_at(const struct engine *engine, size_t index, struct fetched_list *out);
 size_t fetched_list_find(const struct engine *engine, struct bytes name, struct fetched_list *out);
+/* Is this author a list for self that this node takes from a MISP server? */
+bool fetched_list_is_misp(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]);
 /* Stores the row at `index`, or with SIZE_MAX as a new one. */
 enum err fetched_list_keep(struct engine *engine, size_t index, const struct fetched_list *list) MUST_USE;
 

@@ -13,7 +13,7 @@ import urllib.request
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path.insert(0, os.path.join(HERE, ".."))
 from fetch.serving import blocked, fetch, server  # noqa: E402
-from lib import OK, REFUSED, check, check_equal, indicator, main, must, story  # noqa: E402
+from lib import OK, REFUSED, check, check_equal, indicator, main, must, skip, story  # noqa: E402
 from misp.subscriber import folder_reader  # noqa: E402
 
 REAL, TAPE, KEY = os.environ.get("COMITY_MISP"), os.path.join(HERE, "server.json"), "k" * 40
@@ -149,6 +149,23 @@ def analyst_shares_by_a_tag(place):
         check_equal(node.feed_ids(), before, "and nothing returns as the agency's own")
     if REAL:
         misp.keep()
+
+
+@story
+def own_events_are_not_overwritten(place):
+    """A MISP overwrites and unpublishes an event that a feed offers as newer. That must not happen to a list for self."""
+    if REAL:
+        skip("it only plays the tape")
+    node = place.alone("cert.example")
+    misp = Misp(folder_reader(node))
+    with server(misp.answer) as url:
+        for step, words in (("first", ["add", "misp", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag", "share"]),
+                            ("draft", ["now", "misp"]), ("published", ["now", "misp"])):
+            misp.step(step)
+            check_equal(fetch(node, *words)[0], OK, "the fetch works")
+            (index,) = [answer for asked, (_, answer) in misp.tape[step].items() if asked.startswith("/events/index")]
+            offered = misp.feed("manifest.json")
+            check(int(offered[FIRST]["timestamp"]) <= int(index[0]["timestamp"]), "the event is offered as no newer", offered, index[0])
 
 
 main()
