@@ -31,12 +31,13 @@ static void test_trust_covers_alerts(void **state) {
     world_must(world, A, "reload");
     rules_send(world, RULE("alert", "198.51.100.53", "flowbits:set,x; sid:1;") RULE("DROP", "[192.0.2.1,198.51.100.0/24]", "sid:2;")
                           RULE("rejectboth", "any", "content:\"|08|ministry|07|example|00|\"; sid:3;")
-                              RULE("alert", "any", "FlowBits: unset,x; sid:4;")
+                              RULE("alert", "198.51.100.1-198.51.100.99", "FlowBits: unset,x; sid:4;")
                                   RULE("alert", "any", "xbits:toggle,x,track ip_src; sid:5;"));
     assert_true(exported(world, A, "sid:1;"));
     for (char sid[] = "sid:2;"; sid[4] <= '5'; sid[4]++) assert_false(exported(world, A, sid));
     assert_true(police_says(world, A, "rule list --waiting", "198.51.100.0/24"));
     assert_true(police_says(world, A, "rule show sid:3", "never-block") && strstr(world_said(world), "ministry.example"));
+    assert_true(police_says(world, A, "rule show sid:4 --json", "\"never_block\":\"198.51.100.1-198.51.100.99\""));
     assert_null(police_offer(world, A, "held"));
 
     /* As a store of an earlier release, which has exported all five. */
@@ -97,10 +98,33 @@ static void test_a_theft_suspends_decisions(void **state) {
     assert_true(police_says(world, A, "grant list --json", "\"count\":2,\"id\":\"\",\"kind\":\"rule\""));
     assert_true(strstr(world_said(world), "\"kind\":\"hold\"") && strstr(world_said(world), "\"kind\":\"end\""));
     assert_true(police_says(world, A, "matter list", "check them, then acknowledge"));
+    world_must(world, A, "rule release --waiting --from b");
+    assert_false(exported(world, A, "sid:3;"));
     world_must(world, third, "rule release sid:1");
     world_run(world, MINUTE);
     world_must(world, A, "grant list");
     assert_true(exported(world, A, "sid:1;"));
+    world_close(world);
+}
+
+/* The third node has the release from a, which is away at the revocation. */
+static void test_a_release_from_hearsay_is_listed(void **state) {
+    struct world *world = *state = world_open(2, 7);
+    const size_t thief = police_sibling(world, A), third = police_sibling(world, A);
+    char id[2 * NODE_ID_BYTES + 1];
+    hex_encode(id, bytes_of(world->nodes[thief].engine->node_id, NODE_ID_BYTES));
+    rules_send(world, RULE("drop", "any", "sid:1;"));
+    world_stop(world, third);
+    world_must(world, thief, "rule release sid:1");
+    world_run(world, MINUTE);
+    world_stop(world, thief);
+    world_start(world, third);
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    world_must(world, third, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
+    world_run(world, MINUTE);
+    assert_true(police_says(world, third, "grant list --json", "\"count\":1,\"id\":\"\",\"kind\":\"rule\""));
+    assert_true(police_says(world, third, "matter list", "check them, then acknowledge"));
     world_close(world);
 }
 
@@ -183,6 +207,7 @@ int main(int count, char **words) {
                                        world_test(test_a_correction_waits_at_the_own_record),
                                        world_test(test_a_name_in_a_reason),
                                        world_test(test_a_theft_suspends_decisions),
+                                       world_test(test_a_release_from_hearsay_is_listed),
                                        world_test(test_a_theft_suspends_a_release_from_quarantine)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -93,6 +93,7 @@ struct accepting {
     const struct invocation *invocation;
     struct client client;
     struct buf document;  /* the introductions; empty until they are needed */
+    size_t named;         /* agencies that waited only for their name */
     enum outcome outcome; /* the first failure. It stops no other agency */
 };
 
@@ -144,7 +145,9 @@ static void outcome_note(struct accepting *accepting, enum outcome outcome) {
 static void named_accept(void *context, struct bytes row) {
     char name[TRUST_NAME_BYTES_MAX + 1];
     text_copy(name, sizeof name, document_string(row, "policy_name"));
-    if (name[0]) outcome_note(context, one_accept(context, name));
+    if (!name[0]) return;
+    ((struct accepting *)context)->named++;
+    outcome_note(context, one_accept(context, name));
 }
 
 enum outcome trust_accept(const struct invocation *invocation) {
@@ -160,6 +163,10 @@ enum outcome trust_accept(const struct invocation *invocation) {
             document_each(bytes_of_buf(&accepting.document), "introductions", named_accept, &accepting);
         else
             accepting.outcome = client_document_print(invocation, bytes_of_buf(&accepting.document), list_words);
+        if (named && accepting.named == 0)
+            accepting.outcome = command_fail(invocation, OUTCOME_NOT_FOUND,
+                                             "the policy file would pin no agency but for its name. `comity trust accept` lists "
+                                             "all that wait, also after `comity join`, and takes several names");
     }
     client_close(&accepting.client);
     buf_free(&accepting.document);

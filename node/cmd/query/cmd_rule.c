@@ -49,6 +49,7 @@ struct choice {
     const struct invocation *invocation;
     struct client client;
     bool waiting; /* only those that wait */
+    bool fresh;   /* and of these not the suspended ones: the agency may have refused them before a thief released them */
     struct document_rows rows;
 };
 
@@ -62,6 +63,7 @@ static void row_choose(void *context, struct bytes row) {
     for (size_t i = 1; i < choice->invocation->argument_count; i++)
         named = named || is_named(row, choice->invocation->arguments[i]);
     if (!named || (choice->waiting && !rule_row_waits(row))) return;
+    if (choice->fresh && !bytes_equal_text(document_string(row, "state"), "waits")) return;
     buf_put(&choice->rows.values, row);
     choice->rows.count++;
 }
@@ -189,7 +191,8 @@ static enum outcome decide_run(const struct invocation *invocation) {
     const bool all = command_has(invocation, "waiting");
     if (all ? invocation->argument_count > 1 || !command_has(invocation, "from") : invocation->argument_count < 2)
         return command_usage(invocation, "name the rules, or give --waiting --from NAME for all that wait of one partner");
-    struct choice choice = {invocation, .waiting = all};
+    const bool releases = strcmp(invocation->arguments[0], "release") == 0;
+    struct choice choice = {invocation, .waiting = all, .fresh = all && releases};
     struct buf packed = {0};
     enum outcome outcome = choose(&choice);
     struct bytes rows = bytes_of_buf(&choice.rows.values);
@@ -201,7 +204,6 @@ static enum outcome decide_run(const struct invocation *invocation) {
         ask.cursors.values = bytes_of_buf(&packed);
         outcome = client_counts(&choice.client, QUESTION_OF(RULE, ask_rules, &ask), NULL, NULL, &count, 1);
     }
-    const bool releases = strcmp(invocation->arguments[0], "release") == 0;
     if (outcome == OUTCOME_SUCCESS && releases) protected_warn(&choice);
     buf_clear(&packed);
     document_map(&packed, KEY("released", releases), KEY("rules", decided));
@@ -220,7 +222,8 @@ static const struct command_verb verbs[] = {
 
 static const struct command_option options[] = {
     {"from", "NAME", "only the rules of this agency"},
-    {"waiting", NULL, "only those that wait for a decision; with release or refuse and --from, all of these"},
+    {"waiting", NULL,
+     "only those that wait for a decision; with release or refuse and --from, all of these (release skips suspended ones)"},
     REASON_OPTION,
     {0},
 };

@@ -86,6 +86,26 @@ static struct bytes word_take(struct bytes *text) {
     return word;
 }
 
+/* Reads a value. A range of addresses, FIRST-LAST, counts as the smallest network that has both. */
+static bool word_read(struct observable *out, uint8_t network[static 17], struct bytes word, struct arena *arena) {
+    const uint8_t *dash = word.size > 0 ? memchr(word.data, '-', word.size) : NULL;
+    const size_t at = dash ? (size_t)(dash - word.data) : 0;
+    struct observable first, last;
+    const char *why;
+    if (!dash || observable_of_list(&first, bytes_of(word.data, at), arena, &why) != OK || first.kind > OBSERVABLE_IPV6 ||
+        observable_of_list(&last, bytes_of(dash + 1, word.size - at - 1), arena, &why) != OK || last.kind != first.kind)
+        return observable_of_list(out, word, arena, &why) == OK;
+    const size_t size = first.value.size - 1;
+    memset(network, 0, size + 1);
+    for (size_t bit = 0; bit < 8 * size; bit++, network[size]++) {
+        const uint8_t mask = (uint8_t)(0x80 >> bit % 8);
+        if ((first.value.data[bit / 8] ^ last.value.data[bit / 8]) & mask) break;
+        network[bit / 8] |= first.value.data[bit / 8] & mask;
+    }
+    *out = (struct observable){first.kind, bytes_of(network, size + 1)};
+    return true;
+}
+
 void rule_gate_protected(struct buf *out, const struct engine *engine, const struct rule *rule) {
     struct buf spelled = {0};
     struct arena arena = {0};
@@ -93,8 +113,8 @@ void rule_gate_protected(struct buf *out, const struct engine *engine, const str
     for (struct bytes text = bytes_of_buf(&spelled); text.size > 0 && out->size < PROTECTED_BYTES; arena_reset(&arena)) {
         const struct bytes word = word_take(&text);
         struct observable value;
-        const char *why;
-        if (observable_of_list(&value, word, &arena, &why) != OK || neverblock_judge(engine, value).word != LISTS_STOPPED) continue;
+        uint8_t network[17];
+        if (!word_read(&value, network, word, &arena) || neverblock_judge(engine, value).word != LISTS_STOPPED) continue;
         if (out->size > 0) buf_put_text(out, ", ");
         buf_put(out, word);
     }

@@ -195,8 +195,10 @@ static bool is_same_list(struct engine *engine, const struct publication *public
 }
 
 /* May this sender say such a thing at all? */
-static bool sender_says(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {
-    const char *why = publication->user.fetches ? relayed_left_out(item, list_kept(publication->list)) : NULL;
+static bool sender_says(const struct publication *publication, const struct item *item, unsigned flags,
+                        struct item_verdict *verdict) {
+    const bool made_here = flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED);
+    const char *why = publication->user.fetches ? relayed_left_out(item, list_kept(publication->list), made_here) : NULL;
     if (statement_is(item->type))
         refuse(verdict, ERR_DENIED, "item.type", "types that begin with \"" STATEMENT_PREFIX "\" are reserved for the mesh");
     else if (why)
@@ -215,7 +217,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         refuse(verdict, err, "item.form", "the client sent an item that is not well formed");
         return;
     }
-    if (!sender_says(publication, item, verdict)) return;
+    if (!sender_says(publication, item, flags, verdict)) return;
     const struct read_mark reads = store_read_mark(engine->store);
     versions_ahead(engine, item->id);
     const struct verdict *decision = items_decide(engine, publication, item);

@@ -51,13 +51,14 @@ static void property_note(void *context, struct bytes name, struct bytes before,
     *(bool *)context |= begins(name, "x_comity_") && !among(name, harmless, sizeof harmless / sizeof *harmless);
 }
 
-const char *relayed_left_out(const struct item *item, bool own_author) {
+const char *relayed_left_out(const struct item *item, bool own_author, bool made_here) {
     struct claim claim;
     bool ties = false;
     if (!gives_context(item->type))
         return "a fetched list may report values and give context, but send no alert, request, task, sighting or opinion, and no "
                "object of an unknown type";
     if (own_author) return NULL;
+    if (!made_here && correction_is(item->text)) return "a fetched list may not send a correction in this agency's name";
     claim_read(&claim, item);
     if (item->revoked || claim.text == VERDICT_REVOKED || claim.text == VERDICT_BENIGN)
         return "a fetched list may not call benign or revoke in this agency's name; what it had under this id ends";

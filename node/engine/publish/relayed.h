@@ -11,7 +11,8 @@
 #define RELAYED_RULE "list.authority"
 
 /* Why the item is left out; null: it is not. `own_author`: the list is kept for this agency alone (node/engine/policy/kept.h). It
-   is its own author then, so its benign and revoked indicators cancel only its own reports. */
-const char *relayed_left_out(const struct item *item, bool own_author);
+   is its own author then, so its benign and revoked indicators cancel only its own reports. `made_here`: the node has
+   made the item from a value, a row or a MISP attribute, so a correction in it is this agency's. */
+const char *relayed_left_out(const struct item *item, bool own_author, bool made_here);
 
 #endif

@@ -87,13 +87,23 @@ struct search {
     enum err err;
 };
 
+/* A sibling also passes on what a third node has decided. So a release that came from it may be the thief's, and is listed among
+   those without an origin. */
+static bool is_hearsay(const struct search *search, const uint8_t origin[static NODE_ID_BYTES], struct bytes value) {
+    struct buf form = {0};
+    if (!search->no_origin || !search->rule.suspend || memcmp(origin, search->engine->node_id, NODE_ID_BYTES) == 0) return false;
+    const bool releases = search->rule.suspend(&form, value);
+    buf_free(&form);
+    return releases;
+}
+
 /* Counts the decision if it is one of those sought. True: it is to be replaced by `form`. */
 static bool decision_look(struct search *search, struct note_key note, struct bytes key, struct bytes value, struct buf *form) {
     const struct theft_rule *rule = &search->rule;
     uint8_t origin[NODE_ID_BYTES];
     const enum err err = note_get(search->engine, note, origin, sizeof origin);
     if (err != OK) search->err = err;
-    if (err != OK || memcmp(origin, search->node_id, sizeof origin) != 0) return false;
+    if (err != OK || (memcmp(origin, search->node_id, sizeof origin) != 0 && !is_hearsay(search, origin, value))) return false;
     const bool named = rule->named && fields_name_valid(key), suspended = is_suspended(rule, value);
     if (search->no_origin && (value.size == 0 || suspended || rule->named != named)) return false;
     if (search->visit && named) search->visit(search->context, &(struct decisions){*rule, suspended, 1, key});

@@ -83,6 +83,7 @@ def speaks_for_itself(place):
                 made("opinion", opinion="strongly-disagree", object_refs=[ours["id"]]),
                 made("sighting", sighting_of_ref=ours["id"]),
                 made("x-comity-task", description="Search the flat"), made("x-comity-invented"),
+                made("identity", name="Dora Example", x_comity_corrected=ours["created"], x_comity_correction="Wrong person"),
                 made("file", name="a", x_comity_parts=["artifact--%s" % uuid.uuid4()]),
                 dict(ours, modified="2026-02-01T00:00:00.000Z", valid_until="2026-01-02T00:00:00Z")]
     served = [listed, made("malware", name="Loader", is_family=True), made("x-vendor-tactic", name="T")] + unwanted
