@@ -128,6 +128,9 @@ static void test_twenty(void **state) {
     assert_false(world_finds(world, EXPELLED, "group.example") || world_finds(world, EXPELLED, "all.example"));
     assert_silent(world, D, "export list --tlp-max amber", "blocked.example");
     assert_says(world, D, "matter", "has removed j");
+    world_must(world, D, "trust remove j");
+    assert_silent(world, D, "export list --tlp-max amber", "blocked.example");
+    assert_silent(world, D, "matter", "introduce j");
 
     /* k has lost all its keys. Its name passes to the new ones only where a person says so. */
     world_crash(world, LOST);
@@ -142,8 +145,9 @@ static void test_twenty(void **state) {
     world_run(world, MINUTE);
     assert_says(world, D, "matter", "only a person can pin");
     world_refused(world, D, "founded anew", "trust accept k");
-    world_must(world, D, "trust remove k");
     fingerprint_take(fingerprint, world_must(world, anew, "card show %s/card --json", world_dir(world, anew)));
+    world_refused(world, D, "founded anew", "trust accept %s", fingerprint);
+    world_must(world, D, "trust remove k");
     world_must(world, D, "trust accept %s", fingerprint);
     both_sign(world, B, C, "remove", "a");
     world_run(world, MINUTE);
@@ -165,6 +169,8 @@ static void test_fingerprints(void **state) {
     world_refused(world, C, "fingerprint differs", "group join %s --tlp-max amber --fingerprint AAAA-AAAA",
                   world_file(world, "net.group", world_must(world, A, "group invite net")));
     assert_says(world, C, "trust list", "No agency is pinned");
+    world_must(world, A, "group add net %s", cards_file(world, C, D));
+    assert_says(world, A, "group show net", "never");
     world_must(world, A, "group create secret --hidden");
     world_refused(world, A, "hidden", "group follow secret --tlp-max amber");
     world_refused(world, A, "hidden", "group profile secret --country AT");
@@ -258,6 +264,7 @@ static void test_profiles(void **state) {
     assert_says(world, C, "who 2001:db8::1", "\na ");
     assert_int_equal(world_ask(world, C, "who www.cat"), 1);
     assert_says(world, C, "group show net", "+43 1 5550100");
+    assert_silent(world, C, "group profile net b", "no profile");
     assert_silent(world, C, "group show net", "never");
     world_must(world, A, "group profile net --remove");
     world_must(world, A, "group remove net b");

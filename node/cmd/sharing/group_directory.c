@@ -101,7 +101,7 @@ static enum err profile_words(struct buf *out, struct bytes document) {
     print_facts(
         out, document,
         "member: agency, group, name, country, duty address: email, phone, networks, AS numbers: asns, domains, release, signed");
-    if (document_number(document, "signed_ms") == 0) buf_put_text(out, "It has no profile for this group.\n");
+    if (document_string(document, "signed").size == 0) buf_put_text(out, "It has no profile for this group.\n");
     return buf_result(out);
 }
 

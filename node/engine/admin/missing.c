@@ -15,6 +15,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/health.h"
 #include "node/control/metrics.h"
+#include "node/engine/policy/suspended.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -218,7 +219,8 @@ static void partners_put(const struct engine *engine, struct buf *out) {
         const struct health health = health_of(engine, name->agency_id);
         if (health.state <= HEALTH_WELL && health.direct) continue;
         document_row(&rows, KEY("agency", name->name), KEY("direct", health.direct),
-                     KEY("direct_waits", (bool)(!health.direct && direct_waits(engine, engine_agency(engine, name->agency_id)))),
+                     KEY("direct_waits", (bool)(!health.direct && !partner_suspended(engine, name->agency_id) &&
+                                                direct_waits(engine, engine_agency(engine, name->agency_id)))),
                      KEY_TIME("heard", health.heard_ms), KEY("health", health_name(health.state)),
                      KEY("quiet_s", health.heard_ms ? (engine_wall_ms(engine) - health.heard_ms) / 1000 : 0));
     }

@@ -54,12 +54,21 @@ static int entries_order(const void *a, const void *b) {
     return order != 0 ? order : strcmp(one->name, other->name);
 }
 
+/* A card's prekey has a date too, but the agency has not been heard by that. */
+static bool was_heard(const struct engine *engine, const struct agency *agency) {
+    struct gossip_log_view log;
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (gossip_log_find(engine->gossip, agency->nodes[i].id, &log) && (log.linked || log.head > 0)) return true;
+    return false;
+}
+
 static void row_put(struct engine *engine, struct document_rows *rows, const struct group_known *known,
                     const struct entry_of *entry) {
     const struct roster_member *member = entry->member;
     const uint8_t *id = member->agency_id;
     const bool partner = engine_agency(engine, id) && memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    const struct health health = partner ? health_of(engine, id) : (struct health){.direct = true};
+    struct health health = partner ? health_of(engine, id) : (struct health){.direct = true};
+    if (partner && !was_heard(engine, engine_agency(engine, id))) health.heard_ms = 0;
     const char *unreachable = member->removed_ms ? NULL : recipients_unreachable(engine, id);
     char fingerprint[AGENCY_FINGERPRINT_CHARS + 1];
     struct profile profile;

@@ -19,6 +19,7 @@
 #include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
 #include "node/engine/memory/address.h"
+#include "node/engine/policy/follows.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -91,7 +92,10 @@ static bool session_begin(struct engine *engine) {
 static void session_end(struct engine *engine) {
     struct delivery *sending = delivery_of(engine);
     const char *name = engine_agency_name(engine, sending->agency_id);
-    if (sending->refused > 0)
+    /* A followed group's member that the policy leaves out has its matter (node/engine/publish/omitted.h). */
+    if (sending->refused > 0 && follows_tie(engine, sending->agency_id).label_max != TLP_NONE)
+        log_info("objects queued for %s may not go to it: %s", name, sending->refused_why);
+    else if (sending->refused > 0)
         engine_event(engine, LOG_OUTBOX_DROPPED, LOG_FIELDS(LOG_TEXT("agency", name), LOG_NUMBER("objects", sending->refused)),
                      "%llu object%s queued for %s may not go to it any more: %s", (unsigned long long)sending->refused,
                      sending->refused == 1 ? "" : "s", name, sending->refused_why);

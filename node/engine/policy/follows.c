@@ -115,8 +115,10 @@ static const struct follows *ties_make(const struct engine *engine) {
     for (size_t i = 0; i < count; i++) {
         tie = (struct follow_tie *)(void *)follows->ties.data + i;
         tie->unlisted = tie->by_roster && tie->label_max == TLP_NONE;
-        tie->expelled &= tie->unlisted;
-        tie->unblocks &= tie->unlisted;
+        /* Removing an expelled member's pin must not bring its values back. */
+        const bool unpinned = tie->label_max == TLP_NONE && !engine_agency(engine, tie->agency_id);
+        tie->expelled &= tie->unlisted || unpinned;
+        tie->unblocks &= tie->unlisted || unpinned;
         if (tie->unblocks) buf_put_raw(&follows->unblocking, tie->agency_id, AGENCY_ID_BYTES);
     }
     follows->made_at = follows->ties.failed ? 0 : follows_changes(engine) + 1;

@@ -143,11 +143,20 @@ struct health_census health_census(const struct engine *engine) {
     return census;
 }
 
+/* In the first minute after an automatic pin a refusal is no alarm, but whoever asks is told. */
+static bool refuses_yet(const struct engine *engine, const struct agency *agency) {
+    for (size_t i = 0; i < agency->node_count; i++)
+        if (attempt_of(engine, &agency->nodes[i])->reach == REACH_NOT_ADMITTED) return true;
+    return false;
+}
+
 const char *health_arrival(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block) {
     const enum delivery delivery = gossip_delivery(engine->gossip, agency_id, block);
     if (delivery == DELIVERY_CONFIRMED) return "received";
     if (delivery == DELIVERY_OPEN) gossip_delivery_ask(engine->gossip); /* for the next look */
-    if (health_of(engine, agency_id).state == HEALTH_REFUSES) return "refuses us";
+    const struct health health = health_of(engine, agency_id);
+    if (health.state == HEALTH_REFUSES) return "refuses us";
+    if (health.settling && !health.admits && refuses_yet(engine, engine_agency(engine, agency_id))) return "refuses us";
     return delivery == DELIVERY_OPEN && block != 0 ? "not yet" : "unknown";
 }
 
@@ -164,6 +173,7 @@ void health_probe(struct engine *engine, const uint8_t node_id[static NODE_ID_BY
 bool health_tried(const struct engine *engine, const struct gossip_peer_view *view, uint64_t since_ms) {
     const struct attempt *attempt = attempt_of(engine, node_of(engine, view->agency_id, view->node_id));
     if (view->linked) return engine_monotonic_ms(engine) >= MAX(attempt->opened_ms, since_ms) + TOLD_MS;
+    if (gossip_mesh_full(engine->gossip) && attempt->failing_ms != 0) return true; /* it is dialled all the time */
     return view->self || view->revoked || !view->reachable || attempt->ended_ms >= since_ms;
 }
 

@@ -219,9 +219,10 @@ uint64_t introductions_pinned_ms(const struct engine *engine, const uint8_t agen
     return 0;
 }
 
-/* A followed group's members are pinned, or wait, by the rules of following. */
+/* A followed group's members and former members are pinned, wait or stay out by the rules of following. */
 static bool is_followed(const struct engine *engine, const struct newcomer *newcomer) {
-    return follows_tie(engine, newcomer->agency_id).label_max != TLP_NONE;
+    const struct follow_tie tie = follows_tie(engine, newcomer->agency_id);
+    return tie.label_max != TLP_NONE || tie.expelled;
 }
 
 void introductions_matters(struct engine *engine, const struct matter_visitor *visitor) {
@@ -244,14 +245,16 @@ void introductions_matters(struct engine *engine, const struct matter_visitor *v
             matter_cause(&matter, newcomer.note[0] ? "trust.introduced.note" : "trust.introduced", "%s %s %s%s%s", newcomer.names,
                          strchr(newcomer.names, ',') ? "introduce" : "introduces", newcomer.name, newcomer.note[0] ? ": " : "",
                          newcomer.note);
-        if (pin_namesake(engine, newcomer.agency_id, newcomer.name, other))
+        const bool namesake = pin_namesake(engine, newcomer.agency_id, newcomer.name, other);
+        if (namesake)
             matter_cause(
                 &matter, "trust.introduced.namesake",
                 "%s introduced %s with the fingerprint %s, and other keys have or had that name here. If it was founded anew, "
                 "first `comity trust remove %s`",
                 newcomer.names, newcomer.name, fingerprint, other);
         matter_command(&matter, "comity trust accept %s", fingerprint);
-        if (!is_followed(engine, &newcomer)) visitor->visit(visitor->context, &matter);
+        /* Keys that a person has replaced by others are not offered again. */
+        if (!is_followed(engine, &newcomer) && !(namesake && newcomer.removed)) visitor->visit(visitor->context, &matter);
         newcomer_free(&newcomer);
     }
 }
@@ -373,8 +376,8 @@ static void newcomer_put(struct buf *out, const struct engine *engine, const str
     char name[TRUST_NAME_BYTES_MAX + 1];
     struct buf card = {0};
     trust_name_derive(name, newcomer->name);
-    const bool named = is_followed(engine, newcomer) && introductions_pinned_ms(engine, newcomer->agency_id) == 0 &&
-                       pin_name_reserved(engine, name);
+    const bool named =
+        follows_tie(engine, newcomer->agency_id).label_max != TLP_NONE && !newcomer->removed && pin_name_reserved(engine, name);
     agency_fingerprint(fingerprint, newcomer->agency_id);
     if (card_armour(&card, bytes_of_buf(&newcomer->file.binary)) != OK) buf_clear(&card);
     document_map(out, KEY("agency", newcomer->name), KEY("card", bytes_of_buf(&card)), KEY("fingerprint", fingerprint),
@@ -397,6 +400,13 @@ enum err introduction_ask_list(struct engine *engine, struct client *client, con
     return OK;
 }
 
+/* Is a namesake still pinned? Its name is then in `name`. */
+static bool is_twin(const struct engine *engine, const struct newcomer *newcomer, char name[static TRUST_NAME_BYTES_MAX + 1]) {
+    uint8_t id[AGENCY_ID_BYTES];
+    return pin_namesake(engine, newcomer->agency_id, newcomer->name, name) &&
+           engine_agency_of_name(engine, bytes_of_text(name), id);
+}
+
 enum err introduction_ask_take(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     char fingerprint[TRUST_NAME_BYTES_MAX + 1], wanted[TRUST_NAME_BYTES_MAX + 1], name[TRUST_NAME_BYTES_MAX + 1],
@@ -407,9 +417,15 @@ enum err introduction_ask_take(struct engine *engine, struct client *client, con
     for (size_t i = 0; i < introductions_of(engine)->rows.count; i++) {
         if (!newcomer_at(engine, i, &newcomer)) continue;
         bool meant = agency_fingerprint_matches(fingerprint, newcomer.agency_id) && newcomer_read(&newcomer);
-        enum err err = meant ? accept(engine, client, &newcomer, wanted, name, problem) : OK;
+        const bool twin = meant && !wanted[0] && is_followed(engine, &newcomer) && is_twin(engine, &newcomer, name);
+        enum err err = meant && !twin ? accept(engine, client, &newcomer, wanted, name, problem) : OK;
         newcomer_free(&newcomer);
         if (!meant) continue;
+        if (twin)
+            return server_refuse(client, ERR_DENIED,
+                                 "other keys are pinned as %s. If that agency was founded anew, `comity trust remove %s` first; if "
+                                 "this is another one, give --as NAME",
+                                 name, name);
         return err == OK ? server_counts(client, frame->tag, NULL, 0) : server_refuse(client, err, "%s", problem);
     }
     return server_refuse(client, ERR_NOT_FOUND, "nobody introduced an agency with this fingerprint, or it is pinned already");

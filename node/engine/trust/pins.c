@@ -63,8 +63,8 @@ enum err pin_card(struct engine *engine, struct pinner pinner, const char *name,
     char other[TRUST_NAME_BYTES_MAX + 1];
     if (origin->by_policy && !pinner.client && !engine_agency(engine, file->card.agency.id) &&
         pin_namesake(engine, file->card.agency.id, file->card.agency.name, other)) {
-        snprintf(problem, TRUST_PROBLEM_MAX, "other keys have or had the name %s here. Ask the agency whether it was founded anew",
-                 other);
+        snprintf(problem, TRUST_PROBLEM_MAX,
+                 "other keys have or had that name. If it was founded anew, first `comity trust remove %s`", other);
         return ERR_EXISTS;
     }
     enum err err = trust_admit(&admission);
