@@ -223,9 +223,9 @@ $(B)/tests/sim/sim: $(SIM_OBJECTS) $(B)/tests/sim/real.o $(B)/gossip.a $(B)/cryp
 $(B)/tests/sim/simfast: $(SIM_OBJECTS) $(STAND_INS) $(B)/gossip.a $(B)/crypto.a
 	$(Q)$(CC) $(ALL_LDFLAGS) $(SIM_WRAP) $^ $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@
 
-# Agencies' nodes in one process: what leads out of them is the test's (tests/world/wraps.c).
+# Agencies' nodes in one process: what leads out of them is the test's (tests/world/harness/wraps.c).
 WORLD_TESTS = $(patsubst %.c,$(B)/%,$(wildcard tests/world/test_*.c))
-WORLD_PARTS = $(call objects,$(filter-out $(wildcard tests/world/test_*.c),$(wildcard tests/world/*.c tests/world/helpers/*.c)))
+WORLD_PARTS = $(call objects,$(wildcard tests/world/harness/*.c tests/world/helpers/*.c))
 WORLD_WRAPS = $(patsubst %,-Wl$(,)--wrap=%,clock_wall_ms clock_monotonic_ms clock_monotonic_ns clock_thread_ns random_init_kernel channel_wait \
                 rocksdb_write rocksdb_flush_wal rocksdb_open_column_families committer_add committer_gather eraser_start)
 $(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_WRAPS += \
@@ -358,7 +358,7 @@ $(FUZZ_B)/fuzz_%: $(FUZZ_B)/tests/fuzz/fuzz_%.o $(FUZZ_B)/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 # This target needs running engines, so it is linked like a world test. tests/world/test_statements.c replays its seeds.
-$(FUZZ_B)/tests/world/speak.o: FUZZ_FLAGS += -D__SANITIZE_ADDRESS__
+$(FUZZ_B)/tests/world/harness/speak.o: FUZZ_FLAGS += -D__SANITIZE_ADDRESS__
 $(FUZZ_B)/fuzz_statements: $(B)/node/web/console/assets.o
 $(FUZZ_B)/fuzz_statements: $(patsubst $(B)/%,$(FUZZ_B)/%,$(B)/tests/world/fuzz/fuzz_statements.o $(WORLD_PARTS) $(B)/tests/sim/real.o) $(FUZZ_B)/all.a
 	$(Q)clang $(FUZZ_FLAGS) -fsanitize=fuzzer $(WORLD_WRAPS) $(SIM_KNOWN) $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@

@@ -84,7 +84,7 @@ struct world {
     uint64_t give_up_ms; /* monotonic time at which a waiting command is interrupted; 0: never */
 };
 
-/* The simulation that is running. The product's clocks, random numbers and waits are redirected to it (wraps.c). */
+/* The simulation that is running. The product's clocks, random numbers and waits are redirected to it (harness/wraps.c). */
 extern struct world *world_here;
 
 /* Lets every node do the work that is due now. False: there was none. */
