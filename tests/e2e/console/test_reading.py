@@ -118,7 +118,7 @@ def morning(page, node):
               "Operation Ghost", "1 concerns us")
     check_equal([each.get_attribute("data-key") for each in page.all("li.matter")],
                 [each["id"] for each in node("matter", "--json").value["matters"]], "the command line has the same matters")
-    page.sees("120 indicators", "and 119 more")
+    page.sees("120 indicators", "and 119 more", "This node has no backup.")
     page.judge("inbox")
     page.all("main form.filter input")[0].send_keys("known-77.example", Keys.ENTER)
     must(lambda: page.texts("main:not([aria-busy]) h1") == ["All that arrived"], 20, "the search answers", page.text)
