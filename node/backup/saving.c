@@ -93,6 +93,7 @@ bool saving_open(struct saving *saving, const struct backup_job *job) {
     if (err != OK && err != ERR_NOT_FOUND && err != ERR_CORRUPT) return saving_failed(saving, saving->subfolder, err);
     saving->disowned =
         err == OK && (saving->before.serial > job->serial || memcmp(saving->before.node_id, job->node_id, NODE_ID_BYTES) != 0);
+    saving->rereads = job->confirmed;
     if (saving->disowned && !job->confirmed) return saving_problem(saving, BACKUP_FOREIGN, bytes_of(NULL, 0));
     err = dir_path(pieces, saving->subfolder, SNAPSHOT_PIECES);
     if (err == OK) err = folder_add(pieces);

@@ -1,5 +1,5 @@
-/* saving: writes one backup of a node into its backup folder (snapshot.h). Files that are written only once, which are nearly all of
-   the store, are recognised without being read. A new file is checked as the store would check it, and its copy is read back. */
+/* saving: writes one backup of a node into its backup folder (snapshot.h). Files that are written only once, which are nearly all
+   of the store, are recognised without being read. A new file is checked as the store would check it, and its copy read back. */
 #ifndef NODE_SAVING_H
 #define NODE_SAVING_H
 
@@ -16,6 +16,7 @@ struct saving {
     char subfolder[DIR_PATH_MAX];
     struct snapshot before, now; /* `before` is empty if there is none */
     bool disowned;               /* `before` is not this directory's, and so stays */
+    bool rereads;                /* every piece that is there already is checked */
     struct backup_report report; /* says what went wrong after false */
 };
 

@@ -31,10 +31,20 @@ static uint64_t stamp_of(const char *path, const struct stat *facts) {
     return once ? backup_stamp(facts) : 0;
 }
 
+/* A piece that was written to since the last backup began is read again. */
 static bool piece_there(const struct saving *saving, const struct piece *piece) {
     char path[DIR_PATH_MAX];
+    uint8_t hash[HASH_BYTES];
     struct stat facts;
-    return piece_locate(path, saving->subfolder, piece) == OK && stat(path, &facts) == 0 && (uint64_t)facts.st_size == piece->bytes;
+    if (piece_locate(path, saving->subfolder, piece) != OK || stat(path, &facts) != 0 || (uint64_t)facts.st_size != piece->bytes)
+        return false;
+    if (!saving->rereads && (uint64_t)facts.st_mtime < saving->before.time_ms / 1000) return true;
+    const int in = open(path, O_RDONLY | O_NONBLOCK | O_NOFOLLOW | O_CLOEXEC);
+    if (in < 0) return false;
+    const bool sound =
+        piece_pass(hash, in, 0, piece->bytes, -1, &saving->pulse) == OK && memcmp(hash, piece->hash, HASH_BYTES) == 0;
+    close(in);
+    return sound;
 }
 
 static int path_order(const void *one, const void *other) {

@@ -148,6 +148,8 @@ enum err piece_pass(uint8_t hash[static HASH_BYTES], int in, uint64_t offset, ui
     return OK;
 }
 
+#define READER_WAITS_S 10
+
 enum err snapshot_lock(int *fd, const char *subfolder, bool writing) {
     char path[DIR_PATH_MAX];
     *fd = -1;
@@ -155,8 +157,13 @@ enum err snapshot_lock(int *fd, const char *subfolder, bool writing) {
     if (err != OK) return err;
     *fd = open(path, (writing ? O_RDWR | O_CREAT : O_RDONLY) | O_CLOEXEC, 0600);
     if (*fd < 0) return dir_err_of(errno);
-    /* Some file servers have no locks. A reader there may meet a piece that is gone, and says so. */
-    return flock(*fd, writing ? LOCK_EX : LOCK_SH) == 0 || errno == ENOLCK || errno == EOPNOTSUPP ? OK : dir_err_of(errno);
+    for (int tries = 1; flock(*fd, writing ? LOCK_EX : LOCK_SH | LOCK_NB) != 0; tries++) {
+        /* Some file servers have no locks. A reader there may meet a piece that is gone, and says so. */
+        if (errno != EWOULDBLOCK) return errno == ENOLCK || errno == EOPNOTSUPP ? OK : dir_err_of(errno);
+        if (tries == READER_WAITS_S) return ERR_BUSY;
+        (void)sleep(1);
+    }
+    return OK;
 }
 
 /* --- unpacking --- */

@@ -63,7 +63,7 @@ struct pulse {
 enum err piece_pass(uint8_t hash[static HASH_BYTES], int in, uint64_t offset, uint64_t bytes, int out,
                     const struct pulse *pulse) MUST_USE;
 
-/* Waits for the subfolder's lock, which *fd holds until it is closed. */
+/* Waits for the subfolder's lock, which *fd holds until it is closed. ERR_BUSY: a reader has waited for ten seconds. */
 enum err snapshot_lock(int *fd, const char *subfolder, bool writing) MUST_USE;
 
 /* Makes the files of the store (`store`), or all others, in the directory `to`, and checks them. ERR_CORRUPT: pieces are missing or

@@ -211,7 +211,7 @@ enum err upkeep_open(struct engine *engine, char why[static 256]) {
     if (err == ERR_CORRUPT || err == ERR_IO) repair_advise(NULL, why);
     if (err != OK) goto out;
     opened = true;
-    snprintf(why, 256, "this agency's card names no node with the key of this directory");
+    snprintf(why, 256, "this agency's card names no node with the key of this directory: a request may await `comity root apply`");
     if (!agency_node_find(&own.card.agency, engine->node_id)) err = ERR_NOT_FOUND;
     if (err != OK) goto out;
     reader_count_load(engine);

@@ -11,6 +11,7 @@ static void engine_tell(struct channel *engine, uint64_t job, struct bytes body)
 
 static void collect(struct proc_backup *backup) {
     if (backup->pid != 0 && waitpid(backup->pid, NULL, WNOHANG) == backup->pid) backup->pid = 0;
+    if (backup->dying != 0 && waitpid(backup->dying, NULL, WNOHANG) == backup->dying) backup->dying = 0;
 }
 
 void proc_backup_end(struct proc_backup *backup) {
@@ -22,7 +23,9 @@ static enum err start(struct proc_backup *backup, const struct proc_options *opt
     pid_t pid;
     proc_backup_end(backup);
     collect(backup);
-    if (backup->pid != 0 || options->settings[ROLE_BACKUP].size == 0) return ERR_BUSY;
+    if ((backup->pid != 0 && backup->dying != 0) || options->settings[ROLE_BACKUP].size == 0) return ERR_BUSY;
+    if (backup->pid != 0) backup->dying = backup->pid;
+    backup->pid = 0;
     const enum err err = proc_spawn(options, ROLE_BACKUP, &backup->channel, &pid);
     if (err != OK) return err;
     backup->pid = pid;

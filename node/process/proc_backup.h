@@ -2,7 +2,7 @@
    both directions (node/control/backup_job.h). The tag is the job's number. An empty body from the engine ends the process; one to
    the engine says that it has ended.
 
-   The parent never waits for this process: on a dead file server it may not even die. While it lives, no second one is started. */
+   The parent never waits for this process: on a dead file server it may not even die. While two live, no third is started. */
 #ifndef NODE_PROC_BACKUP_H
 #define NODE_PROC_BACKUP_H
 
@@ -10,6 +10,7 @@
 
 struct proc_backup {
     pid_t pid;              /* 0: none is left */
+    pid_t dying;            /* an earlier one that was killed and has yet to end; 0: none */
     struct channel channel; /* fd -1: the job is over */
     uint64_t job;
 };

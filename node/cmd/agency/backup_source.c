@@ -18,7 +18,10 @@
 static enum outcome unreadable(const struct invocation *invocation, const char *path, enum err err) {
     if (err == ERR_NOT_FOUND)
         return command_fail(invocation, dir_state(path) == DIR_MISSING ? OUTCOME_NOT_FOUND : OUTCOME_REFUSED,
-                            "%s contains no complete backup: `comity backup PATH` creates one", path);
+                            "%s contains no complete backup. If its disk is not mounted, mount it", path);
+    if (err == ERR_BUSY)
+        return command_fail(invocation, OUTCOME_REFUSED, "%s is locked by a backup or an archive in progress: try again later",
+                            path);
     if (err == ERR_VERSION)
         return command_fail(invocation, OUTCOME_REFUSED,
                             "%s/" BACKUP_MARK " names a kind of backup that this program does not know", path);
@@ -118,8 +121,8 @@ enum outcome backup_source_stage(struct backup_source *source, const struct invo
         err = plain_stage(source, &name);
     if (damaged.size > 0)
         outcome = command_fail(invocation, command_has(invocation, "damaged") ? OUTCOME_SUCCESS : OUTCOME_INTERNAL,
-                               "files of %s are damaged or missing: %.*s. If the node still runs, delete them, and `comity backup "
-                               "--now` copies them again",
+                               "files of %s are damaged or missing: %.*s. If the node still runs, `comity backup --init` "
+                               "copies them again",
                                source->path, (int)damaged.size, (const char *)damaged.data);
     else if (err != OK)
         outcome = command_fail(invocation, command_outcome(err), "copying %s/%s to %s: %s", source->path, name, dir, err_text(err));
@@ -146,8 +149,7 @@ static enum outcome damage_tell(const struct backup_source *source, const struct
     const char *advice = "Nothing was restored. Use another backup, or give --damaged and then run `comity rebuild`";
     if (wanted) advice = "Run `comity rebuild` before you start the node";
     if (command_has(invocation, "drill"))
-        advice =
-            source->snapshot.count > 0 ? "Delete those files, and `comity backup --now` copies them again" : "Make a new backup";
+        advice = source->snapshot.count > 0 ? "`comity backup --init` copies them again" : "Make a new backup";
     return command_fail(invocation, wanted ? OUTCOME_SUCCESS : OUTCOME_INTERNAL, "%sthe store of %s is damaged: %.*s. %s",
                         wanted ? "warning: " : "", source->path, (int)damaged.size, (const char *)damaged.data, advice);
 }

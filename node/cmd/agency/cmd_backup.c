@@ -203,7 +203,7 @@ static enum outcome run(const struct invocation *invocation) {
 static const struct command_option options[] = {
     {"now", NULL, "make a backup in the backup folder now, and wait for it"},
     {"drill", NULL, "prove that the backup folder, or the backup in PATH, restores; needs room in $TMPDIR or /var/tmp"},
-    {"init", NULL, "as --now, and take the folder even if it looks like an empty mount point: for a new disk"},
+    {"init", NULL, "as --now, but check all earlier copies too, and take a folder that looks like an empty mount point"},
     {"drop-kept", NULL, "as --now, and delete the backups that were kept after damage, and those of revoked nodes"},
     {"passphrase-file", "FILE", "with --drill: take the passphrase from FILE instead of the terminal"},
     {0},

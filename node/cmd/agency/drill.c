@@ -22,7 +22,7 @@
 
 struct drill {
     const struct invocation *invocation;
-    const char *temporary;
+    const char *named, *temporary;
     struct backup_source source;
     struct adding adding;
     struct keyfile *keys;
@@ -120,9 +120,12 @@ static void told(const struct drill *drill) {
                      KEY("ledger_rows", drill->rows));
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "The backup in %s restores.\n", drill->source.path);
+        buf_put_format(&out, "The backup in %s restores.\n", drill->named);
         if (made_ms != 0) buf_put_format(&out, "It is of %.19sZ, %s ago. ", moment, age);
-        buf_put_format(&out, "Its keys open, and %s objects and messages and %s rows of the ledger were read.\n", items, rows);
+        buf_put_format(&out,
+                       "Its keys open, and its files are sound.\nBeside cases and settings, it has %s objects and messages and %s "
+                       "ledger rows.\n",
+                       items, rows);
         buf_put_format(&out, "A real restore also needs the root key%s.\n",
                        drill->adding.passphrase.text ? " and this passphrase" : "");
     }
@@ -132,7 +135,7 @@ static void told(const struct drill *drill) {
 }
 
 static enum outcome drill_do(const struct invocation *invocation, const char *path, const char *temporary) {
-    struct drill drill = {.invocation = invocation, .temporary = temporary, .keys = secret_new(sizeof *drill.keys)};
+    struct drill drill = {.invocation = invocation, .named = path, .temporary = temporary, .keys = secret_new(sizeof *drill.keys)};
     if (!drill.keys) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = backup_source_open(&drill.source, invocation, path);
     if (outcome == OUTCOME_SUCCESS) outcome = backup_source_stage(&drill.source, invocation, temporary);

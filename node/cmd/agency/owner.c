@@ -61,7 +61,9 @@ enum outcome owner_take(struct owner *owner, const struct invocation *invocation
 static const struct owner *receiver; /* nftw passes no context */
 
 static int file_give(const char *path, const struct stat *facts, int kind, struct FTW *place) {
-    (void)facts, (void)kind, (void)place;
+    (void)facts;
+    (void)kind;
+    (void)place;
     return strstr(path, "/lost+found") ? 0 : lchown(path, receiver->uid, receiver->gid);
 }
 

@@ -48,7 +48,8 @@ static void start_put(struct buf *out, const struct invocation *invocation, cons
         buf_put_text(out, plain ? "sudo systemctl enable --now comity" : "sudo comity-setup --restored");
     buf_put_text(
         out, facts->introduces
-                 ? "\n     It introduces itself to its partners. Only one that confirms new nodes by hand needs its card:\n     "
+                 ? "\n     It introduces itself to its partners. After a theft, or if one confirms new nodes by hand, send its "
+                   "card:\n     "
                  : "\n     It cannot introduce itself, since the old node's key is revoked or in a token. Send your partners its "
                    "card:\n     ");
     command_put(out, invocation, facts->owner, "card");

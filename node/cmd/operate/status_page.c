@@ -71,7 +71,7 @@ static void node_judge(struct page *page) {
         wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity reload`");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
-        wrong(page, "restored from a backup: nothing is shown until a partner has reported the recalls since then");
+        wrong(page, "restored from a backup, or repaired: nothing is shown until a partner has reported the later recalls");
     if (prekey < STATUS_PAGE_WARN_DAYS)
         wrong(page, "partners can seal to this node for %llu more days: it publishes a new prekey as soon as it can write its log",
               (unsigned long long)prekey);

@@ -40,7 +40,8 @@ void backups_act(struct engine *engine) {
 }
 
 void backups_learned(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
-    (void)batch, (void)fact;
+    (void)batch;
+    (void)fact;
     backups_act(engine);
 }
 
@@ -181,7 +182,7 @@ void backups_on_frame(struct engine *engine, const struct frame *frame) {
     struct backup_report report;
     if (backups->heard_ms == 0 || frame->tag != backups->jobs) return;
     backups->heard_ms = engine_monotonic_ms(engine);
-    /* The parent starts no process while one that hangs is still alive. */
+    /* The parent starts no process while two that hang are still alive. */
     if (frame->body.size == 0 && backups->last.problem == BACKUP_HANGS)
         job_fail(engine, BACKUP_HANGS, "");
     else if (!backup_report_read(&report, frame->body))
@@ -219,5 +220,8 @@ enum err backups_load(struct engine *engine) {
 }
 
 void backups_free(struct engine *engine) {
+    const struct backups *backups = backups_of(engine);
+    if (backups->jobs > 0 && (backups->heard_ms != 0 || backups->due_ms < backups->begun_ms + EVERY_MS))
+        log_warn("the last changes are in no backup. If you need them there, start the node and run `comity backup --now`");
     if (engine->store && checkpoint_remove(engine) != OK) log_warn(DIR_BACKUPS "/" DIR_STORE " cannot be removed");
 }

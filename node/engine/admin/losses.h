@@ -2,8 +2,8 @@
    pages. The node counts them in a matter and in `comity verify`, and asks their author.
 
    Example: this node has erased one of b's 600 indicators, and with it the block's payload. Then a file with 511 of the others is
-   damaged. The repair lifts this node's bar on that payload, so the core fetches it again. The erased indicator is hidden by its end
-   as it arrives, and is removed once more. If the payload has expired, the author is asked for copies instead
+   damaged. The repair lifts this node's bar on that payload, so the core fetches it again. The erased indicator is hidden by its
+   end as it arrives, and is removed once more. If the payload has expired, the author is asked for copies instead
    (restoring/late_epochs.h). A person who acknowledges the matter gives up what is still missing.
 
    Meta key "lost-pages/NODE/BLOCK": a struct loss. */

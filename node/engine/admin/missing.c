@@ -3,6 +3,7 @@
 #include "node/engine/admin/missing.h"
 
 #include "gossip/records/limits.h"
+#include "node/engine/restoring/restored.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/forked.h"
 #include "node/engine/delivery/delivery.h"
@@ -184,7 +185,8 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all, boo
         struct gossip_peer_view view;
         struct missing missing;
         gossip_peer_view(engine->gossip, i, &view);
-        if (view.self || view.linked || (!all && !expected(engine, &view, cut_off))) continue;
+        if (view.self || view.linked) continue;
+        if (!all && (!expected(engine, &view, cut_off) || restored_in_place_of(engine, view.node_id))) continue;
         if (rows == MISSING_ROWS_MAX) {
             more++;
             continue;

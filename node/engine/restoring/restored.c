@@ -93,6 +93,11 @@ bool restored_unheard(const struct engine *engine, const struct agency *agency) 
     return any && !heard(restored_of(engine), agency->id);
 }
 
+bool restored_in_place_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct restored *restored = restored_of(engine);
+    return restored->is && memcmp(node_id, restored->note.lost, NODE_ID_BYTES) == 0 && !heard(restored, engine->agency_id);
+}
+
 bool restored_alone(const struct engine *engine) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     for (size_t i = 0; i < own->node_count; i++)
@@ -154,6 +159,21 @@ static void access_tell(struct engine *engine, const struct matter_visitor *visi
     visitor->visit(visitor->context, &matter);
 }
 
+/* The own agency's nodes are named one by one, for one of them may have been lost earlier. */
+static void unheard_names(struct short_names *names, const struct engine *engine) {
+    const struct agency *own = gossip_agency(engine->gossip, 0);
+    char name[16] = "node ";
+    for (size_t i = 0; i < own->node_count && restored_unheard(engine, own); i++) {
+        hex_encode(name + strlen("node "), bytes_of(own->nodes[i].id, 4));
+        if (restored_other_node(engine, &own->nodes[i])) short_names_add(names, bytes_of_text(name), UNHEARD_BYTES);
+    }
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const struct agency *agency = gossip_agency(engine->gossip, i);
+        if (restored_unheard(engine, agency))
+            short_names_add(names, bytes_of_text(engine_agency_name(engine, agency->id)), UNHEARD_BYTES);
+    }
+}
+
 /* A restore also makes a second node beside one that still runs. */
 static void lost_tell(struct engine *engine, const struct matter_visitor *visitor) {
     const struct agency_node *lost = agency_node_find(gossip_agency(engine->gossip, 0), restored_of(engine)->note.lost);
@@ -163,12 +183,7 @@ static void lost_tell(struct engine *engine, const struct matter_visitor *visito
     char hex[9];
     if (!lost || (lost->revoked && !lost->suspended) || !gossip_log_find(engine->gossip, lost->id, &log) || log.linked || log.own)
         return;
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        if (restored_unheard(engine, agency))
-            short_names_add(&unheard, bytes_of_text(i == 0 ? engine->own_name : engine_agency_name(engine, agency->id)),
-                            UNHEARD_BYTES);
-    }
+    unheard_names(&unheard, engine);
     hex_encode(hex, bytes_of(lost->id, 4));
     matter_id(&matter, MATTER_PROBLEM, "old-node-%s", hex);
     if (unheard.count > 0)

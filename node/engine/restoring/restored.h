@@ -39,6 +39,8 @@ void restored_matters(struct engine *engine, const struct matter_visitor *visito
 bool restored_other_node(const struct engine *engine, const struct agency_node *node);
 /* Has the agency such a node, and has this node had no link with it? */
 bool restored_unheard(const struct engine *engine, const struct agency *agency);
+/* Is that the lost node, with no sign yet that it still runs? */
+bool restored_in_place_of(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Is there neither a partner nor such a node, so that nobody can say what has happened since the backup? */
 bool restored_alone(const struct engine *engine);
 

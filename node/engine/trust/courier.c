@@ -223,6 +223,7 @@ static bool needs_card(const struct engine *engine, const struct agency *agency)
     const bool off = courier->phase == COURIER_OFF, late = engine_monotonic_ms(engine) >= engine->started_monotonic_ms + WAIT_MS;
     bool refuses = false, listens = false;
     if (!restored_unheard(engine, agency)) return false;
+    if (off && restored_of(engine)->heard.size == 0) return true; /* nobody knows this node, and it may not even dial */
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         refuses |= restored_other_node(engine, node) && refusal_of(engine, node);
         listens |= restored_other_node(engine, node) && node->endpoint_count > 0;

@@ -3,9 +3,11 @@
 import os
 import pathlib
 import shutil
+import sys
 
-from backup_folders import backing_up, matters, now
-from lib import Node, OK, REFUSED, check, check_equal, indicators, main, must, story
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from backup_folders import backing_up, matters, now  # noqa: E402
+from lib import Node, OK, REFUSED, check, check_equal, indicators, main, must, story  # noqa: E402
 
 
 def pinned(*nodes):
@@ -64,17 +66,21 @@ def nobody_is_woken(place):
     must(lambda: not os.path.exists(a.dir + "/former.key"), 10, "the old key is deleted")
     access = cause(a, "problem-restored")
     check(all(word in access for word in (made[:19], "firewall", "agency.b", "agency.c")), "a matter lists who has access", access)
-    must(lambda: "Not heard yet: agency.c." in cause(a, "problem-old-node"), 10, "another one names C as not heard", lambda: matters(a))
+    must(lambda: "Not heard yet: agency.c." in cause(a, "problem-old-node"), 10, "another one names C as not heard",
+         lambda: matters(a))
     c.start()
     must(lambda: "revoke it" in cause(a, "problem-old-node") and "Not heard" not in cause(a, "problem-old-node"), 90,
          "C learns of the new node when it dials the old one", a.log_tail, c.log_tail)
-    check_equal(a("node", "revoke", lost[:8], "--key", "-", input=pathlib.Path(a.root).read_bytes()).code, OK, "the old node is revoked")
+    check_equal(a("node", "revoke", lost[:8], "--key", "-", input=pathlib.Path(a.root).read_bytes()).code, OK,
+                "the old node is revoked")
     check_equal(a("recall", values[1], "--reason", "wrong too").code, OK, "what it had published can be recalled")
     must(lambda: not b.finds(values[1]) and not c.finds(values[1]), 30, "at both partners")
-    check_equal(a("matter", "acknowledge", next(name for name in matters(a) if name.startswith("problem-restored"))).code, OK, "a person confirms")
+    check_equal(a("matter", "acknowledge", next(name for name in matters(a) if name.startswith("problem-restored"))).code, OK,
+                "a person confirms")
     now(a)
     check(not cause(a, "problem-restored") and not cause(a, "problem-old-node"), "both matters are closed", matters(a))
-    check("problem-backup-retired" in matters(a) and os.path.exists(os.path.join(a.folder, lost)), "the old node's backup stays, with a matter")
+    check("problem-backup-retired" in matters(a) and os.path.exists(os.path.join(a.folder, lost)),
+          "the old node's backup stays, with a matter")
     now(a, "--drop-kept")
     check(not os.path.exists(os.path.join(a.folder, lost)), "until a person drops it")
 
@@ -96,7 +102,8 @@ def backup_is_behind(place):
     a.folder = old
     restore(a)
     a.start()
-    must(lambda: "have changed since the backup" in cause(a, "problem-new-card"), 30, "a matter says that the backup is behind", a.log_tail)
+    must(lambda: "have changed since the backup" in cause(a, "problem-new-card"), 30, "a matter says that the backup is behind",
+         a.log_tail)
     check_equal(known(), 2, "B's chain is as it was")
     a.stop()
     os.rename(a.dir, a.dir + ".old")
@@ -127,6 +134,9 @@ def revoked_key(place):
     shutil.rmtree(a.dir)
     check("cannot introduce itself" in restore(a, "--card", card).text and not os.path.exists(a.dir + "/former.key"),
           "a key that is known to be revoked is not kept")
+    b.stop()
+    a.start()
+    check("introduce itself to agency.b" in cause(a, "problem-new-card"), "the matter needs no answer from B", matters(a))
 
 
 @story
@@ -141,6 +151,7 @@ def alone(place):
     a.start()
     must(lambda: a.status()["showing"] and a.writes(), 10, "it waits for nobody", a.log_tail)
     check(a.finds(values[0]) and not os.path.exists(a.dir + "/former.key"), "it has its objects, and not the old key")
+    check("no link with" not in a("status").text, "it does not miss the node that it replaces", a("status").text)
 
 
 if __name__ == "__main__":

@@ -7,11 +7,14 @@ import os
 import pathlib
 import shutil
 import signal
+import sys
 import threading
 import time
 
-from backup_folders import backing_up, matters, now
-from lib import INTERNAL, LONG, OK, REFUSED, USAGE, check, check_equal, comity, family, indicators, main, must, role, story
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from backup_folders import backing_up, matters, now  # noqa: E402
+from lib import (INTERNAL, LONG, OK, REFUSED, USAGE, check, check_equal, comity, family, indicators, main, must,  # noqa: E402
+                 role, story)
 
 
 def subfolder(node):
@@ -47,7 +50,7 @@ def by_itself(place):
     check("every hour to " + a.folder in a("status").text, "status has the backup's age")
     paths = {path for _, path in listed(here + "/comity-backup")}
     check({"node.key", "ops.key", "never-block.txt", "store/CURRENT"} <= paths, "it has keys, settings and the store", paths)
-    roots = {hashlib.blake2b(pathlib.Path(a.dir, name).read_bytes(), digest_size=32).hexdigest() for name in ("root.key", "root-next.key")}
+    roots = {hashlib.blake2b(path.read_bytes(), digest_size=32).hexdigest() for path in pathlib.Path(a.dir).glob("root*.key")}
     check(not any(name[:64] in roots or "root" in name for name in pieces(here)), "and no root key")
 
     objects, values = indicators("first", 6000)
@@ -60,7 +63,8 @@ def by_itself(place):
     before = {name for name in pieces(here) if name.endswith(".log")}
     check_equal(a("ledger", "erase", values[0], "--reason", "a request").code, OK, "a value is erased")
     must(lambda: now(a) and not before & pieces(here), 30, "the files that had it leave the folder")
-    check_equal({digest for digest, _ in listed(here + "/comity-backup")}, {name[:64] for name in pieces(here)}, "only listed pieces stay")
+    check_equal({digest for digest, _ in listed(here + "/comity-backup")}, {name[:64] for name in pieces(here)},
+                "only listed pieces stay")
     check(not os.path.exists(a.dir + "/backups/store"), "no checkpoint stays in the node's directory")
 
     a.stop()
@@ -76,9 +80,19 @@ def by_itself(place):
         file.write(bytes([first[0] ^ 1]))
     result = drill(a)
     check(result.code == INTERNAL and os.path.basename(victim) in result.err.decode(), "it names a damaged piece", str(result))
-    os.remove(victim)
     now(a.start())
-    check_equal(drill(a).code, OK, "which the next backup replaces once it is deleted")
+    check_equal(drill(a).code, OK, "the next backup sees that it was written to, and replaces it")
+    victim = max(glob.glob(here + "/files/*"), key=os.path.getsize)
+    pathlib.Path(victim).write_bytes(bytes(os.path.getsize(victim)))
+    os.utime(victim, (0, 0))
+    now(a, "--init")
+    check_equal(drill(a).code, OK, "--init also replaces one that has decayed unnoticed")
+    with open(here + "/lock", "rb") as lock:
+        fcntl.flock(lock, fcntl.LOCK_SH)
+        check_equal(drill(a).code, OK, "a drill reads beside an archive")
+    check_equal(a("token", "add", "late").code, OK, "a change comes just before a stop")
+    a.stop()
+    check("the last changes are in no backup" in pathlib.Path(a.log_path).read_text(), "the log says that no backup has it")
     check_equal(a("backup", "--now", place.path("x")).code, USAGE, "a path does not go with --now")
 
 
@@ -91,7 +105,8 @@ def wrong_folders(place):
 
     def refused(words, text):
         result = a("backup", "--now")
-        check(result.code == REFUSED and words in result.err.decode() and words in matters(a).get("problem-backup", ""), text, str(result))
+        check(result.code == REFUSED and words in result.err.decode() and words in matters(a).get("problem-backup", ""), text,
+              str(result))
         a.publish_good(indicators(text.replace(" ", "-"), 1)[0], "TLP:GREEN", ["self"])
 
     os.rename(a.folder, a.folder + ".away")
@@ -140,7 +155,8 @@ def kept_after_damage(place):
     now(a.start())
     now(a)
     kept = glob.glob(here + "/kept-*")
-    check(len(kept) == 1 and good[:19] in matters(a).get("problem-backup-kept", ""), "one backup is kept, and a matter says so", matters(a))
+    check(len(kept) == 1 and good[:19] in matters(a).get("problem-backup-kept", ""), "one backup is kept, and a matter says so",
+          matters(a))
     check_equal(drill(a, kept[0]).value["backup_at"], good, "it restores")
     now(a, "--drop-kept")
     check(not glob.glob(here + "/kept-*") and "problem-backup-kept" not in matters(a), "a person drops it")

@@ -9,11 +9,12 @@ import time
 import urllib.error
 import urllib.request
 
-from clone import Clone
-from lib import BUILD, COMITY, ROOT, Node, bundle, check, check_equal, comity, free_port, indicators, main, must, note, skip, story
-
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 import commits  # noqa: E402
+from clone import Clone  # noqa: E402
+from lib import (BUILD, COMITY, ROOT, Node, bundle, check, check_equal, comity, free_port, indicators, main, must,  # noqa: E402
+                 note, skip, story)
 
 PARTNER = "0db2cf9d"
 # What the package installs and makes, and a stand-in for `systemctl enable --now comity`.
@@ -27,7 +28,7 @@ cat >/usr/bin/systemctl <<'END'
 [ "$*" = "enable --now comity" ] || exit 0
 install -d -m 0700 -o comity /run/credentials
 install -m 0400 -o comity /etc/credstore/comity.passphrase /run/credentials/passphrase
-cd / && CREDENTIALS_DIRECTORY=/run/credentials setsid runuser -u comity -- comity run --dir /var/lib/comity >/tmp/log 2>&1 </dev/null &
+cd / && CREDENTIALS_DIRECTORY=/run/credentials setsid runuser -u comity -- comity run >/tmp/log 2>&1 </dev/null &
 END
 chmod 755 /usr/bin/systemctl
 echo 'a good passphrase' >/tmp/passphrase
@@ -70,7 +71,8 @@ class Machine:
         """The answer's status, and the list."""
         context = ssl.create_default_context(cadata=self.clone.shell("cat /var/lib/comity/web.crt")[1])
         opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
-        request = urllib.request.Request("https://127.0.0.1:%d/lists/all.txt" % self.web_port, headers={"Authorization": "Bearer " + token})
+        request = urllib.request.Request("https://127.0.0.1:%d/lists/all.txt" % self.web_port,
+                                         headers={"Authorization": "Bearer " + token})
         try:
             with opener.open(request, timeout=30) as answer:
                 return answer.status, sorted(answer.read().decode().split())
@@ -109,9 +111,11 @@ def one_command_and_the_start(place):
 
         said = a.root("comity restore /srv/backups --key /tmp/stick/root.key --passphrase-file /tmp/passphrase")
         check("sudo comity-setup --restored" in said, "it says how to start the node", said)
-        check_equal(a.root("find /var/lib/comity ! -user comity -o -name 'root*'"), "", "all is the user's, and no root key is there")
+        check_equal(a.root("find /var/lib/comity ! -user comity -o -name 'root*'"), "",
+                    "all is the user's, and no root key is there")
         a.root("comity-setup --restored --passphrase-file /tmp/passphrase")
-        check("-/srv/backups" in a.root("cat /etc/systemd/system/comity.service.d/backup.conf"), "the service may write its backups")
+        check("-/srv/backups" in a.root("cat /etc/systemd/system/comity.service.d/backup.conf"),
+              "the service may write its backups")
         must(lambda: a.firewall(kept)[0] == 200, 60, "the firewall is answered", a.log, b.log_tail)
         check_equal(a.firewall(kept)[1], sorted(own_values[1:] + their_values), "it has its list, without the recalled value")
         check_equal(a.firewall(removed)[0], 401, "the removed token is refused")
