@@ -128,6 +128,12 @@ def groups(page, node):
     page.judge("group")
     check_equal(sorted(each["agency"] for each in node("group", "show", "nightfall", "--json").value["members"]),
                 ["agency.a", "agency.b", "agency.c"], "as the command line says")
+    node("group", "profile", "nightfall", "--name", MARKUP, "--email", "duty@a.example", "--networks", "192.0.2.0/24")
+    page.open(node, "#search?value=192.0.2.7")
+    page.sees("claim it", "192.0.2.0/24", "duty@a.example")
+    page.open(node, "#groups?name=nightfall")
+    page.sees("Last heard", "duty@a.example", MARKUP)
+    page.judge("community")
     page.open(node, "#mesh")
     page.sees("2 of 3 linked", "nightfall", "no link")
     check_equal(len(page.all(".mesh svg[role=img] line[class='']")), 2, "the mesh shows that two partners carry each other's data")
