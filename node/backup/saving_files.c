@@ -2,6 +2,7 @@
 #include "node/backup/saving.h"
 
 #include "node/base/folder.h"
+#include "node/base/texts.h"
 #include "node/engine/admin/backup.h"
 #include "node/engine/admin/own_files.h"
 #include "node/store/inspection.h"
@@ -21,13 +22,9 @@
 #define UNFINISHED      "unfinished"
 #define FOLDER_TRIES    3
 
-static bool ends_with(const char *text, const char *end) {
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
 static uint64_t stamp_of(const char *path, const struct stat *facts) {
     const bool once =
-        ends_with(path, TABLE_SUFFIX) || ends_with(path, BLOB_SUFFIX) || strncmp(path, DIR_OBSERVED "/", sizeof DIR_OBSERVED) == 0;
+        text_ends(path, TABLE_SUFFIX) || text_ends(path, BLOB_SUFFIX) || strncmp(path, DIR_OBSERVED "/", sizeof DIR_OBSERVED) == 0;
     return once ? backup_stamp(facts) : 0;
 }
 
@@ -91,7 +88,7 @@ static bool piece_copy(struct saving *saving, const struct piece *piece, int in,
 
 static bool pieces_save(struct copying *copying, struct piece *piece, int in, uint64_t bytes) {
     struct saving *saving = copying->saving;
-    const uint64_t each = ends_with(piece->path, LOG_SUFFIX) ? LOG_PIECE_BYTES : UINT64_MAX;
+    const uint64_t each = text_ends(piece->path, LOG_SUFFIX) ? LOG_PIECE_BYTES : UINT64_MAX;
     uint64_t offset = 0;
     do {
         piece->bytes = MIN(each, bytes - offset);

@@ -83,14 +83,8 @@ static struct bytes name_key(struct dossier *dossier, const struct dossier_entry
 }
 
 static struct dossier_entry *entry_new(struct dossier *dossier, const struct answer *answer, enum dossier_section section) {
-    if (dossier->count == dossier->capacity) {
-        const size_t capacity = 2 * dossier->capacity + 64;
-        struct dossier_entry *grown = realloc(dossier->entries, capacity * sizeof *grown);
-        if (grown) {
-            dossier->entries = grown;
-            dossier->capacity = capacity;
-        }
-    }
+    struct dossier_entry *grown = array_room(dossier->entries, dossier->count, &dossier->capacity, sizeof *grown);
+    if (grown) dossier->entries = grown;
     if (dossier->count == dossier->capacity || dossier->count == DOSSIER_ENTRIES_MAX) {
         dossier->cut = true;
         return NULL;

@@ -3,8 +3,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define ROWS_FIRST 1024
-
 /* The sort key. It is small, so that a million keys can be moved and compared without touching the rows. The head holds the kind
    and the first 15 octets of the value, as numbers that compare like those octets; it decides almost every comparison. */
 struct export_place {

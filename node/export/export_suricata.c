@@ -8,7 +8,6 @@
 
 #include <sodium.h>
 #include <stdio.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* Rule numbers: stable ones made from the value, in the upper half of the 32 bits, where nobody distributes rules. A number that is

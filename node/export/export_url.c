@@ -1,20 +1,15 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/export/export_url.h"
 
+#include "node/base/texts.h"
 #include "node/formats/values/address.h"
 
 #include <string.h>
 
-static int digit_of(uint8_t c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    c |= 0x20;
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 /* Decodes the percent escape at `at`; -1 if there is none. */
 static int escaped(struct bytes text, size_t at) {
     if (text.size - at < 3 || text.data[at] != '%') return -1;
-    int high = digit_of(text.data[at + 1]), low = digit_of(text.data[at + 2]);
+    int high = hex_digit_value(text.data[at + 1]), low = hex_digit_value(text.data[at + 2]);
     return high < 0 || low < 0 ? -1 : high << 4 | low;
 }
 

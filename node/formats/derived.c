@@ -1,6 +1,7 @@
 #include "node/formats/derived.h"
 
 #include "gossip/codec/pack.h"
+#include "node/formats/intake_quiet.h"
 #include "node/formats/markings/answers.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"
@@ -34,13 +35,6 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     return err;
 }
 
-static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context;
-    (void)place;
-    (void)id;
-    (void)reason;
-}
-
 static struct intake *reader_new(struct derived *derived, void (*layout)(void *context, const struct table *table)) {
     struct intake_options options = {.format = derived->options.format,
                                      .now_ms = derived->options.now_ms,
@@ -53,7 +47,7 @@ static struct intake *reader_new(struct derived *derived, void (*layout)(void *c
                                      .budget = derived->options.budget,
                                      .context = derived,
                                      .accept = on_accept,
-                                     .refuse = on_refuse,
+                                     .refuse = intake_refusal_pass,
                                      .layout = layout};
     memcpy(options.agency_id, derived->options.agency_id, sizeof options.agency_id);
     return intake_new(&options);

@@ -1,6 +1,7 @@
 #include "node/formats/intake.h"
 
 #include "node/base/budget.h"
+#include "node/formats/intake_quiet.h"
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/hostsfile.h"
@@ -349,13 +350,6 @@ static enum err object_stop(void *context, const struct item *item, const struct
     return ERR_CLOSED;
 }
 
-static void refusal_pass(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context;
-    (void)place;
-    (void)id;
-    (void)reason;
-}
-
 enum err intake_survey(struct survey *survey, struct intake_options *options, struct intake_input input) {
     const struct intake_options first = {.format = options->format,
                                          .now_ms = options->now_ms,
@@ -364,7 +358,7 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
                                          .survey = survey,
                                          .budget = options->budget,
                                          .accept = object_stop,
-                                         .refuse = refusal_pass};
+                                         .refuse = intake_refusal_pass};
     survey_free(survey);
     options->survey = survey;
     if (options->format != INTAKE_AUTO && !text_format(options->format)) return OK;

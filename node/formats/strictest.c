@@ -4,7 +4,6 @@
 #include "node/formats/values/search_key.h"
 
 #include <sodium.h>
-#include <stdlib.h>
 #include <string.h>
 
 /* ids and values are hashed together with a byte for their kind; this byte is for object ids, and differs from every enum

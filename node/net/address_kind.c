@@ -97,13 +97,3 @@ unsigned address_kind_from(struct bytes endpoint) {
     close(fd);
     return kind;
 }
-
-const char *address_kind_name(unsigned kind) {
-    switch (kind) {
-    case ADDRESS_PUBLIC: return "public";
-    case ADDRESS_PRIVATE: return "private";
-    case ADDRESS_LOOPBACK: return "loopback";
-    case ADDRESS_LINK_LOCAL: return "link-local";
-    default: return "unusable";
-    }
-}

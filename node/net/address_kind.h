@@ -23,6 +23,5 @@ unsigned address_kind_from(struct bytes endpoint);
 /* Converts a literal endpoint to a socket address; false for a host name. */
 bool address_of_endpoint(struct bytes endpoint, struct sockaddr_storage *out, socklen_t *size);
 /* Returns a kind's name, such as "private" or "loopback". */
-const char *address_kind_name(unsigned kind);
 
 #endif

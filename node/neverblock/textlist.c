@@ -2,6 +2,7 @@
 #include "node/neverblock/textlist.h"
 
 #include "node/base/fields.h"
+#include "node/base/texts.h"
 #include "node/formats/values/observable.h"
 
 #include <stdio.h>
@@ -45,21 +46,15 @@ static void refuse(struct reading *reading, struct bytes value, const char *why)
              (int)(value.size < 80 ? value.size : 80), (const char *)value.data, why);
 }
 
-static void text_copy(char *out, size_t size, struct bytes text) {
-    size_t used = text.size < size ? text.size : size - 1;
-    if (used > 0) memcpy(out, text.data, used);
-    out[used] = 0;
-}
-
 /* Reads the comments "# list: NAME" and "# date: DATE". */
 static void comment_take(struct reading *reading, struct bytes text) {
     struct bytes rest;
     if (begins(text, "list:", &rest) && rest.size > 0 && rest.size <= LISTS_NAME_BYTES_MAX) {
-        text_copy(reading->about.name, sizeof reading->about.name, rest);
+        text_cut_copy(reading->about.name, sizeof reading->about.name, rest);
         reading->begun = false;
         reading->entries = 0;
     }
-    if (begins(text, "date:", &rest) && !reading->begun) text_copy(reading->about.date, sizeof reading->about.date, rest);
+    if (begins(text, "date:", &rest) && !reading->begun) text_cut_copy(reading->about.date, sizeof reading->about.date, rest);
 }
 
 static void put(struct reading *reading, enum lists_match match, struct observable value) {

@@ -252,11 +252,6 @@ enum err index_find(struct index *index, uint64_t hash, uint64_t *cursors, size_
     return error;
 }
 
-static int cursor_compare(const void *a, const void *b) {
-    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-    return x < y ? -1 : x > y;
-}
-
 enum err index_find_observable(struct index *index, struct observable observable, uint64_t *cursors, size_t max, size_t *count) {
     *count = 0;
     bool network = observable.kind == OBSERVABLE_IPV4 || observable.kind == OBSERVABLE_IPV6;
@@ -281,7 +276,7 @@ enum err index_find_observable(struct index *index, struct observable observable
         *count += found;
     }
     if (*count > 1) {
-        qsort(cursors, *count, sizeof *cursors, cursor_compare);
+        qsort(cursors, *count, sizeof *cursors, u64_order);
         size_t kept = 1;
         for (size_t i = 1; i < *count; i++)
             if (cursors[i] != cursors[kept - 1]) cursors[kept++] = cursors[i];

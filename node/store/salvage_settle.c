@@ -3,6 +3,7 @@
 
 #include "crypto/pair.h"
 #include "crypto/secret.h"
+#include "node/base/texts.h"
 #include "node/store/keys.h"
 
 #include <sodium.h>
@@ -16,10 +17,6 @@ struct settling {
     uint64_t ledger_rows;
     struct buf plain;
 };
-
-static bool begins(struct bytes key, const char *prefix) {
-    return key.size >= strlen(prefix) && memcmp(key.data, prefix, strlen(prefix)) == 0;
-}
 
 /* Copies the value, if it has exactly this size. With a null `out`: is there one? */
 static bool stands(struct salvaging *work, enum rocks_family family, struct bytes key, uint8_t *out, size_t size) {
@@ -82,18 +79,18 @@ static void identity_settle(struct settling *settling, const uint8_t *store_key)
 /* The ledger stays as it is, sound or not. */
 static bool meta_sound(struct settling *settling, struct bytes key, struct bytes value) {
     struct salvage *salvage = settling->work->salvage;
-    settling->ledger_rows += begins(key, META_LEDGER_ROW);
+    settling->ledger_rows += bytes_begins(key, META_LEDGER_ROW);
     if (bytes_equal_text(key, META_COUNTS) && value.size == sizeof settling->totals) {
         settling->totals.cursor_next = get_be64(value.data);
         salvage->payloads_before = get_be64(value.data + 24);
         salvage->entries_before = get_be64(value.data + 40);
     }
-    if (bytes_equal_text(key, META_INDEX_MARK) || begins(key, META_BUCKET_PAGES)) return false;
-    if (!begins(key, META_SEALED) || begins(key, META_LEDGER_DETAILS)) return true;
+    if (bytes_equal_text(key, META_INDEX_MARK) || bytes_begins(key, META_BUCKET_PAGES)) return false;
+    if (!bytes_begins(key, META_SEALED) || bytes_begins(key, META_LEDGER_DETAILS)) return true;
     buf_clear(&settling->plain);
     const enum err err = keyring_unseal(settling->vault, &settling->plain, key, value);
     if (err == ERR_MEMORY) salvaging_fail(settling->work, err);
-    if (err == OK && begins(key, META_BUCKET_KEY)) { /* a key without pages is still deleted in its time */
+    if (err == OK && bytes_begins(key, META_BUCKET_KEY)) { /* a key without pages is still deleted in its time */
         uint32_t number = 0;
         for (size_t i = strlen(META_BUCKET_KEY); i < key.size; i++) number = 10 * number + (uint32_t)(key.data[i] - '0');
         for (int change = 1; change >= -1; change -= 2)

@@ -78,12 +78,9 @@ struct work {
 /* --- rows --- */
 
 static size_t row_add(struct post *post, struct bytes id, uint64_t modified_ms, const char *message) {
-    if (post->row_count == post->row_capacity) {
-        size_t capacity = post->row_capacity ? 2 * post->row_capacity : 64;
-        struct row *grown = realloc(post->rows, capacity * sizeof *grown);
-        if (!grown) return SIZE_MAX;
-        post->rows = grown, post->row_capacity = capacity;
-    }
+    struct row *grown = array_room(post->rows, post->row_count, &post->row_capacity, sizeof *grown);
+    if (!grown) return SIZE_MAX;
+    post->rows = grown;
     struct row *row = &post->rows[post->row_count];
     *row = (struct row){0};
     if (id.size > 0 && id.size <= ITEM_ID_BYTES_MAX) memcpy(row->id, id.data, id.size);

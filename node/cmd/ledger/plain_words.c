@@ -1,5 +1,6 @@
 #include "node/cmd/ledger/plain_words.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/person_field.h"
 
@@ -39,16 +40,12 @@ const char *plain_type(struct bytes type) {
     return "Other information";
 }
 
-static bool ends_in(const char *text, const char *end) {
-    return strlen(text) >= strlen(end) && strcmp(text + strlen(text) - strlen(end), end) == 0;
-}
-
 bool plain_property(struct buf *out, struct bytes key) {
     static const char *const prefixes[] = {"x_", "misp_", "opencti_", "comity_"};
     char name[128];
     const char *at = name, *plain = person_fields[person_field_of(key)].plain;
     (void)snprintf(name, sizeof name, "%.*s", (int)key.size, (const char *)key.data);
-    if (name[0] && (fold_find(TECHNICAL, name) || ends_in(name, "_ref") || ends_in(name, "_refs"))) return false;
+    if (name[0] && (fold_find(TECHNICAL, name) || text_ends(name, "_ref") || text_ends(name, "_refs"))) return false;
     for (size_t i = 0; i < sizeof PROPERTIES / sizeof *PROPERTIES; i++)
         if (strcmp(name, PROPERTIES[i][0]) == 0) plain = PROPERTIES[i][1];
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)

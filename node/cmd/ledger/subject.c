@@ -46,14 +46,10 @@ static int held_compare(const void *a, const void *b) {
 
 /* Makes room for one more found object and returns its place, without counting it yet; null if out of memory. */
 static struct held *held_new(struct subject *subject) {
-    if (subject->held_count == subject->held_capacity) {
-        size_t capacity = subject->held_capacity ? 2 * subject->held_capacity : 16;
-        struct held *grown = realloc(subject->held, capacity * sizeof *grown);
-        subject->memory_failed |= !grown;
-        if (!grown) return NULL;
-        subject->held = grown;
-        subject->held_capacity = capacity;
-    }
+    struct held *grown = array_room(subject->held, subject->held_count, &subject->held_capacity, sizeof *grown);
+    subject->memory_failed |= !grown;
+    if (!grown) return NULL;
+    subject->held = grown;
     return &subject->held[subject->held_count];
 }
 
@@ -295,14 +291,10 @@ static bool row_visit(void *context, uint64_t number, const struct disclosure_re
     if (!subject->at[0] && match == SUBJECT_ABSENT && reason == SUBJECT_ABSENT) return true;
     if (subject->readers_wanted && row.kind == DISCLOSURE_OUT && match == SUBJECT_EXACT)
         readers_add(subject, &subject->readers, bytes_of_buf(&record->details));
-    if (subject->found_count == subject->found_capacity) {
-        size_t capacity = subject->found_capacity ? 2 * subject->found_capacity : 16;
-        struct found *grown = realloc(subject->found, capacity * sizeof *grown);
-        subject->memory_failed |= !grown;
-        if (!grown) return false;
-        subject->found = grown;
-        subject->found_capacity = capacity;
-    }
+    struct found *grown = array_room(subject->found, subject->found_count, &subject->found_capacity, sizeof *grown);
+    subject->memory_failed |= !grown;
+    if (!grown) return false;
+    subject->found = grown;
     struct found *found = &subject->found[subject->found_count++];
     *found = (struct found){.number = row.number,
                             .kind = row.kind,

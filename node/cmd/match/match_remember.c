@@ -1,5 +1,6 @@
 #include "node/cmd/match/match_remember.h"
 
+#include "crypto/bisect.h"
 #include "crypto/units.h"
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
@@ -43,11 +44,6 @@ void match_remember_close(struct match_remember *remember) {
 
 /* --- sending fingerprints to the node --- */
 
-static int compare(const void *a, const void *b) {
-    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-    return x < y ? -1 : x > y;
-}
-
 struct __attribute__((packed)) counted {
     uint64_t fingerprint;
     uint32_t count;
@@ -60,7 +56,7 @@ static uint64_t *sorted_make(const struct hashtable *counts) {
     if (!sorted) return NULL;
     for (const struct counted *row = NULL; (row = hashtable_each(counts, row));)
         sorted[count++] = row->fingerprint | observed_often(row->count);
-    qsort(sorted, count, sizeof *sorted, compare);
+    qsort(sorted, count, sizeof *sorted, u64_order);
     return sorted;
 }
 

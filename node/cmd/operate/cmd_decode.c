@@ -1,6 +1,7 @@
 /* comity decode: prints a protocol file field by field, and where it is invalid. For authors of other implementations. */
 #include "gossip/codec/armour.h"
 #include "node/base/dir.h"
+#include "node/base/texts.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/formats/explain/explain_file.h"
@@ -10,18 +11,12 @@
 
 #define FILE_BYTES_MAX (4 * 1024 * 1024)
 
-static int digit_of(uint8_t c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    c |= 0x20;
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 /* Decodes hexadecimal text, ignoring white space. False if the text is not hexadecimal. */
 static bool hex_read(struct buf *out, struct bytes text) {
     int high = -1;
     for (size_t i = 0; i < text.size; i++) {
         if (text.data[i] && strchr(" \t\r\n", text.data[i])) continue;
-        int digit = digit_of(text.data[i]);
+        int digit = hex_digit_value(text.data[i]);
         if (digit < 0) return false;
         if (high >= 0) buf_put_u8(out, (uint8_t)(high << 4 | digit));
         high = high >= 0 ? -1 : digit;

@@ -11,6 +11,7 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/intake.h"
+#include "node/formats/intake_quiet.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
@@ -143,13 +144,6 @@ static enum err item_keep(void *out, const struct item *item, const struct intak
     return ((struct buf *)out)->size == 0 ? item_encode(out, item) : OK;
 }
 
-static void refusal_pass(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context;
-    (void)place;
-    (void)id;
-    (void)reason;
-}
-
 /* Encodes the mended text as a later version of the record, with the values that it now has. Nothing if it is no valid object. */
 static void record_make(struct buf *out, const struct rest *rest, const struct item *item, struct bytes mended) {
     const struct correction correction = {.before = item->text,
@@ -161,7 +155,7 @@ static void record_make(struct buf *out, const struct rest *rest, const struct i
                                            .tlp = item->tlp,
                                            .context = out,
                                            .accept = item_keep,
-                                           .refuse = refusal_pass};
+                                           .refuse = intake_refusal_pass};
     struct buf text = {0};
     if (!correction_write(&text, &correction)) mended = bytes_of_buf(&text);
     struct intake *intake = intake_new(&options);

@@ -122,14 +122,10 @@ static struct related_held *held_of(struct related_look *look, uint32_t node) {
 }
 
 static void end_add(struct related_look *look, uint32_t node) {
-    if (look->end_count == look->end_capacity) {
-        size_t capacity = look->end_capacity ? 2 * look->end_capacity : 256;
-        uint32_t *ends = realloc(look->ends, capacity * sizeof *ends);
-        look->related.failed = look->related.failed || ends == NULL;
-        if (ends == NULL) return;
-        look->ends = ends;
-        look->end_capacity = capacity;
-    }
+    uint32_t *ends = array_room(look->ends, look->end_count, &look->end_capacity, sizeof *ends);
+    look->related.failed |= ends == NULL;
+    if (ends == NULL) return;
+    look->ends = ends;
     for (size_t i = 0; i < look->end_count; i++)
         if (look->ends[i] == node) return;
     if (node != 0) look->ends[look->end_count++] = node;

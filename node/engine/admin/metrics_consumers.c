@@ -1,5 +1,6 @@
 #include "node/engine/admin/metrics_consumers.h"
 
+#include "node/base/texts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
@@ -147,20 +148,14 @@ struct hook_views {
     size_t count;
 };
 
-static void text_copy(char *out, size_t size, struct bytes text) {
-    size_t length = text.size < size ? text.size : size - 1;
-    if (length > 0) memcpy(out, text.data, length);
-    out[length] = 0;
-}
-
 static void hook_read(void *context, struct bytes document) {
     struct hook_views *views = context;
     uint64_t last_ms = 0;
     if (views->count == HOOKS_MAX) return;
     struct hook_view *view = &views->list[views->count++];
     *view = (struct hook_view){.file = bytes_equal_text(document_string(document, "kind"), "file")};
-    text_copy(view->name, sizeof view->name, document_string(document, "name"));
-    text_copy(view->subscription, sizeof view->subscription, document_string(document, "subscription"));
+    text_cut_copy(view->name, sizeof view->name, document_string(document, "name"));
+    text_cut_copy(view->subscription, sizeof view->subscription, document_string(document, "subscription"));
     view->failing = document_string(document, "problem").size > 0;
     view->calls = document_number(document, "calls");
     view->calls_failed = document_number(document, "calls_failed");

@@ -3,6 +3,7 @@
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/search_key.h"
@@ -99,10 +100,6 @@ static bool others_have(struct engine *engine, struct observable value, struct b
     return count == HOLDERS_MAX;
 }
 
-static bool is_own(const struct engine *engine, const uint8_t *author) {
-    return memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0;
-}
-
 /* Tells of the other spellings in which stored objects have a value that is overruled. Reads pages. */
 static void spellings_touch(struct engine *engine, struct observable value) {
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .items_max = SPELLINGS_READS};
@@ -123,7 +120,7 @@ static void spellings_touch(struct engine *engine, struct observable value) {
    caller's memory. */
 static void item_touch(struct engine *engine, const struct item *item, const struct claim *claim, bool all_values,
                        const uint8_t *author) {
-    const bool own = is_own(engine, author);
+    const bool own = agency_is_own(engine, author);
     struct overrules *all = overrules_of(engine);
     for (size_t i = 0; i < item->observable_count; i++) {
         const bool overrules = claim_overrules(claim, i, own);

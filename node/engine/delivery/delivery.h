@@ -8,8 +8,8 @@
 
    If a reader lacks an object, ask in this order:
      1. Was it queued? Everything enters by owed_add, with an enum owed_reason. For a node that is back or restored, missed_owe
-        in makeup_objects.c decides; for blocks of a revoked node of ours, block_serve in restoring/gaps_serve.c. makeup.h says
-        when they run. owed_block.c queues for agencies that are away.
+        in makeup_objects.c decides. block_serve in restoring/gaps_serve.c adds what a revoked node of ours had sealed to the lost
+        node, whose secrets it can no longer send. makeup.h says when they run. owed_block.c queues for agencies that are away.
      2. Does the queue move? owed_hindrance in owed_ask.c says why not.
      3. Does this version go? delivery_decide in decision.c decides.
      4. To which nodes? reader_lacks in owed_send.c compares with what each was sent. Then the policy is asked, as for a
@@ -45,7 +45,7 @@ struct delivery {
     struct buf page; /* the store page from which the objects to send are being read */
     /* for each of the agency's nodes (`all`): true if the node lacks the objects that are being sent again, and so gets them */
     bool *lacks;
-    bool doubted;       /* the current object may not have arrived where it was sent */
+    bool doubted;       /* those who were sent the current object may lack it, as with OWED_UNFETCHED */
     struct buf holding; /* ids of the nodes that any of this agency's nodes has sent the current object */
     /* totals of sending an agency the objects that it lacks: stored rows (lists of such objects) that were completed, objects sent,
        and objects refused */
@@ -55,7 +55,7 @@ struct delivery {
     char refused_why[POLICY_REASON_BYTES];
     struct spans barred; /* the cursors of the current batch that the policy has refused */
     struct audience all; /* the agency's nodes that we can encrypt for; only those that lack the objects get them */
-    uint64_t returns;    /* publisher->returns when those were chosen */
+    uint64_t returns;    /* how many nodes had come back (makeup.h) when those were chosen */
     struct publication publication;
 };
 MODULE_STATE(delivery);

@@ -4,6 +4,7 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
@@ -147,12 +148,6 @@ enum err alerts_load(struct engine *engine) {
     return records_load(noted, engine->store, META_ALERT, engine->agency_id);
 }
 
-static bool may_go(const void *context, struct bytes value) {
-    (void)context;
-    (void)value;
-    return true;
-}
-
 static bool urgent(struct bytes text) {
     return jsonpick_true(text, "urgent") || jsonpick_has(text, "alert_kind", "imminent-threat");
 }
@@ -186,7 +181,7 @@ void alert_arrived(struct engine *engine, struct store_batch *batch, const struc
     if (own && bytes_equal_text(item->type, TASK_TYPE)) task_done(engine, batch, item);
     if (own || (!alert && !task_for_us(engine, item))) return;
     const struct alert_noted noted = {object->cursor, urgent(item->text)};
-    const struct records_cause cause = {page->agency_id, may_go, NULL};
+    const struct records_cause cause = {page->agency_id, records_any_may_go, NULL};
     exchange_kept(engine, page->agency_id,
                   records_keep(noted_alert_rows_of(engine), batch, SIZE_MAX, alert_noted_schema(), &noted, &cause));
     if (alert) alert_receive(engine, batch, page->agency_id, item);

@@ -7,6 +7,7 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/task.h"
@@ -50,20 +51,16 @@ void lapses_withdrawn(struct engine *engine, struct store_batch *batch, const st
 
 /* --- the list --- */
 
-static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
-    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-}
-
 static bool task_waits(struct engine *engine, const struct object_view *view, const struct task *task, struct lapse *out) {
     out->due_ms = task->due_ms;
-    out->ours = task->assigned && is_own(engine, task->for_id);
+    out->ours = task->assigned && agency_is_own(engine, task->for_id);
     if (task->assigned) memcpy(out->agency_id, out->ours ? view->author : task->for_id, AGENCY_ID_BYTES);
-    return task->due_ms != 0 && (out->ours || is_own(engine, view->author)) && !status_task_done(engine, view);
+    return task->due_ms != 0 && (out->ours || agency_is_own(engine, view->author)) && !status_task_done(engine, view);
 }
 
 static bool record_lacks(struct engine *engine, const struct object_view *view) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    if (!bytes_equal_text(view->item.type, ALERT_TYPE) || !is_own(engine, view->author)) return false;
+    if (!bytes_equal_text(view->item.type, ALERT_TYPE) || !agency_is_own(engine, view->author)) return false;
     lapses_of(engine)->alerts = true;
     const struct stored_versions stored = stored_versions(engine, about_text(&view->item, room));
     for (size_t i = 0; i < stored.count; i++)

@@ -193,17 +193,11 @@ void ledger_check_row(struct ledger_check *check, uint64_t number, const struct 
 
 /* --- the end --- */
 
-static int number_compare(const void *a, const void *b) {
-    uint64_t left = *(const uint64_t *)a, right = *(const uint64_t *)b;
-    return left < right ? -1 : left > right;
-}
-
 enum err ledger_check_end(struct ledger_check *check) {
     if (check->memory_failed) return ERR_MEMORY;
-    if (check->named_count > 1) qsort(check->named, check->named_count, sizeof *check->named, number_compare);
+    if (check->named_count > 1) qsort(check->named, check->named_count, sizeof *check->named, u64_order);
     for (size_t i = 0; i < check->erased_count; i++)
-        if (!check->named_count ||
-            !bsearch(&check->erased[i], check->named, check->named_count, sizeof *check->named, number_compare))
+        if (!check->named_count || !bsearch(&check->erased[i], check->named, check->named_count, sizeof *check->named, u64_order))
             fault(check, check->erased[i], "details", "the row's details are gone, and no erasure names them");
     for (size_t i = 0; i < check->block_count; i++)
         if (!check->blocks[i].told && check->blocks[i].seq > check->exempt_seq)

@@ -15,11 +15,6 @@
 
 /* --- the objects that have the query's values --- */
 
-static int cursor_order(const void *one, const void *other) {
-    const uint64_t a = *(const uint64_t *)one, b = *(const uint64_t *)other;
-    return a < b ? -1 : a > b;
-}
-
 /* The index gives the oldest objects first, so it is asked again with more room until it has given all. */
 static enum err reading_add(struct search *search, struct search_reading reading) {
     size_t count = 0;
@@ -79,7 +74,7 @@ static enum err holders_find(struct search *search) {
         if (err == OK && bar)
             err = text_find(search, bytes_of(term->text.data, (size_t)(bar - term->text.data)), (struct bytes){0});
     }
-    if (search->cursor_count > 1) qsort(search->cursors, search->cursor_count, sizeof *search->cursors, cursor_order);
+    if (search->cursor_count > 1) qsort(search->cursors, search->cursor_count, sizeof *search->cursors, u64_order);
     return err;
 }
 

@@ -6,7 +6,6 @@
 #include "node/engine/ownlog/publisher.h"
 
 #include <sodium.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define TURN_ITEMS 2048

@@ -5,6 +5,7 @@
 
 #include "gossip/codec/pack.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/store/keys.h"
@@ -47,12 +48,6 @@ enum err retro_ask_place(struct engine *engine, struct client *client, const str
     return server_counts(client, frame->tag, &at, 1);
 }
 
-static bool any_may_go(const void *context, struct bytes value) {
-    (void)context;
-    (void)value;
-    return true;
-}
-
 enum err retro_ask_read(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_observed_read *ask = frame->record;
     struct retro *retro = retro_of(engine);
@@ -60,7 +55,7 @@ enum err retro_ask_read(struct engine *engine, struct client *client, const stru
     const struct bytes start = ask->start;
     struct store_batch *batch =
         start.size == HASH_BYTES && retro_day_find(retro, place.day) ? store_batch_new(engine->store) : NULL;
-    const struct records_cause cause = {engine->agency_id, any_may_go, NULL};
+    const struct records_cause cause = {engine->agency_id, records_any_may_go, NULL};
     if (batch) {
         memcpy(place.start, start.data, HASH_BYTES);
         size_t known = place_find(retro, start, &before);

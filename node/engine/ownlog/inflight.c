@@ -3,7 +3,6 @@
 #include "node/control/protocol.h"
 
 #include <sodium.h>
-#include <stdlib.h>
 #include <string.h>
 
 #define KEPT 512 /* slots that stay allocated when the table is cleared */

@@ -1,6 +1,7 @@
 #include "node/engine/ownlog/preshared.h"
 
 #include "crypto/secret.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/identity/agency_secret.h"
 #include "node/store/keys.h"
@@ -15,16 +16,12 @@
 #define KEYS_MAX   (PRESHARED_MAX + 1) /* one key per partner, plus the secret that this agency's own nodes share */
 #define KEYS_ALL   (PRESHARED_BYTES * (1 + PRESHARED_FORMER))
 
-static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
-    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-}
-
 /* --- other nodes' proofs that they hold a pre-shared key --- */
 
 /* Returns the type of the statements that announce a pre-shared key to this agency: one type for this node's own agency, another
    for partners. */
 static const char *type_with(const struct engine *engine, const uint8_t *agency_id) {
-    return is_own(engine, agency_id) ? PRESHARED_OWN_TYPE : PRESHARED_TYPE;
+    return agency_is_own(engine, agency_id) ? PRESHARED_OWN_TYPE : PRESHARED_TYPE;
 }
 
 static struct preshared_told *told_get(struct engine *engine, const uint8_t *node_id) {
@@ -52,7 +49,7 @@ static enum err say(struct engine *engine, struct store_batch *batch, const uint
                                         .schema = preshared_word_schema(),
                                         .record = &word,
                                         .agencies = agency_id,
-                                        .agency_count = !is_own(engine, agency_id),
+                                        .agency_count = !agency_is_own(engine, agency_id),
                                         .tlp = TLP_AMBER,
                                         .carriage = CARRIAGE_RELAY};
     return statement_publish(engine, batch, &statement);
@@ -130,7 +127,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
     struct preshared *preshared = preshared_of(engine);
     struct preshared_key *key = preshared_find(engine, agency_id), before;
     if (!key && wanted.size == 0) return ERR_NOT_FOUND;
-    if (is_own(engine, agency_id) && wanted.size == 0) return ERR_DENIED;
+    if (agency_is_own(engine, agency_id) && wanted.size == 0) return ERR_DENIED;
     if (!key && preshared->count == KEYS_MAX) return ERR_FULL;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
@@ -140,7 +137,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
     memcpy(key->told_as, engine->node_id, NODE_ID_BYTES);
     key_keep(batch, key);
     enum err err = say(engine, batch, agency_id, true);
-    if (err == OK && is_own(engine, agency_id)) err = agency_secret_replace(engine->settings.dir, key->keys[0]);
+    if (err == OK && agency_is_own(engine, agency_id)) err = agency_secret_replace(engine->settings.dir, key->keys[0]);
     if (err == OK)
         store_commit(engine->store, batch, 0);
     else {
@@ -155,7 +152,7 @@ enum err preshared_set(struct engine *engine, const uint8_t agency_id[static AGE
 /* Does the agency have a node, other than this one, that we could tell about a pre-shared key? */
 static bool has_listener(const struct engine *engine, const uint8_t *agency_id) {
     const struct agency *agency = engine_agency(engine, agency_id);
-    return agency && (!is_own(engine, agency_id) || agency->node_count > 1);
+    return agency && (!agency_is_own(engine, agency_id) || agency->node_count > 1);
 }
 
 void preshared_work(struct engine *engine) {

@@ -2,16 +2,13 @@
 
 #include "gossip/core/audience.h"
 #include "node/engine/policy/preshared_keys.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <stdio.h>
 #include <string.h>
 
 #define NAMED_MAX 4 /* most nodes that one message lists by name */
-
-static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
-    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
-}
 
 bool sealing_kem_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint32_t prekey_id) {
     for (size_t i = 0; i < kem_keys_of(engine)->count; i++) {
@@ -52,7 +49,7 @@ static size_t nodes_find(struct engine *engine, const uint8_t *agency_id, uint8_
 unsigned sealing_agency(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     uint8_t nodes[AGENCY_NODES_MAX][NODE_ID_BYTES];
     const size_t count = nodes_find(engine, agency_id, nodes);
-    unsigned strength = count > 0 || is_own(engine, agency_id) ? STRENGTH_ALL : STRENGTH_X25519;
+    unsigned strength = count > 0 || agency_is_own(engine, agency_id) ? STRENGTH_ALL : STRENGTH_X25519;
     for (size_t i = 0; i < count; i++) strength &= sealing_node(engine, agency_id, nodes[i]);
     return strength;
 }
@@ -81,7 +78,7 @@ bool sealing_weak_nodes(struct engine *engine, const uint8_t agency_id[static AG
 bool sealing_needs_key(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     bool any = false;
     for (size_t i = 0; i < engine->policy.agency_count; i++) any = any || engine->policy.agencies[i].preshared;
-    if (!any || is_own(engine, agency_id)) return any;
+    if (!any || agency_is_own(engine, agency_id)) return any;
     const struct policy_agency *agency = policy_settings_agency(&engine->policy, engine_agency_name(engine, agency_id));
     return agency && agency->preshared;
 }
@@ -96,13 +93,13 @@ bool sealing_awaits_kem(struct engine *engine, const uint8_t agency_id[static AG
     bool required = agency && agency->ml_kem;
     for (unsigned label = 0; label <= TLP_RED; label++)
         required = required || ((labels >> label & 1) && engine->policy.labels[label].ml_kem);
-    return required && !is_own(engine, agency_id) && !(sealing_agency(engine, agency_id) & STRENGTH_ML_KEM);
+    return required && !agency_is_own(engine, agency_id) && !(sealing_agency(engine, agency_id) & STRENGTH_ML_KEM);
 }
 
 static bool any_partner_key(const struct engine *engine) {
     for (size_t i = 0; i < preshared_of(engine)->count; i++) {
         const uint8_t *agency_id = preshared_of(engine)->keys[i].agency_id;
-        if (!is_own(engine, agency_id) && preshared_with(engine, agency_id)) return true;
+        if (!agency_is_own(engine, agency_id) && preshared_with(engine, agency_id)) return true;
     }
     return false;
 }

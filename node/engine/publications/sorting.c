@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/parts.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/subject.h"
@@ -30,10 +31,6 @@ void sorting_free(struct sorting *sorting) {
     hashtable_free(&sorting->by_id);
     buf_free(&sorting->members);
     *sorting = (struct sorting){0};
-}
-
-static bool is_own(const struct engine *engine, const uint8_t *agency_id) {
-    return memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0;
 }
 
 /* --- rows --- */
@@ -224,7 +221,7 @@ static size_t standing_each(struct engine *engine, struct bytes id, struct buf *
 /* Does the object count here? An own one counts where its node first sent the current form: under 0.3.0 a sibling also got the
    history for a new member, which joins several publications in one block. */
 static bool is_placed(const struct sight *sight, const struct object_view *view) {
-    if (!is_own(sight->engine, view->author)) return sight_shows(sight, view);
+    if (!agency_is_own(sight->engine, view->author)) return sight_shows(sight, view);
     const struct stored_versions stored = stored_rivals(sight->engine, view->item.id);
     const struct stored_version *current = stored_current(stored, view->author), *first = current;
     if (!current || stored.err != OK) return sight_shows(sight, view);
@@ -269,7 +266,7 @@ static uint64_t pages_skip(void *context, uint64_t cursor) {
         if (head.cursor >= end) return store_cursor_end(sorting->engine->store);
         /* Own pages also have the lists that the agency keeps for itself, whose objects are their source's. */
         const bool lists = !sorting->own && memory_count(sorting->engine, FACT_LIST) > 0;
-        if ((lists || is_own(sorting->engine, head.agency_id) == sorting->own) &&
+        if ((lists || agency_is_own(sorting->engine, head.agency_id) == sorting->own) &&
             (head.cursor < sorting->until || run_open(sorting, &head)))
             break;
         cursor = head.cursor + head.item_count;
@@ -292,7 +289,7 @@ enum err sorting_turn(struct sorting *sorting, struct engine *engine, const stru
     sorting->engine = engine;
     sight_of_person(&sight, engine, principal);
     while (err == OK && walk_next(&walk, &view))
-        if (is_own(engine, view.author) == sorting->own && !(sorting->own && view.via))
+        if (agency_is_own(engine, view.author) == sorting->own && !(sorting->own && view.via))
             err = object_take(sorting, &sight, &view, &ids);
     const enum err read = walk_end(&walk);
     sorting->after = walk.after;
@@ -322,7 +319,8 @@ static enum err object_find(struct engine *engine, const struct principal *princ
     sight_of_person(&sight, engine, principal);
     walk_find(&walk, found_id(id));
     while (walk_next(&walk, out)) {
-        const bool meant = author ? memcmp(author, out->author, AGENCY_ID_BYTES) == 0 : cursor == 0 || is_own(engine, out->author);
+        const bool meant =
+            author ? memcmp(author, out->author, AGENCY_ID_BYTES) == 0 : cursor == 0 || agency_is_own(engine, out->author);
         if (meant && bytes_equal(out->item.id, id) && is_placed(&sight, out)) cursor = out->cursor;
     }
     const enum err err = walk_end(&walk);
@@ -349,7 +347,7 @@ enum err sorting_one(struct sorting *sorting, struct engine *engine, struct clie
     uint8_t author_id[AGENCY_ID_BYTES];
     struct object_view view;
     const bool known = author.size == 0 || recipients_id(engine, author, author_id);
-    const bool ours = author.size == 0 || (known && is_own(engine, author_id));
+    const bool ours = author.size == 0 || (known && agency_is_own(engine, author_id));
     enum err err = register_open(engine);
     if (err != OK) return err;
     sorting->single = true;
@@ -357,7 +355,7 @@ enum err sorting_one(struct sorting *sorting, struct engine *engine, struct clie
     err = sorting->only != 0 || !known ? ERR_NOT_FOUND
                                        : object_find(engine, &client->principal, name, author.size ? author_id : NULL, &view);
     if (err != OK && err != ERR_NOT_FOUND) return err;
-    const bool own = err == OK ? is_own(engine, view.author) : ours;
+    const bool own = err == OK ? agency_is_own(engine, view.author) : ours;
     if (own && sorting->only == 0) sorting->only = newest_of(engine, &client->principal, name, err == OK);
     if (sorting->only != 0) {
         sorting_all(sorting, true, 0, store_cursor_end(engine->store));

@@ -1,14 +1,11 @@
 #include "node/engine/publish/relayed.h"
 
+#include "node/base/texts.h"
 #include "node/engine/blocking/claims.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/values/stixid.h"
 
 #include <string.h>
-
-static bool begins(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
-}
 
 static bool among(struct bytes word, const char *const *words, size_t count) {
     while (count > 0 && !bytes_equal_text(word, words[count - 1])) count--;
@@ -40,7 +37,7 @@ static bool gives_context(struct bytes type) {
                                         "marking-definition",
                                         "extension-definition"};
     return among(type, types, sizeof types / sizeof *types) || stixid_observable(type) ||
-           (begins(type, "x-") && !begins(type, "x-comity"));
+           (bytes_begins(type, "x-") && !bytes_begins(type, "x-comity"));
 }
 
 /* Comity's own properties tie an object to others of its author, or to a person. These few speak only of the object itself. */
@@ -48,7 +45,7 @@ static void property_note(void *context, struct bytes name, struct bytes before,
     static const char *const harmless[] = {"x_comity_correction", "x_comity_corrected", "x_comity_changed", "x_comity_roles"};
     (void)before;
     (void)after;
-    *(bool *)context |= begins(name, "x_comity_") && !among(name, harmless, sizeof harmless / sizeof *harmless);
+    *(bool *)context |= bytes_begins(name, "x_comity_") && !among(name, harmless, sizeof harmless / sizeof *harmless);
 }
 
 const char *relayed_left_out(const struct item *item, bool own_author, bool made_here) {

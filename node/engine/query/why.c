@@ -37,7 +37,6 @@
 /* ASK_WHY: the policy's decision about a stored object for an agency or a local output (an "exit"), with all inputs of the
    decision. */
 
-#define WHY_HITS_MAX 256
 #define EXIT_PREFIX  "exit:"
 #define PREFIX_BYTES (sizeof EXIT_PREFIX - 1)
 

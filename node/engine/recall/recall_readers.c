@@ -1,4 +1,5 @@
-/* Compares who had a recalled block with who has answered. */
+/* Compares who had a recalled block with who has answered. The recall is complete when no reader is OUTLOOK_AWAITED. The readers
+   are those of the block; for a recall in a lost node's name (`told`), also the nodes that were told of it. */
 #include "node/engine/recall/receipts.h"
 
 #include "node/engine/policy/groups.h"

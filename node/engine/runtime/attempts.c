@@ -1,5 +1,7 @@
 #include "node/engine/runtime/attempts.h"
 
+#include "node/base/texts.h"
+
 #include <stdlib.h>
 #include <string.h>
 
@@ -33,19 +35,13 @@ static struct attempt *take(struct attempts *attempts, const uint8_t *curve_publ
     return attempt;
 }
 
-static void text_set(char *out, size_t size, struct bytes text) {
-    size_t taken = text.size < size ? text.size : size - 1;
-    if (taken > 0) memcpy(out, text.data, taken);
-    out[taken] = 0;
-}
-
 void attempts_dial(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES],
                    const char *endpoint) {
     struct attempt *attempt = take(attempts, curve_public);
     if (!attempt) return;
     attempt->trying = link;
     attempt->up = false;
-    text_set(attempt->endpoint, sizeof attempt->endpoint, bytes_of_text(endpoint));
+    text_cut_copy(attempt->endpoint, sizeof attempt->endpoint, bytes_of_text(endpoint));
 }
 
 void attempts_up(struct attempts *attempts, uint32_t link, const uint8_t curve_public[static CURVE_KEY_BYTES]) {
@@ -97,7 +93,7 @@ static void ended(struct attempts *attempts, uint32_t link, enum reach reach, st
         const bool failed = !was_open && reach != REACH_UNKNOWN && reach != REACH_FULL && reach != REACH_HANDSHAKE;
         if (failed && attempt->failing_ms == 0) attempt->failing_ms = now_ms;
         attempt->reach = reach;
-        text_set(attempt->why, sizeof attempt->why, why);
+        text_cut_copy(attempt->why, sizeof attempt->why, why);
         return;
     }
 }

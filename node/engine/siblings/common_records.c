@@ -1,5 +1,6 @@
 #include "node/engine/siblings/common_records.h"
 
+#include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/base/dir.h"
 #include "node/engine/recall/orders.h"
@@ -135,13 +136,8 @@ struct telling {
     bool failed;
 };
 
-static int compare(const void *a, const void *b) {
-    uint64_t x = *(const uint64_t *)a, y = *(const uint64_t *)b;
-    return x < y ? -1 : x > y;
-}
-
 static bool heard_of(const struct common_records *records, uint64_t one) {
-    return records->known_count > 0 && bsearch(&one, records->known, records->known_count, sizeof one, compare) != NULL;
+    return records->known_count > 0 && bsearch(&one, records->known, records->known_count, sizeof one, u64_order) != NULL;
 }
 
 static void hash_note(struct telling *telling, uint64_t one) {
@@ -228,7 +224,7 @@ static void news_tell(struct engine *engine, bool alone) {
     if (telling_begin(&telling, engine)) common_news_each(engine, record_put, &telling);
     if (records->begun && !alone && telling.page_count > 0 && pages_say(engine, NULL, &telling) != OK)
         engine_notice(engine, "other nodes of this agency cannot be notified of a change: the queue is full");
-    if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, compare);
+    if (telling.hash_count > 1) qsort(telling.hashes, telling.hash_count, sizeof *telling.hashes, u64_order);
     free(records->known);
     records->known = telling.hashes;
     records->known_count = telling.hash_count;

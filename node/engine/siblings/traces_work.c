@@ -7,6 +7,7 @@
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/ending.h"
 #include "node/engine/recall/notices.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/common_records.h"
 #include "node/engine/exchange/exchange.h"
@@ -59,15 +60,9 @@ static bool rows_look(struct engine *engine, struct store_batch *batch, const st
 
 /* --- statements --- */
 
-static bool any_may_go(const void *context, struct bytes value) {
-    (void)context;
-    (void)value;
-    return true;
-}
-
 static void trace_add(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const struct trace *trace) {
     struct traces *traces = traces_of(engine);
-    const struct records_cause cause = {agency_id, any_may_go, NULL};
+    const struct records_cause cause = {agency_id, records_any_may_go, NULL};
     const enum err err = records_keep(&traces->list, batch, SIZE_MAX, trace_schema(), trace, &cause);
     if (err == OK) traces->list.rows[traces->list.count - 1].mark = trace->cursor;
     exchange_kept(engine, agency_id, err);

@@ -6,6 +6,7 @@
 #include "node/engine/blocking/stale.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
@@ -144,12 +145,6 @@ static size_t row_find(const struct records *rows, const uint8_t *node_id, uint6
     return SIZE_MAX;
 }
 
-static bool may_go(const void *context, struct bytes value) {
-    (void)context;
-    (void)value;
-    return true;
-}
-
 void renewal_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct records *rows = &renewals_of(engine)->rows;
     struct renewal renewal;
@@ -170,7 +165,7 @@ void renewal_take(struct engine *engine, struct store_batch *batch, const struct
     if (oldest != UINT32_MAX) stale_renewed(engine, seen->node_id, renewal.seq, oldest * MINUTE_MS);
     row = (struct renewal_row){.seq = renewal.seq, .minutes = bytes_of_buf(&minutes)};
     memcpy(row.node_id, seen->node_id, NODE_ID_BYTES);
-    const struct records_cause cause = {seen->agency_id, may_go, NULL};
+    const struct records_cause cause = {seen->agency_id, records_any_may_go, NULL};
     const enum err err = minutes.failed ? ERR_MEMORY : records_keep(rows, batch, at, renewal_row_schema(), &row, &cause);
     if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = renewal.seq;
     if (err == ERR_MEMORY) engine_fail(engine, "out of memory for a renewal");

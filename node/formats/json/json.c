@@ -134,13 +134,9 @@ static bool gap_add(struct collector *open, uint64_t removed, const struct json 
         last->line_offset = json->line_offset;
         return true;
     }
-    if (open->gap_count == open->gap_capacity) {
-        size_t capacity = open->gap_capacity == 0 ? 64 : open->gap_capacity * 2;
-        struct gap *grown = realloc(open->gaps, capacity * sizeof *grown);
-        if (grown == NULL) return false;
-        open->gaps = grown;
-        open->gap_capacity = capacity;
-    }
+    struct gap *grown = array_room(open->gaps, open->gap_count, &open->gap_capacity, sizeof *grown);
+    if (!grown) return false;
+    open->gaps = grown;
     uint64_t before = open->gap_count == 0 ? 0 : open->gaps[open->gap_count - 1].removed;
     open->gaps[open->gap_count++] =
         (struct gap){.kept = open->text.size, .removed = before + removed, .line = json->line, .line_offset = json->line_offset};

@@ -2,6 +2,7 @@
 #include "node/formats/markings/markrefs.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/texts.h"
 
 #include <string.h>
 
@@ -80,12 +81,6 @@ static size_t string_end(struct bytes text, size_t at) {
     return at + 1;
 }
 
-static int hex_digit(uint8_t c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    c |= 0x20;
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 /* True if the content of a JSON string equals `word` once its escapes are decoded. */
 static bool says(struct bytes text, const char *word) {
     size_t at = 0;
@@ -93,7 +88,7 @@ static bool says(struct bytes text, const char *word) {
         int c = at < text.size ? text.data[at++] : -1;
         if (c == '\\' && text.size - at >= 5 && text.data[at] == 'u') {
             c = 0;
-            for (size_t i = 1; i <= 4; i++) c = c * 16 + hex_digit(text.data[at + i]);
+            for (size_t i = 1; i <= 4; i++) c = c * 16 + hex_digit_value(text.data[at + i]);
             at += 5;
         }
         if (c != (unsigned char)*word) return false;

@@ -1,6 +1,7 @@
 #include "node/formats/markings/stixmarks.h"
 
 #include "node/base/moment.h"
+#include "node/base/texts.h"
 #include "node/formats/markings/scheme.h"
 
 #include <stdio.h>
@@ -267,17 +268,10 @@ static bool path_is(const struct stixmarks *reader, size_t from, const char *pat
     return strlen(path) == reader->size - from && memcmp(reader->path + from, path, reader->size - from) == 0;
 }
 
-static bool same_any_case(struct bytes text, const char *lower) {
-    if (text.size != strlen(lower)) return false;
-    for (size_t i = 0; i < text.size; i++)
-        if ((text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] | 0x20 : text.data[i]) != (uint8_t)lower[i]) return false;
-    return true;
-}
-
 /* As it stands in the table; else as it is. */
 static struct bytes type_found(struct bytes type) {
     for (size_t i = 0; i < sizeof fields / sizeof *fields; i++)
-        if (fields[i].type && same_any_case(type, fields[i].type)) return bytes_of_text(fields[i].type);
+        if (fields[i].type && bytes_same_any_case(type, fields[i].type)) return bytes_of_text(fields[i].type);
     return type;
 }
 
@@ -425,7 +419,7 @@ static bool writable(const struct marks *marks) {
 
 /* Does the definition's type, or what OpenCTI says in its place, name this scheme? */
 static bool scheme_is(const struct stixmarks *reader, const char *scheme) {
-    return same_any_case(reader->words.opencti.size > 0 ? reader->words.of_type : reader->type, scheme);
+    return bytes_same_any_case(reader->words.opencti.size > 0 ? reader->words.of_type : reader->type, scheme);
 }
 
 /* Interprets the texts of a definition, as a level of its scheme or as a statement for people. */

@@ -1,5 +1,6 @@
 #include "node/formats/markings/textlabel.h"
 
+#include "node/base/texts.h"
 #include "node/formats/markings/levelwords.h"
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/blanks.h"
@@ -14,10 +15,6 @@
 #define TAG_WORDS    6 /* "Traffic Light Protocol (TLP): AMBER+STRICT" */
 
 static bool among(uint8_t c, const char *marks) { return c != 0 && strchr(marks, c) != NULL; }
-
-static bool opens(struct bytes text, const char *word) {
-    return text.size >= strlen(word) && strncasecmp((const char *)text.data, word, strlen(word)) == 0;
-}
 
 static void unknown_note(struct textlabel *label, struct bytes text) {
     if (label->unknown[0]) return;
@@ -45,7 +42,7 @@ static bool tag_read(struct textlabel *label, struct bytes text) {
 /* "TLP:PURPLE", unlike "TLP: see below". */
 static size_t strange_size(struct bytes text) {
     size_t size = sizeof "TLP:" - 1;
-    if (!opens(text, "tlp:")) return 0;
+    if (!bytes_begins_any_case(text, "tlp:")) return 0;
     size += size < text.size && text.data[size] == ' ';
     const size_t first = size;
     while (size < text.size && size < TAG_BYTES && isupper(text.data[size])) size++;
@@ -59,7 +56,9 @@ static bool tags_read(struct textlabel *label, struct bytes line) {
         /* In "tlp.red" and "a.example/tlp-red" the words belong to a value. */
         if ((first != 't' && first != 'p') || (at > 0 && (isalnum(line.data[at - 1]) || line.data[at - 1] == '.'))) continue;
         const struct bytes rest = bytes_of(line.data + at, line.size - at);
-        if (!opens(rest, "tlp") && !opens(rest, "pap:") && !opens(rest, "traffic light protocol")) continue;
+        if (!bytes_begins_any_case(rest, "tlp") && !bytes_begins_any_case(rest, "pap:") &&
+            !bytes_begins_any_case(rest, "traffic light protocol"))
+            continue;
         if (rest.data[3] == '.' || (at > 0 && line.data[at - 1] == '/' && among(rest.data[3], "-_/"))) continue;
         if (tag_read(label, rest)) {
             said = true;

@@ -4,6 +4,7 @@
 #include "crypto/hash.h"
 #include "crypto/units.h"
 #include "node/base/moment.h"
+#include "node/base/texts.h"
 #include "node/formats/json/json_out.h"
 
 #include <ctype.h>
@@ -95,16 +96,12 @@ static const struct parameter of_sightings[] = {{"value", ROLE_TEXTS, MISP_FILTE
                                                 {"timestamp", ROLE_NOTHING, 0},
                                                 {0}};
 
-static bool begins(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
-}
-
 /* Finds the search parameter with this name for this kind of query; null: it is unknown. */
 static const struct parameter *parameter_of(enum misp_query_kind kind, struct bytes name) {
     static const struct parameter including = {"include", ROLE_NOTHING, 0};
     for (const struct parameter *each = kind == MISP_QUERY_SIGHTING ? of_sightings : of_searches; each->name; each++)
         if (bytes_equal_text(name, each->name)) return each;
-    return begins(name, including.name) ? &including : NULL;
+    return bytes_begins(name, including.name) ? &including : NULL;
 }
 
 /* --- values --- */

@@ -2,8 +2,6 @@
 
 #include "crypto/hash.h"
 
-#include <stdlib.h>
-
 bool rule_names_take(struct rule_names *names, struct bytes name) {
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "comity-rule-name", name, bytes_of(NULL, 0));

@@ -1,6 +1,7 @@
 #include "node/formats/rules/rulefile.h"
 
 #include "gossip/codec/pack.h"
+#include "node/formats/intake_quiet.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/rules/rule_names.h"
 #include "node/formats/rules/sigma_collection.h"
@@ -188,16 +189,9 @@ static enum err accept_nothing(void *context, const struct item *item, const str
     return OK;
 }
 
-static void refuse_silently(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    (void)context;
-    (void)place;
-    (void)id;
-    (void)reason;
-}
-
 enum err rulefile_read(const struct intake_options *options, enum intake_format format, struct bytes text) {
     struct budget own = {0}, *budget = options->budget ? options->budget : &own;
-    const struct intake_options trial = {.budget = budget, .accept = accept_nothing, .refuse = refuse_silently};
+    const struct intake_options trial = {.budget = budget, .accept = accept_nothing, .refuse = intake_refusal_pass};
     budget_limit(budget, (struct budget_limits){RULES_MAX, WORK_MS + (text.size >> 20) * WORK_MS_PER_MIB});
     const enum err err = budget->passed || budget->why[0] ? OK : rules_read(&trial, format, text);
     if (budget->why[0]) {

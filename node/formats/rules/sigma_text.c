@@ -1,5 +1,6 @@
 #include "node/formats/rules/sigma_text.h"
 
+#include "node/base/texts.h"
 #include "node/formats/rules/sigma_values.h"
 #include "node/formats/text/uuid.h"
 
@@ -20,22 +21,18 @@ static const char *const optional[] = {"tags",   "falsepositives", "references",
 
 /* --- lines --- */
 
-static bool opens(struct bytes line, const char *text) {
-    return line.size >= strlen(text) && memcmp(line.data, text, strlen(text)) == 0;
-}
-
 static bool separates(struct bytes line) {
-    return (opens(line, "---") || opens(line, "...")) && (line.size == 3 || isspace(line.data[3]));
+    return (bytes_begins(line, "---") || bytes_begins(line, "...")) && (line.size == 3 || isspace(line.data[3]));
 }
 
 bool sigma_likely(struct bytes head) {
     bool source = false, search = false, title = false, correlation = false;
     while (head.size > 0) {
         const struct bytes line = rule_line(&head);
-        source |= opens(line, "logsource:");
-        search |= opens(line, "detection:") || opens(line, "filter:");
-        title |= opens(line, "title:");
-        correlation |= opens(line, "correlation:");
+        source |= bytes_begins(line, "logsource:");
+        search |= bytes_begins(line, "detection:") || bytes_begins(line, "filter:");
+        title |= bytes_begins(line, "title:");
+        correlation |= bytes_begins(line, "correlation:");
     }
     return (source && search) || (title && (correlation || search));
 }
@@ -62,7 +59,7 @@ const char *sigma_faulty_key(unsigned faulty) { return optional[__builtin_ctz(fa
 
 static bool opens_faulty(struct bytes line, unsigned faulty) {
     for (size_t i = 0; i < OPTIONAL_COUNT; i++)
-        if ((faulty >> i & 1) && opens(line, optional[i]) && line.size > strlen(optional[i]) &&
+        if ((faulty >> i & 1) && bytes_begins(line, optional[i]) && line.size > strlen(optional[i]) &&
             strchr(": ", line.data[strlen(optional[i])]))
             return true;
     return false;
@@ -73,9 +70,9 @@ void sigma_put(struct buf *out, struct bytes document, unsigned faulty, const ch
         const struct bytes line = rule_line(&document);
         if (line.size > 0 && line.data[0] > ' ' && line.data[0] != '-' && line.data[0] != '#') passing = opens_faulty(line, faulty);
         if (passing) buf_put_text(out, "# ");
-        if (id && opens(line, "id:"))
+        if (id && bytes_begins(line, "id:"))
             buf_put_format(out, "id: %s", id);
-        else if (name && opens(line, "name:"))
+        else if (name && bytes_begins(line, "name:"))
             buf_put_format(out, "name: %s", name);
         else
             buf_put(out, line);
@@ -328,8 +325,8 @@ static void root_read(struct sigma_rule *out, struct reading *reading, const yam
 void sigma_labels_read(struct textlabel *label, struct bytes document) {
     for (bool searching = false; document.size > 0;) {
         const struct bytes line = rule_line(&document), trimmed = rule_trim(line);
-        if (line.size > 0 && isalpha(line.data[0])) searching = opens(line, "detection:");
-        if (!searching || opens(trimmed, "#")) rule_label_read(label, line);
+        if (line.size > 0 && isalpha(line.data[0])) searching = bytes_begins(line, "detection:");
+        if (!searching || bytes_begins(trimmed, "#")) rule_label_read(label, line);
     }
 }
 

@@ -1,6 +1,7 @@
 #include "node/formats/stix/blockable.h"
 
 #include "crypto/bisect.h"
+#include "node/base/texts.h"
 #include "node/formats/values/address.h"
 #include "node/formats/text/input.h"
 #include "node/base/moment.h"
@@ -262,18 +263,11 @@ void blockable_close(struct blockable_reader *reader) {
     reader->expected = NOTHING;
 }
 
-static bool equal_any_case(struct bytes text, const char *lower) {
-    if (text.size != strlen(lower)) return false;
-    for (size_t i = 0; i < text.size; i++)
-        if ((text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] | 0x20 : text.data[i]) != (uint8_t)lower[i]) return false;
-    return true;
-}
-
 /* Reads one of an indicator's labels, which may say that it is not to be blocked: STIX 2.0 lists indicator types such as "benign"
    among the labels, and tools that convert MISP events put the flag to_ids there. */
 static void label_read(struct blockable_reader *reader, struct bytes label) {
-    if (equal_any_case(label, "benign")) reader->benign = true;
-    if (equal_any_case(label, "misp:to_ids=\"false\"") || equal_any_case(label, "misp:to_ids=\"0\"")) reader->told = true;
+    if (bytes_same_any_case(label, "benign")) reader->benign = true;
+    if (bytes_same_any_case(label, "misp:to_ids=\"false\"") || bytes_same_any_case(label, "misp:to_ids=\"0\"")) reader->told = true;
 }
 
 void blockable_string(struct blockable_reader *reader, struct bytes value) {
@@ -287,7 +281,7 @@ void blockable_string(struct blockable_reader *reader, struct bytes value) {
     case PATTERN_TYPE: reader->other_language = !bytes_equal_text(value, "stix"); break;
     case VALID_FROM: reader->broken |= !moment_parse(&reader->valid_from_ms, value); break;
     case VALID_UNTIL: reader->broken |= !moment_parse(&reader->valid_until_ms, value); break;
-    case TO_IDS: reader->told |= equal_any_case(value, "false") || bytes_equal_text(value, "0"); break;
+    case TO_IDS: reader->told |= bytes_same_any_case(value, "false") || bytes_equal_text(value, "0"); break;
     default: break;
     }
     reader->expected = NOTHING;

@@ -1,12 +1,10 @@
 #include "node/formats/table/adblock.h"
 
+#include "node/base/texts.h"
+
 #include <ctype.h>
 
 #define SAMPLE_LINES 200
-
-static bool starts(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
-}
 
 static struct bytes behind(struct bytes text, size_t size) { return bytes_of(text.data + size, text.size - size); }
 
@@ -23,7 +21,7 @@ static bool cosmetic(struct bytes line) {
     while (at < line.size && (isalnum(line.data[at]) || line.data[at] >= 0x80 || any_of(bytes_of(line.data + at, 1), ".,-_~*")))
         at++;
     for (size_t i = 0; any_of(bytes_of(line.data, at), ".") && i < sizeof marks / sizeof *marks; i++)
-        if (starts(behind(line, at), marks[i])) return true;
+        if (bytes_begins(behind(line, at), marks[i])) return true;
     return false;
 }
 
@@ -50,24 +48,24 @@ static enum adblock_said options_read(struct bytes options, bool exception) {
             typed = true;
         else if (!exception && bytes_equal_text(option, "badfilter"))
             cancels = true;
-        else if (!option_among(option, neutrals) && !starts(option, "reason="))
+        else if (!option_among(option, neutrals) && !bytes_begins(option, "reason="))
             return ADBLOCK_OTHER;
     }
     return typed && !whole ? ADBLOCK_OTHER : cancels ? ADBLOCK_CANCELS : ADBLOCK_BLOCKS;
 }
 
 enum adblock_said adblock_rule(struct bytes line, bool listed, struct bytes *target) {
-    const bool exception = starts(line, "@@");
+    const bool exception = bytes_begins(line, "@@");
     if (exception) line = behind(line, 2);
-    if (!starts(line, "||") || line.size < 3 || line.data[2] == ' ') {
-        const bool pattern = listed && !starts(line, "*.") && any_of(line, "$^*|");
+    if (!bytes_begins(line, "||") || line.size < 3 || line.data[2] == ' ') {
+        const bool pattern = listed && !bytes_begins(line, "*.") && any_of(line, "$^*|");
         return exception || pattern || cosmetic(line) ? ADBLOCK_OTHER : ADBLOCK_NO_RULE;
     }
     const uint8_t *dollar = memchr(line.data, '$', line.size);
     const size_t end = dollar ? (size_t)(dollar - line.data) : line.size;
     *target = bytes_of(line.data + 2, end - 2);
     while (target->size > 0 && any_of(behind(*target, target->size - 1), "^|")) target->size--;
-    if (starts(*target, "*.")) *target = behind(*target, 2);
+    if (bytes_begins(*target, "*.")) *target = behind(*target, 2);
     /* "||ads." and "||ad*.example" are patterns that many values fit. */
     if (target->size == 0 || any_of(*target, "*^|") || target->data[target->size - 1] == '.') return ADBLOCK_OTHER;
     return options_read(behind(line, dollar ? end + 1 : end), exception);
@@ -80,7 +78,7 @@ bool adblock_likely(struct bytes head) {
         const uint8_t *newline = memchr(head.data + at, '\n', head.size - at);
         size = newline ? (size_t)(newline - head.data) - at : head.size - at;
         const struct bytes line = bytes_of(head.data + at, size);
-        if (starts(line, "[Adblock") || starts(line, "[uBlock") || starts(line, "! Title:")) return true;
+        if (bytes_begins(line, "[Adblock") || bytes_begins(line, "[uBlock") || bytes_begins(line, "! Title:")) return true;
         if (size < 2 || line.data[0] == '!' || line.data[0] == '#') continue;
         *(adblock_rule(line, false, &target) == ADBLOCK_NO_RULE ? &others : &rules) += 1;
     }

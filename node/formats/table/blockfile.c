@@ -2,6 +2,7 @@
 #include "node/formats/table/blockfile.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/texts.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/table/blockrule.h"
 #include "node/formats/table/generate.h"
@@ -49,10 +50,6 @@ void blockfile_free(struct blockfile *file) {
     arena_free(&file->arena);
     generate_free(&file->generate);
     free(file);
-}
-
-static bool begins(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
 
 static bool has(struct bytes text, const char *part) {
@@ -132,12 +129,12 @@ static enum err zone_read(struct blockfile *file, struct bytes line) {
     if (origin > 1 && name.size > origin + 1 && memcmp(name.data + name.size - origin, file->origin, origin) == 0)
         name.size -= origin + 1; /* the name is fully qualified, so cut off the zone's own name */
     if (target.size == 0) return refuse(file, "no CNAME record: a zone blocks by these");
-    if (begins(target, "rpz-passthru")) {
+    if (bytes_begins(target, "rpz-passthru")) {
         const struct intake_place place = intake_retracted(file->place);
         file->options->refuse(file->options->context, &place, NULL, "the zone allows this name, so it is not an indicator");
         return OK;
     }
-    if (begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);
+    if (bytes_begins(name, "*.")) name = bytes_of(name.data + 2, name.size - 2);
     if (bytes_equal_text(name, file->last)) return OK;
     keep(file->last, name);
     file->place.index++;
@@ -153,7 +150,7 @@ static enum err elements_read(struct blockfile *file, struct bytes line) {
     const uint8_t *open = memchr(line.data, '{', line.size), *close = memrchr(line.data, '}', line.size);
     enum err err = OK;
     /* only "add element" lines hold values; skip the lines that define nftables tables, sets and rules */
-    if (!begins(line, "add element ")) return OK;
+    if (!bytes_begins(line, "add element ")) return OK;
     if (!open || !close) return refuse(file, "the elements have no braces around them");
     for (const uint8_t *at = open + 1; err == OK && at < close;) {
         const uint8_t *comma = memchr(at, ',', (size_t)(close - at)), *end = comma ? comma : close;
@@ -177,9 +174,10 @@ static enum err rule_read(struct blockfile *file, struct bytes line) {
 }
 
 static enum grammar grammar_of(struct bytes line) {
-    if (begins(line, "$ORIGIN") || begins(line, "$TTL") || (begins(line, "@") && has(line, "SOA"))) return GRAMMAR_ZONE;
-    if (begins(line, "add table ") || begins(line, "add element ")) return GRAMMAR_NFTABLES;
-    return begins(line, "alert ") && has(line, "(msg:\"") ? GRAMMAR_SURICATA : GRAMMAR_NONE;
+    if (bytes_begins(line, "$ORIGIN") || bytes_begins(line, "$TTL") || (bytes_begins(line, "@") && has(line, "SOA")))
+        return GRAMMAR_ZONE;
+    if (bytes_begins(line, "add table ") || bytes_begins(line, "add element ")) return GRAMMAR_NFTABLES;
+    return bytes_begins(line, "alert ") && has(line, "(msg:\"") ? GRAMMAR_SURICATA : GRAMMAR_NONE;
 }
 
 static enum err line_read(struct blockfile *file, struct bytes line) {

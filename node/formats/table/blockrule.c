@@ -1,14 +1,12 @@
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/table/blockrule.h"
 
+#include "node/base/texts.h"
+
 #include <stdlib.h>
 
 static const uint8_t *find(struct bytes text, const char *needle) {
     return text.size > 0 ? memmem(text.data, text.size, needle, strlen(needle)) : NULL;
-}
-
-static bool begins(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
 }
 
 static struct bytes behind(struct bytes text, const uint8_t *at, size_t more) {
@@ -48,10 +46,10 @@ static void request_read(struct request *request, struct bytes rule) {
     struct buf *const parts[] = {&request->header, &request->host, &request->sent, &request->path}, *part = NULL;
     while (rule.size > 0) {
         size_t i = 0;
-        while (i < 4 && !begins(rule, names[i])) i++;
+        while (i < 4 && !bytes_begins(rule, names[i])) i++;
         if (i < 4) part = parts[i];
-        if (part && begins(rule, "content:\"")) rule = content_read(part, bytes_of(rule.data + 9, rule.size - 9));
-        if (part == &request->header && begins(rule, "bsize:<"))
+        if (part && bytes_begins(rule, "content:\"")) rule = content_read(part, bytes_of(rule.data + 9, rule.size - 9));
+        if (part == &request->header && bytes_begins(rule, "bsize:<"))
             request->header_below = strtoul((const char *)rule.data + 7, NULL, 10);
         rule = bytes_of(rule.data + 1, rule.size - 1);
     }
@@ -95,8 +93,8 @@ bool blockrule_read(struct blockrule *out, struct bytes line, bool *known) {
     if (comma) out->label = bytes_of(comma + 1, (size_t)(end - comma - 1));
     /* skip only the quote that closes the rule's msg, so that `rest` begins at the semicolon after it */
     rest = behind(rest, end, 1);
-    *known = begins(line, "alert tls ");
-    if (begins(line, "alert ip $HOME_NET any -> ")) {
+    *known = bytes_begins(line, "alert tls ");
+    if (bytes_begins(line, "alert ip $HOME_NET any -> ")) {
         const char *at = (const char *)line.data + strlen("alert ip $HOME_NET any -> ");
         const uint8_t *blank = memchr(at, ' ', (size_t)(line.data + line.size - (const uint8_t *)at));
         out->kind = OBSERVABLE_TEXT;

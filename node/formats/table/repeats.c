@@ -1,6 +1,5 @@
 #include "node/formats/table/repeats.h"
 
-#include <stdlib.h>
 #include <string.h>
 
 struct repeats_slot {

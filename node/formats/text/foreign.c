@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/text/foreign.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/decompress.h"
 
 #include <ctype.h>
@@ -64,34 +65,31 @@ bool foreign_noise(struct bytes head) {
 
 static bool holds(struct bytes head, const char *text) { return memmem(head.data, head.size, text, strlen(text)) != NULL; }
 
-static bool opens(struct bytes head, const char *tag) {
-    return head.size >= strlen(tag) && strncasecmp((const char *)head.data, tag, strlen(tag)) == 0;
-}
-
 const char *foreign_file(struct bytes head) {
     if (foreign_binary(head)) return foreign_binary(head);
     while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
-    if (opens(head, "{\\rtf")) return "this is a rich text document: save it as plain text";
-    if (opens(head, "{"))
+    if (bytes_begins_any_case(head, "{\\rtf")) return "this is a rich text document: save it as plain text";
+    if (bytes_begins_any_case(head, "{"))
         return holds(head, "\"stix_header\"") || holds(head, "\"STIXPackage") || holds(head, ":STIXPackage-") ? stix1 : NULL;
-    if (!opens(head, "<")) return NULL;
+    if (!bytes_begins_any_case(head, "<")) return NULL;
     if (holds(head, "STIX_Package") || holds(head, "http://stix.mitre.org/")) return stix1;
     if (holds(head, "openioc") || holds(head, "<ioc "))
         return "this is OpenIOC, which is not read here: import it into MISP, and publish the event";
-    if (opens(head, "<!doctype html") || opens(head, "<html") || holds(head, "<body") || holds(head, "<head>"))
+    if (bytes_begins_any_case(head, "<!doctype html") || bytes_begins_any_case(head, "<html") || holds(head, "<body") ||
+        holds(head, "<head>"))
         return "this is a web page: download the list itself; if it is a report, `comity extract` takes the indicators out of it";
-    if (opens(head, "<?xml") || opens(head, "<!--") || holds(head, "xmlns"))
+    if (bytes_begins_any_case(head, "<?xml") || bytes_begins_any_case(head, "<!--") || holds(head, "xmlns"))
         return "this is XML, which is not read here: publish CSV, a list, STIX 2 or a MISP event";
     return NULL;
 }
 
 static bool opens_any(struct bytes head, const char *const *starts) {
-    while (*starts && !opens(head, *starts)) starts++;
+    while (*starts && !bytes_begins_any_case(head, *starts)) starts++;
     return *starts != NULL;
 }
 
 struct bytes foreign_start(struct bytes head) {
-    if (opens(head, "\xef\xbb\xbf")) head = bytes_of(head.data + 3, head.size - 3);
+    if (bytes_begins_any_case(head, "\xef\xbb\xbf")) head = bytes_of(head.data + 3, head.size - 3);
     while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
     return head;
 }
@@ -115,7 +113,7 @@ bool foreign_mail(struct bytes head, bool *more) {
         const bool envelope = at == 0 && size > 5 && memcmp(line.data, "From ", 5) == 0;
         if (!field && !envelope && !(at > 0 && size > 0 && (line.data[0] == ' ' || line.data[0] == '\t')) && newline) return false;
         technicals += envelope || opens_any(line, technical);
-        commons += opens_any(line, common) || (technicals > 1 && opens(line, "received:"));
+        commons += opens_any(line, common) || (technicals > 1 && bytes_begins_any_case(line, "received:"));
         if (technicals > 0 && commons > 0) return true;
     }
     *more = technicals + commons > 0;
@@ -126,13 +124,13 @@ const char *foreign_json(struct bytes head) {
     static const char *const keys[] = {"\"error\"", "\"error_code\"", "\"error_description\"", "\"documentation_url\""};
     static const char *const none[] = {"null", "false", "0", "\"\"", NULL};
     head = foreign_start(head);
-    if (!opens(head, "{") || memchr(head.data + 1, '{', head.size - 1)) return NULL;
+    if (!bytes_begins_any_case(head, "{") || memchr(head.data + 1, '{', head.size - 1)) return NULL;
     for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) {
         const uint8_t *key = memmem(head.data, head.size, keys[i], strlen(keys[i]));
         if (!key) continue;
         const size_t end = (size_t)(key - head.data) + strlen(keys[i]);
         const struct bytes rest = foreign_start(bytes_of(head.data + end, head.size - end));
-        if (opens(rest, ":") && !opens_any(foreign_start(bytes_of(rest.data + 1, rest.size - 1)), none))
+        if (bytes_begins_any_case(rest, ":") && !opens_any(foreign_start(bytes_of(rest.data + 1, rest.size - 1)), none))
             return "this seems to be a server's error page, so nothing of it is published; if it is a row, say so with --format "
                    "csv";
     }
@@ -165,7 +163,8 @@ const char *foreign_text(struct bytes head) {
     bool more;
     if (foreign_mail(head, &more)) return "this is a mail, and no list: `comity extract` takes the indicators out of it";
     head = foreign_start(head);
-    if (opens(head, "diff -") || (opens(head, "--- ") && holds(head, "\n+++ ") && holds(head, "\n@@ ")))
+    if (bytes_begins_any_case(head, "diff -") ||
+        (bytes_begins_any_case(head, "--- ") && holds(head, "\n+++ ") && holds(head, "\n@@ ")))
         return "this is a patch, which also has the lines that it removes, so nothing of it is published: publish the new file";
     if (opens_any(head, programs))
         return "this is a program, so nothing of it is published; if it is a list, say so with --format list";
@@ -190,7 +189,7 @@ static bool file_named(struct bytes line) {
                                           ".dat", ".tmp", ".apk", ".rar", ".pdf", ".doc", ".xls", ".docx", ".xlsx"};
     for (size_t i = 0; i < sizeof endings / sizeof *endings && !memchr(line.data, ' ', line.size); i++)
         if (line.size > strlen(endings[i]) &&
-            opens(bytes_of(line.data + line.size - strlen(endings[i]), strlen(endings[i])), endings[i]))
+            bytes_begins_any_case(bytes_of(line.data + line.size - strlen(endings[i]), strlen(endings[i])), endings[i]))
             return true;
     return false;
 }
@@ -210,7 +209,9 @@ enum foreign_shape foreign_shape(struct bytes line) {
     size_t name = 0;
     while (name < line.size && (isalnum(line.data[name]) || line.data[name] == '_' || line.data[name] == '-')) name++;
     const struct bytes rest = bytes_of(line.data + name, line.size - name);
-    const bool keyed = islower(first) && (opens(rest, ": ") || bytes_equal_text(rest, ":"));
-    if ((name > 0 && (opens(rest, "=") || opens(rest, " ="))) || keyed || (first == '[' && last == ']')) return FOREIGN_SETTING;
-    return islower(first) && last == ')' && opens(rest, "(") ? FOREIGN_CODE : FOREIGN_WORDS;
+    const bool keyed = islower(first) && (bytes_begins_any_case(rest, ": ") || bytes_equal_text(rest, ":"));
+    if ((name > 0 && (bytes_begins_any_case(rest, "=") || bytes_begins_any_case(rest, " ="))) || keyed ||
+        (first == '[' && last == ']'))
+        return FOREIGN_SETTING;
+    return islower(first) && last == ')' && bytes_begins_any_case(rest, "(") ? FOREIGN_CODE : FOREIGN_WORDS;
 }

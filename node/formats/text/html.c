@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem, strcasestr */
 #include "node/formats/text/html.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/link.h"
 #include "node/formats/text/unescape.h"
 
@@ -8,10 +9,6 @@
 #include <strings.h>
 
 static bool is_blank(uint8_t byte) { return byte <= ' '; }
-
-static bool opens(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && strncasecmp((const char *)text.data, start, strlen(start)) == 0;
-}
 
 bool html_likely(struct bytes text) {
     char head[1025];
@@ -23,7 +20,7 @@ bool html_likely(struct bytes text) {
 
 struct bytes html_title(struct bytes page) {
     for (size_t at = 0; at < page.size; at++) {
-        if (page.data[at] != '<' || !opens(bytes_of(page.data + at, page.size - at), "<title")) continue;
+        if (page.data[at] != '<' || !bytes_begins_any_case(bytes_of(page.data + at, page.size - at), "<title")) continue;
         const uint8_t *end = memchr(page.data + at + 1, '<', page.size - at - 1);
         return bytes_of(page.data + at + strlen("<title"), (end ? (size_t)(end - page.data) : page.size) - at - strlen("<title"));
     }
@@ -118,7 +115,7 @@ static bool attribute_next(struct bytes *tag, struct bytes *name, struct buf *va
 /* The rest of the text behind the word, in any case; null data: the text lacks it. */
 static struct bytes behind(struct bytes text, const char *word) {
     for (size_t at = 0; at < text.size; at++)
-        if (opens(bytes_of(text.data + at, text.size - at), word))
+        if (bytes_begins_any_case(bytes_of(text.data + at, text.size - at), word))
             return bytes_of(text.data + at + strlen(word), text.size - at - strlen(word));
     return bytes_of(NULL, 0);
 }
@@ -144,7 +141,8 @@ static void disguise_drop(struct buf *out, size_t from) {
     while (from < out->size && is_blank(out->data[from])) from++;
     if (from >= out->size) return;
     const struct bytes shown = bytes_of(out->data + from, out->size - from);
-    const bool address = opens(shown, "http://") || opens(shown, "https://") || opens(shown, "www.");
+    const bool address =
+        bytes_begins_any_case(shown, "http://") || bytes_begins_any_case(shown, "https://") || bytes_begins_any_case(shown, "www.");
     if (address && !memchr(shown.data, '[', shown.size)) out->size = from;
 }
 
@@ -193,7 +191,7 @@ static void page_walk(struct walking *walking, struct buf *out, void (*visit)(st
         const struct bytes rest = bytes_of(page.data + at, page.size - at);
         if (rest.data[0] != '<' || rest.size == 1 || !(isalpha(rest.data[1]) || strchr("/!?", rest.data[1]))) {
             at += out ? character_put(out, rest) : 1;
-        } else if (opens(rest, "<!--") && !(walking->how.mail && opens(rest, "<!--[if"))) {
+        } else if (bytes_begins_any_case(rest, "<!--") && !(walking->how.mail && bytes_begins_any_case(rest, "<!--[if"))) {
             const uint8_t *end = memmem(rest.data + 2, rest.size - 2, "-->", 3);
             at = end ? (size_t)(end - page.data) + 3 : page.size;
         } else {

@@ -2,6 +2,7 @@
 #include "node/formats/text/unescape.h"
 
 #include "crypto/units.h"
+#include "node/base/texts.h"
 
 #include <unistr.h>
 
@@ -18,10 +19,6 @@ struct escape {
 static struct bytes from(struct bytes text, size_t at) { return bytes_of(text.data + at, text.size - at); }
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
 static bool letter(uint8_t c) { return (c | 0x20) >= 'a' && (c | 0x20) <= 'z'; }
-
-static bool starts(struct bytes text, const char *start) {
-    return text.size >= strlen(start) && memcmp(text.data, start, strlen(start)) == 0;
-}
 
 /* Parses exactly `count` digits at `at`, in this base. */
 static bool number(uint32_t *out, struct bytes text, size_t at, size_t count, unsigned base) {
@@ -58,15 +55,15 @@ static struct escape backslash(struct bytes text) {
     if (next == 'u' && number(&code, text, 2, 4, 16)) return character(6, code);
     if (next == 'x' && number(&code, text, 2, 2, 16)) return (struct escape){4, code ? code : ' ', true};
     if (number(&code, text, 1, 3, 8) && code <= ' ') return character(4, code);
-    if (starts(text, "\\e[")) return character(2, ESC);
+    if (bytes_begins(text, "\\e[")) return character(2, ESC);
     if (next && strchr("ntrbf", next)) return character(2, ' ');
     return next && strchr("\\/\"'=|],", next) ? character(2, next) : (struct escape){0};
 }
 
 /* Parses a terminal escape sequence: ESC [, parameters, and a letter (ECMA-48 5.4). */
 static struct escape terminal(struct bytes text) {
-    if (starts(text, "\x1b(B")) return (struct escape){.size = 3};
-    for (size_t i = 2; starts(text, "\x1b[") && i < text.size && i < SEQUENCE_BYTES_MAX && text.data[i] >= ' '; i++)
+    if (bytes_begins(text, "\x1b(B")) return (struct escape){.size = 3};
+    for (size_t i = 2; bytes_begins(text, "\x1b[") && i < text.size && i < SEQUENCE_BYTES_MAX && text.data[i] >= ' '; i++)
         if (text.data[i] >= '@') return (struct escape){i + 1, strchr("mK", text.data[i]) ? 0 : ' ', false};
     return (struct escape){0};
 }
@@ -81,7 +78,7 @@ static struct escape entity(struct bytes text) {
     const uint8_t *end = memchr(text.data, ';', text.size < 10 ? text.size : 10);
     size_t size = end ? (size_t)(end - text.data) + 1 : 0;
     for (size_t i = 0; end && i < sizeof known / sizeof *known; i++)
-        if (starts(text, known[i].name)) return character(size, (uint8_t)known[i].text);
+        if (bytes_begins(text, known[i].name)) return character(size, (uint8_t)known[i].text);
     if (size < 4 || text.data[1] != '#') return (struct escape){0};
     size_t first = (text.data[2] | 0x20) == 'x' ? 3 : 2;
     return number(&code, text, first, size - 1 - first, first == 3 ? 16 : 10) ? character(size, code) : (struct escape){0};
@@ -90,8 +87,8 @@ static struct escape entity(struct bytes text) {
 /* Parses a label length such as "(12)" in a name of Windows' DNS log. Returns the size of that text in bytes, and the number in
    *length. */
 static size_t label_mark(struct bytes text, uint32_t *length) {
-    for (size_t digits = 1; digits <= 2 && starts(text, "("); digits++)
-        if (number(length, text, 1, digits, 10) && starts(from(text, 1 + digits), ")")) return digits + 2;
+    for (size_t digits = 1; digits <= 2 && bytes_begins(text, "("); digits++)
+        if (number(length, text, 1, digits, 10) && bytes_begins(from(text, 1 + digits), ")")) return digits + 2;
     return 0;
 }
 
@@ -104,7 +101,7 @@ static struct escape dns_label(struct bytes line, size_t at) {
     if (size == 0 || length > DOMAIN_LABEL_BYTES_MAX || at + size + length > line.size) return (struct escape){0};
     if (length == 0) return inside ? character(size, ' ') : (struct escape){0};
     const struct bytes behind = from(line, at + size + length);
-    if (!label_mark(behind, &next) && !starts(behind, "[C")) return (struct escape){0};
+    if (!label_mark(behind, &next) && !bytes_begins(behind, "[C")) return (struct escape){0};
     return character(size, inside ? '.' : ' ');
 }
 
@@ -128,8 +125,9 @@ static struct escape escape_at(struct bytes line, size_t at, bool backslashes) {
     case '#': return number(&code, rest, 1, 3, 8) && code < ' ' ? character(4, code) : (struct escape){0};
     case '[':
         /* "[**]" separates the fields of Suricata's http.log, so it becomes a space */
-        if (starts(rest, "[**]")) return character(4, ' ');
-        return starts(rest, "[.]") || starts(rest, "[:]") || starts(rest, "[@]") ? character(3, rest.data[1]) : (struct escape){0};
+        if (bytes_begins(rest, "[**]")) return character(4, ' ');
+        return bytes_begins(rest, "[.]") || bytes_begins(rest, "[:]") || bytes_begins(rest, "[@]") ? character(3, rest.data[1])
+                                                                                                   : (struct escape){0};
     default: return (struct escape){0};
     }
 }
@@ -147,7 +145,7 @@ enum unescape_backslashes unescape_backslashes(struct bytes line, bool inner) {
         any = any || escape.size > 0;
         path = path || escape.size == 0 || (drive && at[1] != '\\');
         typical = typical || escape.size > 2 || (escape.size == 2 && (at[1] == '"' || at[1] == '/')) ||
-                  starts(bytes_of(at, (size_t)(end - at)), "\\r\\n");
+                  bytes_begins(bytes_of(at, (size_t)(end - at)), "\\r\\n");
         next = at + (escape.size > 0 ? escape.size : 1);
     }
     /* a brace between two quotes shows that the line had JSON nested in a JSON string, so the backslashes left after undoing one

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/unwrap.h"
 
+#include "node/base/texts.h"
 #include "node/formats/values/reading.h"
 
 #include <ctype.h>
@@ -142,10 +143,6 @@ static bool ends(struct bytes word, const char *end) {
     return word.size >= strlen(end) && memcmp(word.data + word.size - strlen(end), end, strlen(end)) == 0;
 }
 
-static bool begins(struct bytes word, const char *start) {
-    return word.size >= strlen(start) && memcmp(word.data, start, strlen(start)) == 0;
-}
-
 /* Does this word begin a new URL, with or without a scheme, rather than continue a URL that was wrapped at the end of the previous
    line? */
 static bool url_begins(struct bytes word) {
@@ -159,8 +156,9 @@ static bool url_begins(struct bytes word) {
 static bool continues(struct bytes last, struct bytes first, size_t width) {
     const bool url = has(last, "://") || has(last, "]//") || (has(last, "[.]") && has(last, "/"));
     if (last.size < 2 || first.size == 0 || has(first, "://") || has(first, "]//")) return false;
-    if (ends(last, "[.]") || ends(last, "[.") || ends(last, "://") || ends(last, "[:]//") || begins(first, "[.]")) return true;
-    if (ends(last, "[") && begins(first, ".]")) return true;
+    if (ends(last, "[.]") || ends(last, "[.") || ends(last, "://") || ends(last, "[:]//") || bytes_begins(first, "[.]"))
+        return true;
+    if (ends(last, "[") && bytes_begins(first, ".]")) return true;
     if (!isalnum(first.data[0]) && first.data[0] != '%') return false;
     if (ends(last, "-") && isalnum(last.data[last.size - 2]) && (url || has(first, "[.]") || url_begins(first))) return true;
     if (!url || width < WRAP_WIDTH_MIN || url_begins(first) || strchr(".,;)>\"'", last.data[last.size - 1])) return false;

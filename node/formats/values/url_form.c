@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/url_form.h"
 
+#include "node/base/texts.h"
 #include "node/formats/values/address.h"
 
 #include <string.h>
@@ -49,12 +50,6 @@ static bool split(struct parts *out, struct bytes url) {
 
 /* --- escapes --- */
 
-static int digit(uint8_t c) {
-    if (c >= '0' && c <= '9') return c - '0';
-    c |= 0x20;
-    return c >= 'a' && c <= 'f' ? c - 'a' + 10 : -1;
-}
-
 static bool unreserved(int c) {
     return (c >= '0' && c <= '9') || ((c | 0x20) >= 'a' && (c | 0x20) <= 'z') || c == '-' || c == '.' || c == '_' || c == '~';
 }
@@ -63,7 +58,9 @@ static bool unreserved(int c) {
    '%' into a new escape. */
 static bool escapes_sound(struct bytes text) {
     for (size_t i = 0; i < text.size; i++)
-        if (text.data[i] == '%' && (text.size - i < 3 || digit(text.data[i + 1]) < 0 || digit(text.data[i + 2]) < 0)) return false;
+        if (text.data[i] == '%' &&
+            (text.size - i < 3 || hex_digit_value(text.data[i + 1]) < 0 || hex_digit_value(text.data[i + 2]) < 0))
+            return false;
     return true;
 }
 
@@ -75,7 +72,7 @@ static size_t escapes_put(uint8_t *out, struct bytes text) {
         if (byte == '%') {
             /* Decode the escape %XX. escapes_sound() has already checked that both characters after the '%' are hexadecimal
                digits. */
-            byte = ((unsigned)digit(text.data[i + 1]) << 4 | (unsigned)digit(text.data[i + 2])) & 255;
+            byte = ((unsigned)hex_digit_value(text.data[i + 1]) << 4 | (unsigned)hex_digit_value(text.data[i + 2])) & 255;
             i += 2;
             if (unreserved((int)byte)) {
                 out[size++] = (uint8_t)byte;

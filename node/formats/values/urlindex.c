@@ -1,7 +1,5 @@
 #include "node/formats/values/urlindex.h"
 
-#include <stdlib.h>
-
 struct urlindex_place {
     uint64_t hash;     /* of the URL's prefix */
     uint32_t at, size; /* in `texts` */

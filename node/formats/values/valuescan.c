@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/valuescan.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/tlsprint.h"
@@ -163,10 +164,6 @@ static void ipv4_look(struct scan *scan, struct bytes text) {
     if (digits > 0 && digits <= 5) (void)ipv4_tell(scan, between(text.data, dot), digits == 1);
 }
 
-static bool word_ends(const char *word, const char *end) {
-    return strlen(word) >= strlen(end) && strcmp(word + strlen(word) - strlen(end), end) == 0;
-}
-
 /* Finds IPv4 addresses inside a word, as in "192.0.2.1-192.0.2.9", "192.0.2.1_443" or "src_192.0.2.1", but not in a package name
    such as "openssl-1.1.1.4". */
 static void ipv4_parts_look(struct scan *scan, struct bytes word, unsigned has) {
@@ -175,7 +172,7 @@ static void ipv4_parts_look(struct scan *scan, struct bytes word, unsigned has) 
     while (word.size > 0) {
         const struct bytes part = part_take(&word, DASH);
         (void)valuescan_key(key, between(scan->start, scan->end), part.data - !first);
-        bool named = !first && (word_ends(key, "ip") || word_ends(key, "src") || word_ends(key, "dst") || word_ends(key, "addr"));
+        bool named = !first && (text_ends(key, "ip") || text_ends(key, "src") || text_ends(key, "dst") || text_ends(key, "addr"));
         bool numbers = !(has & (LETTER | HEX));
         if (first || named || numbers) (void)ipv4_tell(scan, part, !named && !numbers);
         first = false;
@@ -461,6 +458,6 @@ bool valuescan_version(struct bytes text, const struct valuescan_token *address)
     const struct bytes front = front_decoded(room, text, start);
     if (front.size > 0 && front.data[front.size - 1] == '/') return product_before(front, end_of(front) - 1);
     (void)valuescan_key(key, front, end_of(front));
-    return word_ends(key, "version") || word_ends(key, "_ver") ||
+    return text_ends(key, "version") || text_ends(key, "_ver") ||
            (key[0] && fold_find("v v. ver ver. rv build firmware versions", key));
 }
