@@ -3,8 +3,9 @@
 #ifdef REQUEST
 
 /* Each verb but "done" replies with a document {lists: [{name, url, format, to, label, every_s, state, checked, changed, age_s,
-   next_s, runs, failures, error, objects, ended, refused, refusal, left_out, notes, refusals, stale}...]}: of the list that it names or, for "list", of all. A console user
-   gets the lists up to the user's label, of an address only its origin, and no text that may quote the data. */
+   next_s, runs, failures, error, objects, ended, refused, refusal, left_out, notes, refusals, stale}...]}: of the list that it
+   names or, for "list", of all. A console user gets the lists up to the user's label, of an address only its origin, and no text
+   that may quote the data. */
 VERBS(178, ASK_FETCH)
 VERB(ASK_FETCH, "add", "fetch add", TABLE(ask_fetch_add), BY_LOGIN, CHANGES | NAMES | WIDENS, fetcher_ask_add)
 VERB(ASK_FETCH, "remove", "fetch remove", TABLE(ask_named), BY_LOGIN, CHANGES | NAME, fetcher_ask_remove)

@@ -103,8 +103,9 @@ static size_t name_find(const struct candidate *all, size_t count, struct bytes 
 static void names_cover(struct candidate *all, size_t count) {
     for (size_t i = 0; i < count; i++) {
         struct bytes name = all[i].value.kind == OBSERVABLE_DOMAIN ? all[i].value.value : bytes_of(NULL, 0);
-        while (name.size > 0 && (fields_split(&name, '.'), name.size > 0)) {
-            const size_t above = name_find(all, count, name);
+        while (name.size > 0) {
+            fields_split(&name, '.');
+            const size_t above = name.size > 0 ? name_find(all, count, name) : count;
             if (above < count) all[i].entry = above;
         }
     }

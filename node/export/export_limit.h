@@ -23,9 +23,9 @@ struct export_cut {
     size_t covered; /* values that need no entry of their own */
 };
 
-/* Keeps the rows of the best entries; of equal scores, the one that arrived last. An entry has the best score of all that it covers.
-   `below`: the format blocks all names below a listed one. `rows` are sorted, before and after; merged networks are in `arena`.
-   ERR_MEMORY, or what `score` returned. */
+/* Keeps the rows of the best entries; of equal scores, the one that arrived last. An entry has the best score of all that it
+   covers. `below`: the format blocks all names below a listed one. `rows` are sorted, before and after; merged networks are in
+   `arena`. ERR_MEMORY, or what `score` returned. */
 enum err export_limit_apply(const struct export_limit *limit, bool below, struct export_rows *rows, struct arena *arena,
                             struct export_cut *out) MUST_USE;
 

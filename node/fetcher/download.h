@@ -1,5 +1,5 @@
-/* download: requests to one origin, within one budget of time and bytes. A redirect is followed on that origin and to the hosts that
-   the operator has named. Those get neither the credentials nor the client's certificate. */
+/* download: requests to one origin, within one budget of time and bytes. A redirect is followed on that origin and to the hosts
+   that the operator has named. Those get neither the credentials nor the client's certificate. */
 #ifndef NODE_DOWNLOAD_H
 #define NODE_DOWNLOAD_H
 
@@ -9,8 +9,8 @@
 
 struct download;
 
-/* A line of a credentials file is USER:PASSWORD, a header ("NAME: VALUE"), or a MISP server's key. Reads the first line of the wish's
-   file, and says what is wrong. */
+/* A line of a credentials file is USER:PASSWORD, a header ("NAME: VALUE"), or a MISP server's key. Reads the first line of the
+   wish's file, and says what is wrong. */
 bool download_credentials(char out[static DOWNLOAD_CREDENTIALS_BYTES], const struct fetcher_wish *wish,
                           char why[static FETCHER_ERROR_BYTES]);
 
@@ -41,7 +41,8 @@ struct download_answer {
     bool spent;                               /* the budget is: no further request can work */
 };
 
-/* True if the whole body came, or (status 304) if it is as seen. It waits out a short rate limit, which costs none of the budget. */
+/* True if the whole body came, or (status 304) if it is as seen. It waits out a short rate limit, which costs none of the
+   budget. */
 bool download_get(struct download *download, const struct download_request *request, struct download_answer *out);
 /* Counts bytes that came from elsewhere against the limit. */
 bool download_count(struct download *download, size_t bytes);

@@ -1,6 +1,6 @@
 /* event_cache: the events of a MISP feed or server as they were last taken, so that only changed ones are asked for; or the pages
-   of a TAXII collection that a rate limit has interrupted. Each fetch reads the old file and writes a new one. Texts are compressed,
-   and sealed under a key that the engine keeps with the list. What cannot be opened counts as missing. */
+   of a TAXII collection that a rate limit has interrupted. Each fetch reads the old file and writes a new one. Texts are
+   compressed, and sealed under a key that the engine keeps with the list. What cannot be opened counts as missing. */
 #ifndef NODE_EVENT_CACHE_H
 #define NODE_EVENT_CACHE_H
 

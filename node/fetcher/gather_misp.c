@@ -19,6 +19,7 @@
 struct listed {
     char uuid[UUID_CHARS + 1];
     uint64_t version, timestamp;
+    unsigned strictness;
     bool published;
 };
 
@@ -60,6 +61,7 @@ static bool row_take(struct server *server, uint32_t row) {
     events[server->count] = (struct listed){.version = misp_select_version(tree, row),
                                             .timestamp = misp_select_number(tree, row, "timestamp"),
                                             .published = misp_select_number(tree, row, "published") != 0};
+    events[server->count].strictness = misp_select_strictness(tree, row);
     memcpy(events[server->count++].uuid, name, sizeof name);
     return true;
 }
@@ -145,6 +147,21 @@ static bool event_take(struct server *server, const struct listed *listed, uint3
     return gathering_event(work);
 }
 
+/* The event cannot be downloaded. Its last values stay, unless the index shows that fewer may read them now. */
+static bool listed_missing(struct server *server, const struct listed *listed, struct event_cached *entry) {
+    struct gathering *work = server->work;
+    const bool stopped = work->answer.spent || work->answer.limited;
+    jsontree_clear(&server->tree);
+    const uint32_t taken = !stopped && event_cache_read(work->cache, entry, &work->page) ? page_read(server, listed->uuid) : 0;
+    if (!taken || listed->strictness <= misp_select_strictness(&server->tree, taken))
+        return gathering_event_missing(work, listed->uuid);
+    entry->settled = true;
+    work->out->error[0] = 0;
+    gathering_left_out(work, 1, "events that cannot be downloaded, and have become stricter; their values end");
+    gathering_note(work, "event %s has a stricter label or distribution, and cannot be downloaded", listed->uuid);
+    return true;
+}
+
 static bool listed_gather(struct server *server, const struct listed *listed) {
     struct gathering *work = server->work;
     struct event_cached *entry = event_cache_find(work->cache, listed->uuid);
@@ -158,7 +175,7 @@ static bool listed_gather(struct server *server, const struct listed *listed) {
         return true;
     }
     const uint32_t event = event_get(server, listed);
-    return event ? event_take(server, listed, event) : gathering_event_missing(work, listed->uuid);
+    return event ? event_take(server, listed, event) : listed_missing(server, listed, entry);
 }
 
 /* An event that the index no longer lists is asked for: the index may be stale, or have changed between two pages. */

@@ -12,8 +12,8 @@ import signal
 import subprocess
 import uuid
 
-import oasis
 from lib import COMITY, INTERNAL, PATIENCE, REFUSED, OK, USAGE, check, check_equal, indicator, indicators, labelled, main, must, must_hold, note, skip, story
+from reading import oasis
 
 LABEL64 = "a" * 64 + ".example.org"
 GOOD = {

@@ -474,6 +474,14 @@ static void list_take(struct work *work, struct client *client) {
     if (request->kept) work->misp.kept = work->unsent.kept = work->options.list;
 }
 
+static enum outcome reading_options(struct work *work, const struct invocation *invocation) {
+    enum outcome outcome =
+        invocation->command == &cmd_publish ? still_recalled_options(&work->recalled, invocation) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns);
+    if (outcome == OUTCOME_SUCCESS) outcome = table_options_age(invocation, &work->options);
+    return outcome == OUTCOME_SUCCESS ? budget_options(invocation, &work->budget) : outcome;
+}
+
 enum outcome publish_run(const struct invocation *invocation, const struct publish_task *task) {
     struct work *work = calloc(1, sizeof *work);
     struct client client = {.link.channel.fd = -1};
@@ -495,11 +503,7 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
                                             .unsent = on_unsent,
                                             .misp_judge = on_misp_judge,
                                             .misp_repeated = on_misp_repeated};
-    enum outcome outcome =
-        invocation->command == &cmd_publish ? still_recalled_options(&work->recalled, invocation) : OUTCOME_SUCCESS;
-    if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &work->columns);
-    if (outcome == OUTCOME_SUCCESS) outcome = table_options_age(invocation, &work->options);
-    if (outcome == OUTCOME_SUCCESS) outcome = budget_options(invocation, &work->budget);
+    enum outcome outcome = reading_options(work, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = work_open(work, &fd);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);

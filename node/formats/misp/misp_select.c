@@ -4,6 +4,7 @@
 #include "gossip/codec/pack.h"
 #include "node/base/fields.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/markings/scheme.h"
 #include "node/formats/misp/misp_uuid.h"
 
 #include <ctype.h>
@@ -95,6 +96,18 @@ void misp_select_request(struct buf *out, const struct misp_select *select, uint
     }
     if (tagged) json_out_array_end(&json);
     json_out_object_end(&json);
+}
+
+unsigned misp_select_strictness(const struct jsontree *tree, uint32_t event) {
+    const uint64_t distribution = misp_select_number(tree, event, "distribution");
+    enum tlp strictest = TLP_NONE;
+    if (member(tree, event, "distribution") && (distribution == 0 || distribution == 4)) return TLP_RED + 1;
+    for (uint32_t tag = tag_first(tree, event); tag; tag = jsontree_at(tree, tag)->next) {
+        struct marks marks = {0};
+        enum tlp tlp = TLP_NONE;
+        if (scheme_tag(tag_name(tree, tag), &marks, &tlp) != SCHEME_OTHER) strictest = tlp_stricter(strictest, tlp);
+    }
+    return strictest;
 }
 
 uint64_t misp_select_version(const struct jsontree *tree, uint32_t row) {

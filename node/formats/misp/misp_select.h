@@ -23,6 +23,9 @@ void misp_select_request(struct buf *out, const struct misp_select *select, uint
    local tag raises it. */
 uint64_t misp_select_version(const struct jsontree *tree, uint32_t row);
 
+/* The higher, the fewer may read the event, by its label and distribution. */
+unsigned misp_select_strictness(const struct jsontree *tree, uint32_t event);
+
 /* The event's member as a number or flag, in any of MISP's spellings; 0 if it has none. */
 uint64_t misp_select_number(const struct jsontree *tree, uint32_t event, const char *key);
 

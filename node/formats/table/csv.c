@@ -22,6 +22,7 @@ struct csv {
     bool learned;
     bool named;                 /* see csv_names_first */
     enum prose_heading section; /* what the last heading between tables announced */
+    unsigned depth;             /* for prose_heading_within */
     enum tlsprint print;        /* the table's hashes are these fingerprints, as its heading or title says */
     bool skipping;              /* the rest of a line that is too long */
     struct table table;
@@ -62,7 +63,7 @@ void csv_next_table(struct csv *csv, struct intake_place place, bool named) {
 }
 
 void csv_comment(struct csv *csv, struct bytes line) {
-    const enum prose_heading section = prose_heading(line);
+    const enum prose_heading section = prose_heading_within(line, &csv->depth);
     const enum tlsprint print = prose_fingerprint_title(line);
     generate_comment(&csv->generate, line);
     if (section != PROSE_NO_HEADING || line.data[0] == '#') csv->section = section;

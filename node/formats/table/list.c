@@ -339,7 +339,7 @@ static bool sets_aside(struct bytes line, enum prose_heading section) {
 }
 
 static void section_note(struct list *list, struct bytes line, bool comment) {
-    const enum prose_heading section = prose_heading(line);
+    const enum prose_heading section = prose_heading_within(line, &list->section.depth);
     const enum tlsprint print = comment || !prose_valued(line) ? prose_fingerprint_title(line) : TLSPRINT_NONE;
     unsigned kinds;
     if (print != TLSPRINT_NONE || section != PROSE_NO_HEADING || kindwords_type(line, &kinds) == KINDWORDS_KINDS)

@@ -15,6 +15,7 @@ struct list;
 /* What the lines of a list so far mean for those that follow. Zeros: the list has not begun. */
 struct list_section {
     enum prose_heading heading; /* what the last heading announced; none: this is a bare list */
+    unsigned depth;             /* for prose_heading_within */
     bool commented;             /* that heading may be a mere comment, so it counts for bulleted lines only */
     bool begun;                 /* the first line, which may name the column, is past */
 };

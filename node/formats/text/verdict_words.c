@@ -61,7 +61,7 @@ bool verdict_words_harmless(struct bytes text) {
         "legitimate|legit|benign|harmless|goodware|known good|false positive|false positives|falsepositive|false alarm|allowlist|"
         "whitelist|allowlisted|whitelisted|not malicious|non malicious|legitim|legitime|harmlos|harmlose|gutartig|fehlalarm|"
         "fehlalarme|falsch positiv|légitime|faux positif|faux positifs|legítimo|legittimo|legitiem|falso positivo|falsos positivos|"
-        "vals positief";
+        "vals positief|unbedenklich|ungefährlich";
     static const char removed[] = "removed|delisted|withdrawn|retracted|revoked|unblocked|entfernt|entfernte|zurückgezogen|"
                                   "gestrichen|retiré|retirés|retirado|rimosso|verwijderd|wykreślone";
     /* "Removed from the list" speaks of the value, and "Removed duplicates" does not. */
@@ -69,12 +69,14 @@ bool verdict_words_harmless(struct bytes text) {
                                        "hashes values am einträge le";
     static const char doubts[] = "but compromised hacked hijacked infected hosting hosts serving serves looking like sounding "
                                  "unlikely kompromittiert compromis";
+    static const char leading[] = "this is|it is|these are|a|confirmed|verified|known|likely|probably|marked as|classified as";
     char folded[REMARK_BYTES];
     const char *rest;
     (void)fold(folded, sizeof folded, text, false);
     if (fold_find(folded, "do not block") || fold_find(folded, "nicht blockieren")) return true;
     if ((rest = behind(removed, folded))) return !*rest || isdigit((uint8_t)*rest) || listed(removed_what, word_take(&rest));
-    if (!(rest = behind(harmless, folded))) return false;
+    for (const char *start = folded; !(rest = behind(harmless, start));)
+        if (!(start = behind(leading, start))) return false;
     if (behind("no|none|false|0", rest) && !strchr(rest, ' ')) return false; /* "False positives: none" */
     if (strcmp(rest, "hosts") == 0) return true;
     while (*rest)

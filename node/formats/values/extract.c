@@ -140,8 +140,9 @@ struct extracting {
        fingerprint (enum tlsprint) */
     struct valueset prints;
     enum prose_heading section;
-    bool enclosed; /* see EXTRACT_ENCLOSED_BEGIN */
-    bool struck;   /* the current word stands between "~~" and "~~" */
+    unsigned depth; /* for prose_heading_within */
+    bool enclosed;  /* see EXTRACT_ENCLOSED_BEGIN */
+    bool struck;    /* the current word stands between "~~" and "~~" */
     struct valueset marks[MARK_COUNT];
     /* for each group of kinds (kind_group): the report defangs at least one value of that group */
     bool defangs[OBSERVABLE_KIND_COUNT];
@@ -454,7 +455,7 @@ static void line_remember(struct extracting *extracting) {
 }
 
 static void line_look(struct extracting *extracting, struct bytes line) {
-    const enum prose_heading heading = prose_heading(line);
+    const enum prose_heading heading = prose_heading_within(line, &extracting->depth);
     bool first = true;
     size_t struck_end = 0;
     if (line.size >= 4 &&

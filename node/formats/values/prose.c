@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/prose.h"
 
+#include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/verdict_words.h"
 #include "node/formats/values/reading.h"
@@ -87,7 +88,12 @@ static bool says_harmless(struct bytes line, const char *folded) {
     static const char *const others[] = {"removed", "excluded", "filtered", "applied", "contact", "report", "no", "none", NULL};
     if (!verdict_words_harmless(line)) return false;
     if (fold_find(folded, "do not block")) return true;
-    return !has_word(folded + strcspn(folded, " "), others) && !isdigit(folded[strlen(folded) - 1]);
+    /* A number at the end counts something, unless it is a date. */
+    uint64_t moment_ms;
+    const size_t day = strlen("2031-01-31");
+    const bool dated = line.size > day && line.data[line.size - day - 1] == ' ' && !memchr(line.data, ':', line.size) &&
+                       date_parse(&moment_ms, bytes_of(line.data + line.size - day, day), DATE_DAY_FIRST) != DATE_NONE;
+    return !has_word(folded + strcspn(folded, " "), others) && (dated || !isdigit(folded[strlen(folded) - 1]));
 }
 
 enum prose_heading prose_heading(struct bytes line) {
@@ -107,13 +113,28 @@ enum prose_heading prose_heading(struct bytes line) {
     if (!fold(folded, sizeof folded, line, false) || !folded[0]) return PROSE_NO_HEADING;
     for (size_t i = 0; i < line.size; i++) small = small || islower(line.data[i]);
     const bool marked = !small || line.data[0] == '#' || line.data[line.size - 1] == ':', brief = words_count(line) <= 4;
-    if (!marked && !brief) return PROSE_NO_HEADING;
-    const bool titled = isupper(line.data[0]) && line.data[line.size - 1] != '.';
+    const uint8_t *remark = line.data[line.size - 1] == ')' ? memchr(line.data, '(', line.size) : NULL;
+    const bool titled = isupper(line.data[0]) && line.data[line.size - 1] != '.' &&
+                        (brief || (remark && words_count(bytes_of(line.data, (size_t)(remark - line.data))) <= 4));
     if ((marked || titled) && says_harmless(line, folded)) return PROSE_HARMLESS;
+    if (!marked && !brief) return PROSE_NO_HEADING;
     if (has_word(folded, values)) return PROSE_OTHER;
     if (has_word(folded, references) || strcmp(folded, "sources") == 0) return PROSE_REFERENCES;
     if (has_word(folded, files)) return PROSE_FILES;
     return marked ? PROSE_OTHER : PROSE_NO_HEADING;
+}
+
+enum prose_heading prose_heading_within(struct bytes line, unsigned *depth) {
+    static const char *const against[] = {"malicious", "c2", "ioc", "iocs", "blocklist", "blacklist", NULL};
+    const enum prose_heading heading = prose_heading(line);
+    char folded[2 * HEADING_BYTES_MAX];
+    unsigned level = 0;
+    if (heading == PROSE_NO_HEADING) return heading;
+    while (level < line.size && line.data[level] == '#') level++;
+    if (*depth > 0 && level > *depth && fold(folded, sizeof folded, line, false) && !has_word(folded, against))
+        return PROSE_HARMLESS;
+    *depth = heading == PROSE_HARMLESS ? level : 0;
+    return heading;
 }
 
 /* Returns the kind of fingerprint that a label's last three words name ("JA3 fingerprint", "certificate serial"); TLSPRINT_OTHER if

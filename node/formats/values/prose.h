@@ -15,6 +15,8 @@ enum prose_heading { PROSE_NO_HEADING, PROSE_REFERENCES, PROSE_FILES, PROSE_HARM
 
 /* If this line is a heading, returns the kind of section that it begins. */
 enum prose_heading prose_heading(struct bytes line);
+/* The same, but a subheading of Markdown's stays in a harmless section. *depth, at first 0, keeps that section's level. */
+enum prose_heading prose_heading_within(struct bytes line, unsigned *depth);
 
 /* If the text ends in a label that introduces a fingerprint rather than a file hash ("Thumbprint:", "JA3 hash"), returns the kind
    of fingerprint; otherwise TLSPRINT_NONE. */
@@ -31,7 +33,8 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
 
 #define PROSE_STRUCK "values that are struck through" /* the reason for leaving them out */
 
-/* If the text begins with a passage that has a value and is struck through in Markdown's way ("~~a.example~~"), returns its size. */
+/* If the text begins with a passage that has a value and is struck through in Markdown's way ("~~a.example~~"), returns its
+   size. */
 size_t prose_struck_size(struct bytes text);
 
 /* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */

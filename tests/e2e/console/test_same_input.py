@@ -68,7 +68,9 @@ def same_input(place):
         place.path("www/" + name, text)
         with served(place.path("www")) as address:
             row = node("fetch", "add", name, address + name, "--tlp", "green", "--to", partner.name, "--json").value["lists"][0]
-        return {"accepted": row["objects"], "refused": row["refused"] + bool(row["error"])}  # a whole file counts once
+        # An edition counts entries of other kinds as left out.
+        others = sum(each["count"] for each in row["left_out"] if each["reason"].startswith("entries of kinds"))
+        return {"accepted": row["objects"], "refused": row["refused"] + others}
 
     os.makedirs(place.path("www"))
     doors = {"command": command, "fetch": fetched,

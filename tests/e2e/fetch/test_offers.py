@@ -82,7 +82,8 @@ def gaps(place):
     def feed(request):
         key = request.path[1:-len(".json")]
         manifest = {each: {"timestamp": event["timestamp"]} for each, event in events.items()}
-        return (404, {}, b"") if key in missing else (200, {}, json.dumps({"Event": events[key]} if key in events else manifest).encode())
+        return (404, {}, b"") if key in missing else (200, {},
+                                                      json.dumps({"Event": events[key]} if key in events else manifest).encode())
 
     with server(feed) as url:
         put(1, "one.example", 1767225600), put(2, "two.example", 1767225600)
@@ -90,7 +91,8 @@ def gaps(place):
         missing.add(put(2, "changed.example", 1767225700))
         put(3, "three.example", 1767225700)
         code, row = fetch(node, "now", "feed")
-        check_equal((code, sorted(blocked(node))), (OK, ["one.example", "three.example", "two.example"]), "the others are taken", row)
+        check_equal((code, sorted(blocked(node))), (OK, ["one.example", "three.example", "two.example"]), "the others are taken",
+                    row)
         check(all(key in node("fetch", "show", "feed").text for key in missing), "the missing one is named", row)
         missing.clear()
         check_equal((fetch(node, "now", "feed")[0], "changed.example" in blocked(node)), (OK, True), "and asked for again")
@@ -98,7 +100,8 @@ def gaps(place):
     objects = [indicator("live.example")] + [indicator(name, valid_until="2026-01-02T00:00:00Z") for name in names(20)]
     with server(lambda request: (200, {}, json.dumps({"objects": [] if "manifest" in request.path else objects}).encode())) as url:
         code, row = fetch(node, "add", "taxii", url + "api/collections/one/")
-        check_equal((code, row["objects"], [each["count"] for each in row["left_out"]]), (OK, 1, [20]), "a mostly expired collection", row)
+        check_equal((code, row["objects"], [each["count"] for each in row["left_out"]]), (OK, 1, [20]),
+                    "a mostly expired collection", row)
 
 
 main()

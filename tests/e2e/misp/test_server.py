@@ -159,13 +159,20 @@ def own_events_are_not_overwritten(place):
     node = place.alone("cert.example")
     misp = Misp(folder_reader(node))
     with server(misp.answer) as url:
-        for step, words in (("first", ["add", "misp", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag", "share"]),
+        for step, words in (("first", ["add", "misp", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag",
+                                       "share"]),
                             ("draft", ["now", "misp"]), ("published", ["now", "misp"])):
             misp.step(step)
             check_equal(fetch(node, *words)[0], OK, "the fetch works")
             (index,) = [answer for asked, (_, answer) in misp.tape[step].items() if asked.startswith("/events/index")]
             offered = misp.feed("manifest.json")
-            check(int(offered[FIRST]["timestamp"]) <= int(index[0]["timestamp"]), "the event is offered as no newer", offered, index[0])
+            check(int(offered[FIRST]["timestamp"]) <= int(index[0]["timestamp"]), "the event is offered as no newer", offered,
+                  index[0])
+        misp.step("raised")
+        misp.tape["raised"].update({asked: [500, {}] for asked in misp.tape["raised"] if SECOND in asked})
+        check_equal((fetch(node, "now", "misp")[0], "second.example" in blocked(node), "first.example" in blocked(node)),
+                    (OK, False, True),
+                    "an event that cannot be downloaded does not keep a label that the index has raised")
 
 
 main()

@@ -1,19 +1,29 @@
 #!/usr/bin/python3
 """The node takes from a file what its author means, and what it makes of it is valid STIX."""
 import json
+import os
+import sys
 
-import oasis
-from lib import OK, REFUSED, check, check_equal, comity, indicator, main, must, note, story
-from web import Web, token, web_mesh
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from lib import OK, REFUSED, check, check_equal, comity, indicator, main, must, note, story  # noqa: E402
+from reading import oasis  # noqa: E402
+from web import Web, token, web_mesh  # noqa: E402
 
 HASH = "9f" * 32
 HARMLESS = {
     "class.csv": "domain,classification\nbad1.example,malvertising\ngood.example,legitimate\n",
     "register.csv": "domain,InsertDate,DeleteDate\nbad2.example,2026-01-01,\ngood.example,2026-01-01,2026-02-01\n",
     "struck.md": "| domain | note |\n|---|---|\n| bad3.example | loader |\n| ~~good.example~~ | ours |\n",
+    "nested.md": "## False positives\n\n### Cloud\n\n| domain | note |\n|---|---|\n| good.example | cdn |\n",
+    "nested.txt": "## Legitimate domains\n\n### Cloud\n- good.example\n\n## Loader\n- bad1.example\n",
+    "section.csv": "domain,note\nbad1.example,c2\n,\nLegitimate domains (do not block),\ngood.example,cdn\n",
+    "title.csv": "Legitimate domains (do not block),\ndomain,note\ngood.example,cdn\n",
+    "notes.csv": "domain,note\nbad1.example,Imitates a legitimate site\ngood.example,This is a legitimate domain\n",
+    "dated": "bad1.example\n\n# Removed 2026-12-01\ngood.example\n",
     "hosts": "45.9.1.7 bad4.example\n45.9.1.7 bad5.example\n45.9.1.7 bad6.example\n",
     "hash.json": json.dumps(indicator("x", pattern="[file:hashes.'SHA-256' = '%s' AND file:name = 'a.exe']" % HASH)),
-    "place.json": json.dumps(indicator("y", pattern="[file:hashes.MD5 = '%s' AND file:parent_directory_ref.path = '/tmp']" % HASH[:32]))}
+    "place.json": json.dumps(indicator("y",
+                                       pattern="[file:hashes.MD5 = '%s' AND file:parent_directory_ref.path = '/tmp']" % HASH[:32]))}
 RULE = 'alert tcp any any -> any any (msg:"%s"; content:"%s"; sid:9001; rev:%d;)\n'
 SIGMA = """action: global
 title: Loader
@@ -56,7 +66,8 @@ def harmless_is_not_blocked(place):
     check_equal(publish(node, "nets", "45.9.2.0/25\n45.9.2.128/25\n45.9.2.1\n45.9.2.2\n45.9.4.1\n").code, OK, "networks")
     web = Web(node, "fw", token(node, "fw"))
     listed = lambda query: sorted(web("/lists/ipv4.txt?" + query).body.decode().split())
-    check_equal((len(listed("")), listed("limit=3")), (5, ["45.9.2.0/25", "45.9.2.128/25", "45.9.4.1"]), "covered addresses take no place")
+    check_equal((len(listed("")), listed("limit=3")), (5, ["45.9.2.0/25", "45.9.2.128/25", "45.9.4.1"]),
+                "covered addresses take no place")
     check_equal(sorted(listed("limit=2") + listed("limit=2&offset=2")), listed("limit=3"), "the parts make the whole")
     check_equal((listed("merge=yes"), web("/lists/ipv4.txt?page=2").status), (["45.9.2.0/24", "45.9.4.1"], 400), "merged; no pages")
 
@@ -67,13 +78,23 @@ def links_and_rules(place):
     found = comity("extract", place.path("note.eml", MAIL))
     check("https://lure.example.com/login" in found.text, "a relative link behind its text, in a mail below a defanged note", found)
     node = place.alone("cert.example")
-    codes = [publish(node, "a.rules", RULE % each).code for each in (("Loader beacon", "beacon-one", 1), ("Coin miner", "stratum", 1),
+    codes = [publish(node, "a.rules", RULE % each).code
+             for each in (("Loader beacon", "beacon-one", 1), ("Coin miner", "stratum", 1),
                                                                      ("Loader beacon", "beacon-two", 2))]
     rules = node("export", "suricata-rules").text
-    check_equal((codes, "beacon-two" in rules, rules.count("sid:9001")), ([OK, REFUSED, OK], True, 1), "only a revision replaces a rule")
+    check_equal((codes, "beacon-two" in rules, rules.count("sid:9001")), ([OK, REFUSED, OK], True, 1),
+                "only a revision replaces a rule")
     check_equal(publish(node, "a.yml", SIGMA).code, OK, "a Sigma collection")
     rules = node("export", "sigma").text
-    check("loader.exe" in rules and "\ndate:" not in rules and "action" not in rules, "is exported whole, without its faulty date", rules)
+    check("loader.exe" in rules and "\ndate:" not in rules and "action" not in rules, "is exported whole, without its faulty date",
+          rules)
+
+    node.stop()
+    place.nodes[1].stop()
+    node.start()
+    codes = [publish(node, "a.rules", (RULE % each).replace("9001", "9002")).code
+             for each in (("Checkin", "/emo", 1), ("Shell", "/s.php", 1))]
+    check_equal(codes, [OK, REFUSED], "a rule that still waits in the outbox is not replaced either")
 
 
 @story
@@ -81,14 +102,16 @@ def all_stix_is_valid(place):
     """Whatever the program makes, of files and of commands, passes OASIS's schemas."""
     node, partner = place.mesh("cert.example", "police.example")
     key = lambda number: "00000000-0000-4000-8000-%012d" % number
-    pairs = [("domain", "m.example"), ("ip-dst|port", "45.9.1.8|80"), ("filename|sha256", "a.exe|" + HASH), ("link", "https://a.example/"),
+    pairs = [("domain", "m.example"), ("ip-dst|port", "45.9.1.8|80"), ("filename|sha256", "a.exe|" + HASH),
+             ("link", "https://a.example/"),
              ("comment", "seen twice"), ("vulnerability", "CVE-2026-1000"), ("email-src", "a@m.example"), ("AS", "64500")]
     attributes = [{"uuid": key(at + 1), "type": kind, "value": value, "to_ids": at < 3, "timestamp": "1767225600"}
                   for at, (kind, value) in enumerate(pairs)]
     event = {"uuid": key(0), "info": "An event", "date": "2026-01-01", "timestamp": "1767225600", "Attribute": attributes[1:],
              "Object": [{"uuid": key(99), "name": "domain-ip", "timestamp": "1767225600", "Attribute": attributes[:1]}]}
     results = [
-        publish(node, "values", "a.example\n45.9.1.0/24\n2a01:4f8::1\nhttp://a.example/x\nme@a.example\n%s\nja3:%s\n" % (HASH, HASH[:32]),
+        publish(node, "values",
+                "a.example\n45.9.1.0/24\n2a01:4f8::1\nhttp://a.example/x\nme@a.example\n%s\nja3:%s\n" % (HASH, HASH[:32]),
                 "--title", "Parcels", "--summary", "Phishing", "--source", "our mail gateway", "--pap", "amber"),
         publish(node, "t.csv", "domain,confidence,tags,expires,to_ids\nb.example,80,c2,2036-01-01,1\nc.example,low,,,0\n",
                 "--title", "Table", "--source", "https://cert.example/1"),
