@@ -5,7 +5,6 @@ import time
 from typing import Any, Callable
 
 import campaigns
-import jobs
 from nodes import Node
 from verdicts import settle
 
@@ -16,7 +15,7 @@ HOURS = 5
 def publish(bench: Any, node: Node, numbers: range) -> None:
     for first in numbers[::FILE_CAMPAIGNS]:
         texts = campaigns.texts([], range(first, min(numbers.stop, first + FILE_CAMPAIGNS)))
-        node.publish(campaigns.bundle(bench.path("backups.json"), texts))
+        node.must("publish", campaigns.bundle(bench.path("backups.json"), texts), "--to", "self", "--tlp", "green", "--quiet")
     settle(node)
 
 
@@ -31,9 +30,7 @@ def figure(bench: Any, count: int, say: Callable[[str], None]) -> None:
     home, folder = bench.path("backups"), bench.path("backups-folder")
     os.mkdir(home)
     os.mkdir(folder)
-    node, partner = Node(bench.comity, home, "agency.a"), Node(bench.comity, home, "agency.b")
-    node.trust(partner)
-    jobs.room_make(node)
+    node = Node(bench.comity, home, "agency.a")
     settings = os.path.join(node.dir, "comity.yaml")
     with open(settings, encoding="utf-8") as file:
         text = file.read()

@@ -118,7 +118,7 @@ def morning(page, node):
               "Operation Ghost", "1 concerns us")
     check_equal([each.get_attribute("data-key") for each in page.all("li.matter")],
                 [each["id"] for each in node("matter", "--json").value["matters"]], "the command line has the same matters")
-    page.sees("120 indicators", "and 119 more", "This node has no backup.")
+    page.sees("120 indicators", "and 119 more", "Last backup of this node: ")
     page.judge("inbox")
     page.all("main form.filter input")[0].send_keys("known-77.example", Keys.ENTER)
     must(lambda: page.texts("main:not([aria-busy]) h1") == ["All that arrived"], 20, "the search answers", page.text)
@@ -318,6 +318,7 @@ def reading(place):
     low = Asker(node).enter("rita", "reader", "--tlp-max", "green")
     check_equal([each.get("text") for each in low("matters")[1] if each.get("kind") == "alert"], [], "a label hides an alert")
     check("Wipers" not in node("matter", "--json").text, "only the console gets its text with the matter")
+    check_equal(node("backup", place.path("backup")).code, 0, "the node has a backup")
     check_equal(Asker(node)("pasted", text="x" * 100000)[0], 413, "a stranger may not send much")
     page = Browser()
     try:

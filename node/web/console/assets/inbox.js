@@ -1,7 +1,7 @@
 // Inbox: the morning's work. First what waits for somebody, then what arrived, by report. Beside it, what concerns this agency,
 // and the numbers of all arrivals.
 import "./inbox.words.js";
-import { request } from "./act.js";
+import { told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
 import { publication_list, publication_search, publications } from "./publications.js";
@@ -193,7 +193,7 @@ function draw([today, open, arrived, mesh, backup], hours, since, page) {
       "div",
       { class: "columns inbox" },
       el("div", { class: "column" }, waiting(open, mesh, page), arrivals(arrived, today, since)),
-      el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup.done)),
+      el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup)),
     ),
   ];
 }
@@ -210,7 +210,7 @@ export async function show(page) {
       ask("today", { hours }, signal),
       matters(signal, { limit: 500 }),
       user.role !== "reader" && ask("mesh", {}, signal),
-      user.role !== "reader" && request("backup show", {}, signal),
+      user.role !== "reader" && told("backup show", {}, signal),
     ]);
     // Sorting objects into publications reads them, so it is repeated only when their number has changed.
     if (arrived?.count !== today.now) {
