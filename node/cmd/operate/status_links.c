@@ -36,6 +36,7 @@ static void link_say(void *context, struct bytes row) {
     struct saying *saying = context;
     char name[128], why[512], node[40] = "", text[740];
     const struct bytes agency = document_string(row, "agency"), id = document_string(row, "node");
+    if (document_flag(row, "replaced")) return; /* a matter says when to revoke it */
     log_escape(name, sizeof name, agency);
     struct name_list *shared = saying->many ? line_of(saying, document_string(row, "cause")) : NULL;
     if (shared) name_list_add(shared, name);

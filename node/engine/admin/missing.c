@@ -185,8 +185,7 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all, boo
         struct gossip_peer_view view;
         struct missing missing;
         gossip_peer_view(engine->gossip, i, &view);
-        if (view.self || view.linked) continue;
-        if (!all && (!expected(engine, &view, cut_off) || restored_in_place_of(engine, view.node_id))) continue;
+        if (view.self || view.linked || (!all && !expected(engine, &view, cut_off))) continue;
         if (rows == MISSING_ROWS_MAX) {
             more++;
             continue;
@@ -194,7 +193,8 @@ static void rows_put(const struct engine *engine, struct buf *out, bool all, boo
         missing_link(engine, &view, &missing);
         document_map(&list, KEY("agency", engine_agency_name(engine, view.agency_id)),
                      KEY("agency_linked", agency_linked(engine, view.agency_id, count)), KEY("cause", missing.cause),
-                     KEY_HEX("node", view.node_id, NODE_ID_BYTES), KEY("why", missing.text));
+                     KEY_HEX("node", view.node_id, NODE_ID_BYTES),
+                     KEY_IF(restored_in_place_of(engine, view.node_id), KEY("replaced", (bool)true)), KEY("why", missing.text));
         rows++;
     }
     document_put_list(out, "unlinked", rows, bytes_of_buf(&list));
