@@ -14,7 +14,7 @@ VERB(ASK_REACH, "planned", "reach planned", TABLE(ask_planned), BY_LOGIN | BY_AN
    this one. For an object that this node recalled, also or only: {reason, recalled_ms, receipts: [{agency, erased_ms, state,
    through, withdrawn_ms}...], waiting}. */
 VERB(ASK_REACH, "object", "reach object", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, SHOWS, reach_ask_object)
-/* Dials all partners that have no link, so that the next "object" or "publication show" knows what they hold. Counts: the nodes that
+/* Dials all unlinked partners, so that the next "object" or "publication show" knows what they hold. Counts: the nodes that
    have not answered in time. Those rows have `arrival`: received, not yet, refuses us or unknown. */
 VERB(ASK_REACH, "probe", "reach probe", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, reach_ask_probe)
 

@@ -288,7 +288,7 @@
 /* followed by a serial number; stores which members of a group have this agency's profile, or the other members' cards */
 #define META_GROUP_TOLD        "secret/group-told/"
 #define META_LEFT_OUT          "secret/left-out/"         /* followed by a serial number; stores why a member was last left out */
-#define META_HISTORY_FLOOR     "history-floor"            /* the cursor from which a member gets a group's history at its first pin */
+#define META_HISTORY_FLOOR     "history-floor"            /* the cursor from which a first pin brings a group's history */
 #define META_GROUP_NAME        "secret/group-name/"       /* per keyed hash: the group that a name in a token or filter means */
 #define META_AGREEMENT         "secret/agreement/"        /* per id: a sharing agreement and its signatures */
 /* the time at which this node began to enforce the expiry of agreements. An agreement that expires later stops the sharing that it

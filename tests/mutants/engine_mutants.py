@@ -187,7 +187,7 @@ MUTANTS = [
     ("world/test_grants", "a planted introducer's partners stay", "news && introduced_attribute(engine, node_id)", "false"),
     ("world/test_makeup", "a version that leaves somebody out ends nothing",
      "if (!holders_agency(later, older->agencies.data + at)) return true;", ";"),
-    ("world/test_makeup", "history ignores exclusions", "&& exclusion_lets(row.word, queue->agency_id)", ""),
+    ("world/test_makeup", "history ignores exclusions", "&& exclusion_lets(row.terms.withheld, queue->agency_id)", ""),
     ("world/test_memory", "a sibling's queue names no readers", "queued_each(engine, &first, queued_add, out) != OK", "false"),
     ("world/test_memory", "who waits for one object gets its whole block", "queued_has(&queued, listing->item->index)", "true"),
     ("world/test_memory", "a revoked node's queue is lost", "makeup_queue_adopt(engine, adopting->batch, node->id)", "OK"),

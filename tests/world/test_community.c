@@ -177,7 +177,7 @@ static void test_fingerprints(void **state) {
     world_close(world);
 }
 
-/* The ceiling and the policy leave a member out, and stop nothing. A person's pin and a person's removal both outlast the roster. */
+/* The ceiling and the policy leave a member out, and stop nothing. A person's pin or removal outlasts the roster. */
 static void test_own_decisions(void **state) {
     struct world *world = *state = founded(5, E, 3);
     world_must(world, B, "trust accept c");

@@ -136,7 +136,7 @@ void audience_json(struct json_out *json, struct bytes audience) {
     json_out_array_end(json);
 }
 
-/* So many recipients are listed with their nodes. Of more, the line has the first names, and the warnings have lines of their own. */
+/* So many recipients are listed with their nodes. Of more, the line has the first names; warnings have their own lines. */
 #define LISTED_MAX 6
 
 struct summary {

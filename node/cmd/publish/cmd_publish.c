@@ -419,6 +419,7 @@ static enum outcome publish(struct work *work, struct client *client, const stru
         if (commit != OUTCOME_SUCCESS || misp_side_sift(&work->unsent, work->invocation) != OUTCOME_SUCCESS)
             work->unsent.id_count = 0;
         publish_report(work, bytes_of_buf(&audience), outcome, commit == OUTCOME_SUCCESS);
+        buf_free(&work->omitted);
         neverblock_warning_end(work->neverblock_warning, work->invocation);
         work->neverblock_warning = NULL;
         if (work->task->talk && !told_before(work))
@@ -542,7 +543,6 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     buf_free(&work->refusals);
     buf_free(&work->notes);
     buf_free(&work->layout);
-    buf_free(&work->omitted);
     still_recalled_free(&work->recalled);
     misp_side_free(&work->misp);
     misp_side_free(&work->unsent);

@@ -114,7 +114,7 @@ static bool is_due(const struct engine *engine, const struct group_known *known,
            introductions_pinned_ms(engine, agency_id) == 0 && !trust_was_removed(engine->settings.dir, agency_id);
 }
 
-/* Counts the additions that no person has seen: those that are due, and those that were pinned within a day by this node's clock. */
+/* Counts the additions that no person has seen: those that are due, and those pinned within a day by this node's clock. */
 static size_t additions_count(const struct engine *engine, const struct group_known *known, const struct follow_terms *terms) {
     const struct roster *roster = &known->group->roster;
     struct buf own = {0};

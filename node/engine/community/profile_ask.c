@@ -39,7 +39,7 @@ static const struct country *country_read(struct bytes text) {
     return country_of(code);
 }
 
-/* Directories write a whole zone as "*.example" or ".example". A national team claims a top-level domain, which is no observable. */
+/* Directories write a whole zone as "*.example" or ".example". A top-level domain can be claimed, but is no observable. */
 static bool domain_read(struct bytes *out, struct bytes text, struct arena *arena) {
     struct observable value;
     const char *why;

@@ -19,7 +19,7 @@ enum err told_load(struct engine *engine) {
 
 void told_free(struct engine *engine) { records_free(told_rows_of(engine)); }
 
-/* PROTOCOL.md 5.20: a profile goes to an agency of which a node has announced this release, or which never can announce anything. */
+/* PROTOCOL.md 5.20: a profile goes to an agency of which a node has announced this release, or which never can. */
 static bool reads_profiles(const struct engine *engine, const struct agency *agency, uint64_t *mark) {
     size_t readers = 0, announced = 0;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {

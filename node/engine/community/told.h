@@ -1,5 +1,5 @@
 /* told: which members of a group have been sent something that every member should have: the others' cards, or this agency's
-   profile. A member is sent it when it becomes one that can be sealed to, and again when its nodes change, because a new node cannot
+   profile. A member is sent it once it can be sealed to, and again when its nodes change, because a new node cannot
    read what was sealed before. Meta "secret/group-told/NUMBER". */
 #ifndef NODE_TOLD_H
 #define NODE_TOLD_H

@@ -64,7 +64,7 @@ static void row(struct publication *publication, struct buf *rows, struct bytes 
     publication->rows++;
 }
 
-/* Of the agency whose nodes stand in the audience from `first` on. Only the first release, which announces nothing, has no ML-KEM. */
+/* Of the agency whose nodes are the audience from `first` on. Only the first release, which announces nothing, has no ML-KEM. */
 static unsigned notes_of(struct engine *engine, const struct publication *publication, size_t index, size_t first) {
     const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
     unsigned notes = follows_tie(engine, agency_id).label_max != TLP_NONE ? AUDIENCE_OPTIONAL : 0;

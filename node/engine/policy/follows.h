@@ -1,4 +1,4 @@
-/* follows: the groups that this agency follows, and what that makes of each partner. Agency a follows "network" up to TLP:AMBER: its
+/* follows: the followed groups, and what they make of each partner. Agency a follows "network" up to TLP:AMBER: its
    node pins b because the roster lists b (node/engine/community/following.h), and b may have labels up to AMBER. The admins remove
    b: it is suspended from that moment, and its values block nothing. Nothing of that is stored. It is a function of the decisions
    to follow, the rosters and the origins of the pins, so all nodes of the agency agree, and it ends when b is listed again or a

@@ -1,6 +1,6 @@
 /* omitted: the exception to "all recipients or none". The admins of a followed group add a member that this agency's policy
    excludes; that must not stop tonight's publication to the group. So the member leaves the publication's audience, the others get
-   the objects, and a matter names it. From then on it counts as away: each object is decided for it alone (node/engine/owed/owed.h),
+   the objects, and a matter names it. It then counts as away: each object is decided for it alone (node/engine/owed/owed.h),
    so it still gets those that it may have. An object that no recipient may have is refused as ever. */
 #ifndef NODE_OMITTED_H
 #define NODE_OMITTED_H

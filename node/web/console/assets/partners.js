@@ -39,8 +39,9 @@ async function load(signal) {
     const nodes = own(peers.nodes).filter((each) => each.state !== "revoked"),
       open = own(peers.links).filter((each) => each.state === "open");
     // In a large mesh most partners have no link, and that is no trouble.
-    const unlinked = !partner.direct ? "indirect" : partner.health === "well" && partner.heard ? "well" : "cut";
-    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : partner.health === "refuses" ? "refuses" : unlinked;
+    const known = partner.health === "refuses" || (partner.health === "well" && partner.heard);
+    const unlinked = !partner.direct ? "indirect" : known ? partner.health : "cut";
+    const state = partner.suspended ? "suspended" : open.length > 0 ? "linked" : unlinked;
     return {
       ...partner,
       key: partner.agency,

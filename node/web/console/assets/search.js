@@ -117,7 +117,9 @@ export async function show(page) {
     host = told.kind === "url" && /^\w+:\/\/(?:[^/@]*@)?([^/:?#]*[a-z])(?:[/:?#]|$)/i.exec(value)?.[1];
   put(
     main,
-    told.found > 0 ? value_page(told, search, matches(told), page) : [unknown(told, named, page), claimants(value, page), matches(told)],
+    told.found > 0
+      ? value_page(told, search, matches(told), page)
+      : [unknown(told, named, page), claimants(value, page), matches(told)],
     named.subjects.length > 0 && section(t("search.dossiers"), subject_list(named, { words: value }, signal)),
     el(
       "div",
