@@ -1,8 +1,5 @@
 #include "node/engine/modules.h"
 
-#include "gossip/statements/alert.h"
-#include "gossip/statements/group_reply.h"
-#include "gossip/statements/left.h"
 #include "node/engine/admin/allowances.h"
 #include "node/engine/restoring/briefing.h"
 #include "node/engine/admin/backups.h"
@@ -74,7 +71,6 @@
 #include "node/engine/siblings/suspensions.h"
 #include "node/engine/siblings/two_persons.h"
 #include "node/engine/policy/suspended.h"
-#include "gossip/statements/renewal.h"
 #include "node/engine/sources/renewals.h"
 #include "node/engine/sources/sources.h"
 #include "node/engine/admin/post_store.h"
@@ -573,60 +569,7 @@ static const struct module list[] = {
 };
 static_assert(sizeof list / sizeof *list <= STATE_SLOTS, "raise STATE_SLOTS");
 
-/* The handler of each type of message between nodes. If a type appears twice, the first row is used. */
-static const struct message_type messages[] = {
-    {GROUPS_TYPE, group_hear, false},
-    {GROUP_REPLY_TYPE, group_reply_take, false},
-    {GROUP_LINK_TYPE, group_link_take, false},
-    {PROFILE_TYPE, profile_take, false},
-    {AGREEMENTS_TYPE, agreements_hear, false},
-    {COMMON_ASK_TYPE, common_hear_ask, false},
-    {COMMON_RECORDS_TYPE, common_hear_records, false},
-    {ORIGIN_TYPE, origin_hear, false},
-    {PERMIT_ASK_TYPE, topic_hear, false},
-    {PERMIT_GRANT_TYPE, topic_hear, false},
-    {PERMIT_DENY_TYPE, topic_hear, false},
-    {PERMIT_WITHDRAW_TYPE, topic_hear, false},
-    {SHARE_TYPE, reshare_take, false},
-    {SIGHTING_TYPE, topic_hear, false},
-    {SIGHTING_TOLD_TYPE, topic_hear, false},
-    {QUEUED_TYPE, NULL, false},
-    {LEFT_TYPE, left_take, false},
-    {RENEWAL_TYPE, renewal_take, false},
-    {INQUIRY_TYPE, topic_hear, false},
-    {INQUIRY_STATE_TYPE, topic_hear, true},
-    {INQUIRY_CANCEL_TYPE, topic_hear, true},
-    {INQUIRY_TERM_TYPE, topic_hear, true},
-    {INQUIRY_LONGER_TYPE, topic_hear, false},
-    {ALERT_RECEIPT_TYPE, topic_hear, true},
-    {RECALL_RECEIPT_TYPE, recall_receipt_take, true},
-    {RECALL_RECEIPT_ASK_TYPE, recall_receipt_asked, true},
-    {LOST_RECALL_TYPE, lost_recall_take, false},
-    {INTRODUCTION_TYPE, introduction_take, false},
-    {PRESHARED_TYPE, preshared_take, false},
-    {PRESHARED_OWN_TYPE, preshared_take, false},
-    {LATE_ASK_TYPE, late_epochs_asked, true},
-    {LATE_GIVEN_TYPE, late_epochs_taken, true},
-    {HEIR_TYPE, heirs_take, true},
-    {GAPS_TYPE, gaps_take, true},
-    {LOST_ASK_TYPE, lost_epochs_asked, true},
-    {LOST_GIVEN_TYPE, lost_epochs_given, true},
-    {HIT_QUESTION_TYPE, answering_question, true},
-    {HIT_ANSWER_TYPE, asking_answer, true},
-    {HIT_FETCH_TYPE, answering_fetch, true},
-    {HIT_TAGS_TYPE, filters_part, true},
-    {HIT_NEWS_TYPE, deconflict_news, true},
-    {QUESTION_TYPE, node_question_take, true},
-    {CASE_SUMS_TYPE, case_sums_take, true},
-    {CASE_ROWS_TYPE, case_part_take, true},
-    {MEMORY_NEWS_TYPE, memory_news_take, true},
-    {MEMORY_FETCH_TYPE, memory_fetch_take, true},
-    {MEMORY_FACTS_TYPE, memory_facts_take, true},
-    {ANSWER_TYPE, node_answer_take, true},
-    {0},
-};
-
 static const struct topic *const topics[] = {
     &topic_permissions, &topic_inquiries, &topic_sightings, &topic_alerts, &topic_pins, &topic_access, NULL};
 
-const struct modules engine_modules = {list, messages, topics, leaving_judge, ranks_of_statement};
+const struct modules engine_modules = {list, engine_messages, topics, leaving_judge, ranks_of_statement};

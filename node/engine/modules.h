@@ -5,5 +5,6 @@
 #include "node/engine/runtime/module.h"
 
 extern const struct modules engine_modules;
+extern const struct message_type engine_messages[]; /* messages.c */
 
 #endif

@@ -1,0 +1,84 @@
+#include "node/engine/modules.h"
+
+#include "gossip/statements/alert.h"
+#include "gossip/statements/group_reply.h"
+#include "gossip/statements/left.h"
+#include "node/engine/cases/case_sync.h"
+#include "node/engine/hits/answering.h"
+#include "node/engine/hits/asking.h"
+#include "node/engine/hits/deconflict.h"
+#include "node/engine/hits/filters.h"
+#include "node/engine/objects/queued.h"
+#include "node/engine/recall/left.h"
+#include "node/engine/passing/passing.h"
+#include "node/engine/exchange/topic.h"
+#include "node/engine/restoring/heirs.h"
+#include "node/engine/trust/introductions.h"
+#include "node/engine/memory/memory_sync.h"
+#include "node/engine/nodes/questions.h"
+#include "node/engine/recall/lost_recall.h"
+#include "node/engine/recall/receipts.h"
+#include "node/engine/siblings/common_records.h"
+#include "node/engine/groups/group_change.h"
+#include "gossip/statements/renewal.h"
+#include "node/engine/sources/renewals.h"
+#include "node/engine/restoring/gaps.h"
+#include "node/engine/restoring/late_epochs.h"
+#include "node/engine/ownlog/preshared.h"
+#include "node/engine/policy/agreements.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/community/profiles.h"
+#include "node/engine/siblings/origins.h"
+
+/* The handler of each type of message between nodes. If a type appears twice, the first row is used. */
+const struct message_type engine_messages[] = {
+    {GROUPS_TYPE, group_hear, false},
+    {GROUP_REPLY_TYPE, group_reply_take, false},
+    {GROUP_LINK_TYPE, group_link_take, false},
+    {PROFILE_TYPE, profile_take, false},
+    {AGREEMENTS_TYPE, agreements_hear, false},
+    {COMMON_ASK_TYPE, common_hear_ask, false},
+    {COMMON_RECORDS_TYPE, common_hear_records, false},
+    {ORIGIN_TYPE, origin_hear, false},
+    {PERMIT_ASK_TYPE, topic_hear, false},
+    {PERMIT_GRANT_TYPE, topic_hear, false},
+    {PERMIT_DENY_TYPE, topic_hear, false},
+    {PERMIT_WITHDRAW_TYPE, topic_hear, false},
+    {SHARE_TYPE, reshare_take, false},
+    {SIGHTING_TYPE, topic_hear, false},
+    {SIGHTING_TOLD_TYPE, topic_hear, false},
+    {QUEUED_TYPE, NULL, false},
+    {LEFT_TYPE, left_take, false},
+    {RENEWAL_TYPE, renewal_take, false},
+    {INQUIRY_TYPE, topic_hear, false},
+    {INQUIRY_STATE_TYPE, topic_hear, true},
+    {INQUIRY_CANCEL_TYPE, topic_hear, true},
+    {INQUIRY_TERM_TYPE, topic_hear, true},
+    {INQUIRY_LONGER_TYPE, topic_hear, false},
+    {ALERT_RECEIPT_TYPE, topic_hear, true},
+    {RECALL_RECEIPT_TYPE, recall_receipt_take, true},
+    {RECALL_RECEIPT_ASK_TYPE, recall_receipt_asked, true},
+    {LOST_RECALL_TYPE, lost_recall_take, false},
+    {INTRODUCTION_TYPE, introduction_take, false},
+    {PRESHARED_TYPE, preshared_take, false},
+    {PRESHARED_OWN_TYPE, preshared_take, false},
+    {LATE_ASK_TYPE, late_epochs_asked, true},
+    {LATE_GIVEN_TYPE, late_epochs_taken, true},
+    {HEIR_TYPE, heirs_take, true},
+    {GAPS_TYPE, gaps_take, true},
+    {LOST_ASK_TYPE, lost_epochs_asked, true},
+    {LOST_GIVEN_TYPE, lost_epochs_given, true},
+    {HIT_QUESTION_TYPE, answering_question, true},
+    {HIT_ANSWER_TYPE, asking_answer, true},
+    {HIT_FETCH_TYPE, answering_fetch, true},
+    {HIT_TAGS_TYPE, filters_part, true},
+    {HIT_NEWS_TYPE, deconflict_news, true},
+    {QUESTION_TYPE, node_question_take, true},
+    {CASE_SUMS_TYPE, case_sums_take, true},
+    {CASE_ROWS_TYPE, case_part_take, true},
+    {MEMORY_NEWS_TYPE, memory_news_take, true},
+    {MEMORY_FETCH_TYPE, memory_fetch_take, true},
+    {MEMORY_FACTS_TYPE, memory_facts_take, true},
+    {ANSWER_TYPE, node_answer_take, true},
+    {0},
+};
