@@ -10,10 +10,10 @@
 #define PREKEY_SECRET_BYTES 32
 #define PREKEY_BODY_BYTES   44
 
-#define PREKEY_ROTATE_MS (14 * DAY_MS) /* a node makes a new one */
-#define PREKEY_SEAL_MS   (74 * DAY_MS) /* others may seal to it */
+#define PREKEY_ROTATE_MS (14 * DAY_MS)  /* a node makes a new one */
+#define PREKEY_SEAL_MS   (74 * DAY_MS)  /* others may seal to it */
 #define PREKEY_KEEP_MS   ABSENCE_MS_MAX /* its private half is kept */
-#define PREKEY_GRACE_MS  (2 * DAY_MS)  /* and at a start, until caught up or so long */
+#define PREKEY_GRACE_MS  (2 * DAY_MS)   /* and at a start, until caught up or so long */
 
 /* The body of a PREKEY entry: id (4), public key (32), created (8, ms since 1970). */
 struct prekey {

@@ -6,8 +6,7 @@
    used. */
 static uint64_t refilled(uint64_t per_day, uint64_t ms) {
     const uint64_t rest_ms = ms % DAY_MS;
-    return ms / DAY_MS * per_day + per_day / DAY_MS * rest_ms +
-           per_day % DAY_MS * rest_ms / DAY_MS;
+    return ms / DAY_MS * per_day + per_day / DAY_MS * rest_ms + per_day % DAY_MS * rest_ms / DAY_MS;
 }
 
 uint64_t allowance_used(const struct allowance *allowance, uint64_t per_day, uint64_t now_ms) {

@@ -89,9 +89,7 @@ SCHEMA_AS(inquiry_term, inquiry_news);   /* from the agency that is asked, which
 
 /* EU Directive 2023/977, article 5(1): 8 hours, 3 and 7 days, each from the receipt of the request. */
 #define INQUIRY_SPAN_MS(urgency)                                                                                                   \
-    ((urgency) == INQUIRY_IMMEDIATE ? 8 * HOUR_MS                                                                          \
-     : (urgency) == INQUIRY_URGENT  ? 72 * HOUR_MS                                                                         \
-                                    : 168 * HOUR_MS)
+    ((urgency) == INQUIRY_IMMEDIATE ? 8 * HOUR_MS : (urgency) == INQUIRY_URGENT ? 72 * HOUR_MS : 168 * HOUR_MS)
 /* Until when the request is to be answered. A deadline that is just what its urgency means runs from the receipt (0: not known yet), another one is a date. */
 uint64_t inquiry_due_ms(const struct inquiry *inquiry, uint64_t received_ms);
 

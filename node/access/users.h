@@ -15,7 +15,7 @@
 #define USERS_SALT_BYTES     16
 /* size of the secret in a one-time login link, of a session secret, and of the key derived from a passphrase */
 #define USERS_SECRET_BYTES 32
-#define USERS_LINK_MS      (3 * DAY_MS)       /* an unused one-time login link expires after this time */
+#define USERS_LINK_MS      (3 * DAY_MS)                    /* an unused one-time login link expires after this time */
 #define USERS_DEVICE_BYTES (USERS_SALT_BYTES + HASH_BYTES) /* size of the cookie by which a browser is recognised */
 
 /* Each role includes the rights of the roles before it. */

@@ -36,7 +36,8 @@ static struct copies_report *repetition(const struct place *place, uint32_t repe
     for (const struct turn *first = place->from; first < place->to; first = first->source_end) {
         if (repeater == ANYBODY && precedes(first->report, place->report)) return place->report;
         if (first->report->source != repeater) continue;
-        const struct turn *low = first + BISECT(i, 0, (size_t)(first->source_end - first), !precedes(place->report, first[i].report));
+        const struct turn *low =
+            first + BISECT(i, 0, (size_t)(first->source_end - first), !precedes(place->report, first[i].report));
         return low < first->source_end ? low->report : NULL;
     }
     return NULL;

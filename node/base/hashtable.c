@@ -135,6 +135,7 @@ bool hashtable_index_next(const struct hashtable *index, uint64_t hash, const vo
 /* The kernel gives each program 16 random bytes. Using them takes no system call, and no state that threads would share. */
 uint64_t hashtable_hash(struct bytes bytes) {
     uint8_t hash[crypto_shorthash_BYTES];
-    crypto_shorthash(hash, bytes.size > 0 ? bytes.data : hash, bytes.size, (const uint8_t *)getauxval(AT_RANDOM)); /* NOLINT(performance-no-int-to-ptr) */
+    crypto_shorthash(hash, bytes.size > 0 ? bytes.data : hash, bytes.size,
+                     (const uint8_t *)getauxval(AT_RANDOM)); /* NOLINT(performance-no-int-to-ptr) */
     return word_of(hash);
 }

@@ -5,7 +5,7 @@
        if (seen) seen->count++;
 
    The key is a hash, and the table trusts it. So where foreign data decides it, it must be a keyed one, such as hashtable_hash or
-   store_id_mark, and the user bounds `count`. The key 0 marks a free slot, and is taken as 1. Adding or removing a row moves others.
+   store_id_mark, and the user bounds `count`. The key 0 marks a free slot, and is taken as 1. Adding or removing moves rows.
 
    Tables have up to millions of rows of 8 to 24 bytes, which lie in the table itself, in huge pages. uthash adds 56 bytes to each
    row, and GLib's table holds pointers and ends the process when memory runs out. */

@@ -4,7 +4,7 @@
 
 #include <string.h>
 
-#define LAST_MS     253402300799999u /* 9999-12-31T23:59:59.999Z */
+#define LAST_MS 253402300799999u /* 9999-12-31T23:59:59.999Z */
 
 /* Two digits; 100 when they are none, which no part of a timestamp may be. */
 static unsigned two(const uint8_t *at) {

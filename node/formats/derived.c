@@ -1,7 +1,7 @@
 #include "node/formats/derived.h"
 
 #include "gossip/codec/pack.h"
-#include "node/formats/intake_quiet.h"
+#include "node/formats/text/intake_quiet.h"
 #include "node/formats/markings/answers.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/references.h"

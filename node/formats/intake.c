@@ -1,7 +1,7 @@
 #include "node/formats/intake.h"
 
 #include "node/base/budget.h"
-#include "node/formats/intake_quiet.h"
+#include "node/formats/text/intake_quiet.h"
 #include "node/formats/rules/rulefile.h"
 #include "node/formats/sheets.h"
 #include "node/formats/table/hostsfile.h"

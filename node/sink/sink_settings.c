@@ -6,8 +6,8 @@
 #include <arpa/inet.h>
 #include <stdio.h>
 
-#define LOWER     "abcdefghijklmnopqrstuvwxyz0123456789_-"
-#define UPPER     "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
+#define LOWER "abcdefghijklmnopqrstuvwxyz0123456789_-"
+#define UPPER "ABCDEFGHIJKLMNOPQRSTUVWXYZ"
 
 static bool made_of(const char *text, const char *characters) { return text[strspn(text, characters)] == 0; }
 

@@ -11,7 +11,7 @@
 #include "node/control/requests_sharing.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/intake.h"
-#include "node/formats/intake_quiet.h"
+#include "node/formats/text/intake_quiet.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"

@@ -44,8 +44,7 @@ void answerer_look(struct engine *engine) {
     answerer->due_ms = engine_monotonic_ms(engine) + LOOK_MS;
     if (answerer->stored && memcmp(&now, &answerer->seen, sizeof now) == 0) return;
     const bool first_ever = !answerer->stored && node == own->nodes && now.generation == 0 && !engine->replaying;
-    if (memcmp(now.node_id, engine->node_id, NODE_ID_BYTES) == 0 && !first_ever)
-        now.spent_day = engine_wall_ms(engine) / DAY_MS;
+    if (memcmp(now.node_id, engine->node_id, NODE_ID_BYTES) == 0 && !first_ever) now.spent_day = engine_wall_ms(engine) / DAY_MS;
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf value = {0};
     if (batch && answerer_seen_write(&value, &now) == OK) {

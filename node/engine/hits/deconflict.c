@@ -151,8 +151,7 @@ static size_t pass_due(struct engine *engine, struct case_passes *pair, enum com
     struct pass *pass = &pair->passes[kind];
     if (!pace || now_ms < pace->paused_ms[kind] || under_way(engine, pair->agency_id, kind)) return 0;
     const bool grown = pace->grown_ms[kind] > pass->began_ms && pace->grown_ms[kind] <= now_ms;
-    if (pass->ended && pass->began_ms != 0 && (grown || now_ms >= pass->began_ms + WEEK_MS))
-        *pass = (struct pass){.repeats = true};
+    if (pass->ended && pass->began_ms != 0 && (grown || now_ms >= pass->began_ms + WEEK_MS)) *pass = (struct pass){.repeats = true};
     return points_allowed(engine, pair->agency_id, kind, pass->repeats && !pass->ended);
 }
 

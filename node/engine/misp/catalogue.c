@@ -185,7 +185,7 @@ struct misp_row *catalogue_row(struct engine *engine, struct misp_catalogue *cat
     const uint64_t hash = hashtable_hash(name_of_row(like));
     struct misp_row *last = NULL;
     size_t i;
-    for (const void *at = NULL; hashtable_index_next(&rows->by_name, hash, &at, &i);)
+    for (const void *at = NULL; rows->list && hashtable_index_next(&rows->by_name, hash, &at, &i);)
         if (bytes_equal(name_of_row(&rows->list[i]), name_of_row(like)) && (!last || last < &rows->list[i])) last = &rows->list[i];
     return last;
 }

@@ -243,8 +243,8 @@ static enum misp_event_kind run_name(struct offer *offer, const struct origin *f
     const bool alone = store_block(offer->engine->store, head->node_id, head->seq, &block_cursor, &items) && items == 1;
     buf_put_raw(name, head->node_id, NODE_ID_BYTES);
     buf_put_u64(name, alone ? head->seq / RUN_OBJECTS : head->seq);
-    buf_put_u64(name, alone ? head->arrived_ms / 1000 / DAY_SECONDS
-                            : (head->item_first + first->cursor - head->cursor) / RUN_OBJECTS);
+    buf_put_u64(name,
+                alone ? head->arrived_ms / 1000 / DAY_SECONDS : (head->item_first + first->cursor - head->cursor) / RUN_OBJECTS);
     return alone ? MISP_EVENT_DAY : MISP_EVENT_PUBLICATION;
 }
 

@@ -13,8 +13,8 @@
    keys are stolen later. */
 
 #define EACH       4                            /* most stored epochs checked per call */
-#define FRESH_MS   (7 * DAY_MS)    /* until an epoch is this old, its blocks may still arrive */
-#define BLOCKS_MS  (26 * HOUR_MS)        /* an epoch's last block is written at most a day after the epoch begins */
+#define FRESH_MS   (7 * DAY_MS)                 /* until an epoch is this old, its blocks may still arrive */
+#define BLOCKS_MS  (26 * HOUR_MS)               /* an epoch's last block is written at most a day after the epoch begins */
 #define BLOCKS_MAX (AUTHOR_EPOCH_BLOCKS + 4096) /* most log entries searched for blocks after an epoch's entry */
 
 struct looking {

@@ -9,8 +9,8 @@
 
 /* The stored clock state has 1 + 8 + 8 + 8 bytes: how the clock was last confirmed to be right, the wall time and the monotonic
    time of that confirmation, and how long the clock has been unconfirmed. */
-#define LOOK_MS   1000
-#define KEEP_MS   600000
+#define LOOK_MS 1000
+#define KEEP_MS 600000
 
 enum { KEPT_NOT, KEPT_CONFIRMED, KEPT_BY_PERSON };
 

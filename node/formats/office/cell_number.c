@@ -8,10 +8,10 @@
 #include <strings.h>
 #include <time.h>
 
-#define DAYS_MAX    2957004 /* the year 9999 in either count */
-#define DAY_1970    25569   /* in the count from 1900 */
-#define DAY_1904    1462
-#define DAY_LEAP    60 /* 29 February 1900, which the count has although the calendar has not */
+#define DAYS_MAX 2957004 /* the year 9999 in either count */
+#define DAY_1970 25569   /* in the count from 1900 */
+#define DAY_1904 1462
+#define DAY_LEAP 60 /* 29 February 1900, which the count has although the calendar has not */
 
 /* ECMA-376, part 1, 18.8.30; the numbers from 27 on are dates of Asian languages. */
 struct cell_format cell_format_builtin(uint32_t id) {

@@ -1,7 +1,7 @@
 #include "node/formats/rules/rulefile.h"
 
 #include "gossip/codec/pack.h"
-#include "node/formats/intake_quiet.h"
+#include "node/formats/text/intake_quiet.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/rules/rule_names.h"
 #include "node/formats/rules/sigma_collection.h"

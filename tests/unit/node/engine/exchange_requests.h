@@ -22,9 +22,9 @@
 
 #include <cmocka.h>
 
-#define A      0
-#define B      1
-#define C      2
+#define A 0
+#define B 1
+#define C 2
 
 static void text_put(struct buf *out, const char *text) {
     if (text)

@@ -15,7 +15,7 @@
 
 #include <cmocka.h>
 
-#define BEGIN   1790000000000ull
+#define BEGIN 1790000000000ull
 
 /* The clocks of this test. */
 static uint64_t wall_ms, monotonic_ms;

@@ -18,7 +18,7 @@
 
 #include <cmocka.h>
 
-#define NOW_MS  1800000000000ull
+#define NOW_MS 1800000000000ull
 
 static struct fixture fixture;
 static struct engine *engine;

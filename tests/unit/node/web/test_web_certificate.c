@@ -66,7 +66,8 @@ static void renewed(void **state) {
     buf_clear(&again);
     assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 400 * DAY_SECONDS, &again), WEB_CERTIFICATE_GOOD);
     assert_int_equal(web_certificate_check(bytes_of_buf(&first), &names, NOW_S + 420 * DAY_SECONDS, &again), WEB_CERTIFICATE_DUE);
-    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_SECONDS), OK);
+    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&again), bytes_of_buf(&key), &more, NOW_S + 420 * DAY_SECONDS),
+                     OK);
     assert_true(trusted(bytes_of_buf(&second), bytes_of_buf(&first), "node.example")); /* a client that kept the first file */
 
     /* A later name is reported, and renews nothing. The server's key cannot issue. */
@@ -79,8 +80,8 @@ static void renewed(void **state) {
 
     /* A certificate issued near the end of its authority expires with the authority. */
     buf_clear(&second);
-    assert_int_equal(web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S + 3600 * DAY_SECONDS),
-                     OK);
+    assert_int_equal(
+        web_certificate_renew(&second, bytes_of_buf(&authority), bytes_of_buf(&key), &names, NOW_S + 3600 * DAY_SECONDS), OK);
     days_of(bytes_of_buf(&second), &from_s, &until_s);
     assert_int_equal(until_s, NOW_S + 3650 * DAY_SECONDS);
 
