@@ -211,6 +211,7 @@ def by_hand(place):
     new, result = restored(place, a, path, "--offline")
     check_equal(result.code, OK, "it is restored", str(result))
     check_equal({name: pathlib.Path(new.dir, name).read_text() for name in kept}, kept, "with the files that commands keep")
+    check(not os.path.exists(new.dir + "/former.key"), "and without the key by which it would introduce itself")
     new.spawn()
     must(lambda: new("status").code in (OK, REFUSED), 30, "it runs", new.log_tail)
     check(new.finds(values[0]), "and shows what it has at once")

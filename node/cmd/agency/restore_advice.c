@@ -46,12 +46,12 @@ static void start_put(struct buf *out, const struct invocation *invocation, cons
         command_put(out, invocation, facts->owner, "run");
     else
         buf_put_text(out, plain ? "sudo systemctl enable --now comity" : "sudo comity-setup --restored");
-    buf_put_text(
-        out, facts->introduces
-                 ? "\n     It introduces itself to its partners. After a theft, or if one confirms new nodes by hand, send its "
-                   "card:\n     "
-                 : "\n     It cannot introduce itself, since the old node's key is revoked or in a token. Send your partners its "
-                   "card:\n     ");
+    buf_put_text(out,
+                 facts->introduces
+                     ? "\n     It introduces itself to its partners. After a theft, or if one confirms new nodes by hand, send its "
+                       "card:\n     "
+                     : "\n     It cannot introduce itself (--offline, or the old key is revoked or in a token). Send partners its "
+                       "card:\n     ");
     command_put(out, invocation, facts->owner, "card");
     buf_put_text(out, " > new.card, and there: comity trust update new.card\n");
 }
