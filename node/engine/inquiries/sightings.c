@@ -11,6 +11,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/inquiries/sighting_word.h"
 #include "node/engine/exchange/topic.h"
+#include "node/formats/stix/correction.h"
 #include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/groups.h"
@@ -147,12 +148,18 @@ static void sighters_add(struct sighters *sighters, const struct sighting_told *
     }
 }
 
+/* What was reported before a correction of the pattern is about the wrong value, and says nothing of the right one. */
+static bool is_about_wrong_value(const struct sighting *sighting, const struct item *item) {
+    return sighting->last_ms < correction_made_ms(item->text) && correction_changed(item->text, "pattern");
+}
+
 void sighting_totals(struct engine *engine, struct sightings_told *out, struct buf *by, const struct object_view *view) {
     static struct sighters sighters;
     struct sightings_told *told = &sighters.told;
     struct sighting_told row;
     *told = (struct sightings_told){0};
-    for (size_t i = 0; row_next(engine, view, &i, &row); i++) sighters_add(&sighters, &row);
+    for (size_t i = 0; row_next(engine, view, &i, &row); i++)
+        if (!is_about_wrong_value(&row.sighting, &view->item)) sighters_add(&sighters, &row);
     for (; told->by.count < told->agencies && told->by.count < SIGHTERS_TOLD_MAX; told->by.count++) {
         struct sighter *sighter = &sighters.list[told->by.count];
         sighter->told.name = bytes_of_text(sighting_reporter(engine, view, sighter->agency_id));
