@@ -175,6 +175,7 @@ static void test_a_correction_waits_at_the_own_record(void **state) {
     world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, person);
     world_must(world, A, "correct " PERSON_ID(1) " --set 'name=Nora Nobody' --reason 'a typing error'");
     assert_non_null(strstr(world_said(world), "A second person has to agree"));
+    assert_null(strstr(world_said(world), "differed"));
     world_run(world, 5 * SECOND);
     assert_true(police_says(world, B, "get " PERSON_ID(1), "Nora Nobody"));
     assert_true(police_says(world, A, "case show K-1", "Anna Example"));
@@ -183,6 +184,30 @@ static void test_a_correction_waits_at_the_own_record(void **state) {
     world_user(world, 1001);
     world_must(world, A, "%s", confirm);
     assert_true(police_says(world, A, "case show K-1", "Nora Nobody"));
+    world_must(world, A, "correct " PERSON_ID(1) " --set 'name=Nora Other' --reason 'another error'");
+    world_must(world, A, "correct " PERSON_ID(1) " --set 'name=Nora Third' --reason 'a third error'");
+    assert_non_null(strstr(world_said(world), "differed"));
+    world_close(world);
+}
+
+/* Any option that marks the answer makes its text a note. The note is no freer than the request, whatever the options say. */
+static void test_a_note_has_the_restrictions_of_its_request(void **state) {
+    struct world *world = *state = world_open(3, 5);
+    char id[64];
+    world_must(world, A,
+               "request send --to b --kind context --text Whose --tlp amber --pap red --handling H2 --retain-until %s --json",
+               world_date(world, 2 * DAY));
+    (void)snprintf(id, sizeof id, "%s", police_string(world, "id"));
+    world_run(world, 10 * SECOND);
+    world_must(world, B, "request answer %s --text 'The harbour office' --tlp green --pap green", id);
+    world_run(world, 10 * SECOND);
+    assert_true(police_says(world, A, "feed --json", "The harbour office"));
+    assert_non_null(strstr(world_said(world), "TLP:AMBER"));
+    assert_non_null(strstr(world_said(world), "PAP:RED"));
+    assert_non_null(strstr(world_said(world), "H2"));
+    world_sleep(world, 3 * DAY);
+    world_run(world, MINUTE);
+    assert_false(police_says(world, A, "feed --json", "The harbour office"));
     world_close(world);
 }
 
@@ -205,6 +230,7 @@ int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(test_trust_covers_alerts),
                                        world_test(test_a_name_of_the_policy_waits),
                                        world_test(test_a_correction_waits_at_the_own_record),
+                                       world_test(test_a_note_has_the_restrictions_of_its_request),
                                        world_test(test_a_name_in_a_reason),
                                        world_test(test_a_theft_suspends_decisions),
                                        world_test(test_a_release_from_hearsay_is_listed),

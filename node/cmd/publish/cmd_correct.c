@@ -7,11 +7,15 @@
 #include "node/cmd/publish/correct_rest.h"
 #include "node/control/requests_sharing.h"
 
-static void waiting_words(void *out, struct bytes row) {
+/* Says why an own record was not corrected. */
+static void record_words(void *out, struct bytes row) {
     const struct bytes matter = document_string(row, "waits");
     if (matter.size > 0)
         buf_put_format(out, "A second person has to agree to the change of the own record: `comity matter confirm %.*s`.\n",
                        (int)matter.size, (const char *)matter.data);
+    else if (!document_flag(row, "corrected"))
+        buf_put_text(out,
+                     "An own record that differed from the published object is left as it was: `comity case add` replaces it.\n");
 }
 
 static enum err made_words(struct buf *out, struct bytes document) {
@@ -20,10 +24,8 @@ static enum err made_words(struct buf *out, struct bytes document) {
         buf_put_text(out, "No partner has the object.\n");
     if (print_table(out, document, "onward", "may have got it: agency, through", NULL) > 0)
         buf_put_text(out, "Whoever passed it on does the same with the correction, or recalls the wrong version.\n");
-    if (print_table(out, document, "own_records", "own record: case, corrected", NULL) > 0)
-        buf_put_text(out,
-                     "An own record that differed from the published object is left as it was: `comity case add` replaces it.\n");
-    document_each(document, "own_records", waiting_words, out);
+    print_table(out, document, "own_records", "own record: case, corrected", NULL);
+    document_each(document, "own_records", record_words, out);
     if (document_flag(document, "recalled"))
         buf_put_text(out, "The wrong version is recalled as well: `comity recall status` shows who has removed it.\n");
     correct_rest_words(out, document);
