@@ -101,6 +101,50 @@ def speaks_for_itself(place):
                     "within it")
 
 
+def acts_survive(place, path, edition):
+    """`edition` makes the served files from a title and the values. A person corrects one value, and recalls another."""
+    node, partner = place.mesh("cert.example", "police.example")
+    values = names(4)
+    served = edition("first", values)
+    with server(lambda request: (200, {}, served[request.path].encode())) as url:
+        check_equal(fetch(node, "add", "feed", url + path, "--to", partner.name, "--tlp", "green")[0], OK, "the first edition")
+        must(lambda: blocked(partner) == values, 20, "the partner has it")
+        wrong, recalled = (re.search("indicator--[-0-9a-f]{36}", node("search", value, "--json").text)[0] for value in values[:2])
+        result = node("correct", wrong, "--set", "pattern=[domain-name:value = 'right.example']", "--reason", "a slip")
+        check_equal(result.code, OK, "a correction", result.err)
+        result = node("recall", recalled, "--reason", "harmless")
+        check_equal(result.code, OK, "a recall", result.err)
+        for title in ("second", "third"):
+            values.append(title + ".example")
+            served.update(edition(title, values))
+            code, row = fetch(node, "now", "feed")
+            expected = sorted(values[2:] + ["right.example"])
+            check_equal((code, blocked(node)), (OK, expected), "both outlast the %s edition" % title, row)
+            must(lambda: blocked(partner) == expected, 20, "at the partner too")
+
+
+@story
+def acts_outlast_editions(place):
+    """A correction and a recall of a fetched value hold, although the server goes on listing the values."""
+    acts_survive(place, "list.txt", lambda _, values: {"/list.txt": "\n".join(values)})
+
+
+@story
+def acts_outlast_edits(place):
+    """So they do for the attributes of a fetched MISP event that is renamed and grows."""
+    event_id, began = str(uuid.uuid4()), int(time.time()) - 60
+
+    def feed(title, values):
+        stamp = str(began if title == "first" else int(time.time()) + len(values))
+        attributes = [{"uuid": str(uuid.uuid5(uuid.NAMESPACE_DNS, value)), "type": "domain", "category": "Network activity",
+                       "value": value, "to_ids": True, "timestamp": str(began)} for value in values]
+        head = {"info": title, "date": "2026-01-01", "timestamp": stamp}
+        return {"/manifest.json": json.dumps({event_id: head}),
+                "/%s.json" % event_id: json.dumps({"Event": dict(head, uuid=event_id, Attribute=attributes)})}
+
+    acts_survive(place, "manifest.json", feed)
+
+
 @story
 def three_commands(place):
     """The manual's three commands put a public list into the firewall of a node without partners, and it stays current."""
