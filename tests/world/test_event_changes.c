@@ -117,6 +117,70 @@ static void test_two_labels_for_two_readers(void **state) {
     world_close(world);
 }
 
+/* No tag changes here, only the option. A later event counts like a new `modified`. */
+static void test_back_to_a_stricter_label(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    struct event event = event_begin(world);
+    event.tags = "";
+    publish(world, A, &event, "--tlp amber --to b");
+    event.changed_s = now_s(world);
+    publish(world, A, &event, "--tlp green --to b,c");
+    assert_true(has(world, B, "TLP:GREEN") && has(world, C, "TLP:GREEN"));
+    event.changed_s = now_s(world);
+    publish(world, A, &event, "--tlp amber --to b");
+    assert_true(has(world, B, "TLP:AMBER"));
+    assert_false(has(world, C, "wrong.example"));
+    world_close(world);
+}
+
+static bool label_stays(struct world *world, const char *how) {
+    const char *said = world_must(world, A, "publish %s --own-source lab %s", world_file(world, "list", "listed.example\n"), how);
+    const bool stays = strstr(said, "that label stays") != NULL;
+    world_run(world, 10 * SECOND);
+    return stays;
+}
+
+/* A plain list has no date, so it may be an old file. An edition is its list's last word. */
+static void test_a_list_goes_back_to_a_stricter_label(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    assert_false(label_stays(world, "--tlp amber --to b") || label_stays(world, "--tlp green --to c"));
+    assert_false(label_stays(world, "--tlp amber --to b") || label_stays(world, "--tlp green --to b"));
+    world_close(world);
+    world = *state = world_open(2, 1);
+    assert_false(label_stays(world, "--tlp amber --to b") || label_stays(world, "--tlp green --to b"));
+    assert_true(label_stays(world, "--tlp amber --to b") && has(world, B, "TLP:GREEN"));
+    char again[128];
+    (void)snprintf(again, sizeof again, "--tlp amber --to b --again %.47s", strstr(world_said(world), "indicator--"));
+    assert_true(!label_stays(world, again) && has(world, B, "TLP:AMBER"));
+    world_close(world);
+    world = *state = world_open(2, 1);
+    assert_false(label_stays(world, "--tlp amber --to b --edition l") || label_stays(world, "--tlp green --to b --edition l"));
+    assert_true(!label_stays(world, "--tlp amber --to b --edition l") && has(world, B, "TLP:AMBER"));
+    world_close(world);
+}
+
+static bool disputed(struct world *world, size_t node, const char *value) {
+    return strstr(world_must(world, node, "search %s --json", value), "\"false-positive\":1") != NULL;
+}
+
+static void test_a_false_positive_stays_with_its_value(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    struct event event = event_begin(world);
+    publish(world, A, &event, "--to b,c");
+    world_must(world, B, "sighting " DOMAIN " --false-positive");
+    world_run(world, 10 * SECOND);
+    act(world, "correct " DOMAIN " --set name=other --reason slip");
+    assert_true(disputed(world, A, "wrong.example") && disputed(world, B, "wrong.example"));
+    act(world, CORRECT);
+    retitle(world, &event, "second");
+    publish(world, A, &event, "--to b,c");
+    assert_false(disputed(world, A, "right.example") || disputed(world, B, "right.example"));
+    world_must(world, C, "sighting " DOMAIN " --false-positive");
+    world_run(world, 10 * SECOND);
+    assert_true(disputed(world, A, "right.example"));
+    world_close(world);
+}
+
 static void test_an_added_node_keeps_the_correction(void **state) {
     struct world *world = *state = world_open(2, 1);
     struct event event = event_begin(world);
@@ -202,6 +266,9 @@ int main(void) {
         world_test(test_an_old_file_lowers_no_corrected_label),
         world_test(test_a_new_value_needs_no_timestamp),
         world_test(test_two_labels_for_two_readers),
+        world_test(test_back_to_a_stricter_label),
+        world_test(test_a_list_goes_back_to_a_stricter_label),
+        world_test(test_a_false_positive_stays_with_its_value),
         world_test(test_an_added_node_keeps_the_correction),
         world_test(test_an_erased_attribute_stays_out),
         world_test(test_a_wrong_attribute_does_not_return),

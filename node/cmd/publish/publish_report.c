@@ -211,8 +211,8 @@ static void report_text(const struct work *work, struct bytes audience, bool com
             &out,
             "note: a later version has replaced %" PRIu64
             " of the known objects, so no further recipient gets %s. Publish the later version, unless this input has it too.\n"
-            "      If that version is a correction, correct this input. If it only has another label, `--again ID` sets this "
-            "one.\n",
+            "      If that version is a correction, correct this input. If it only has another label, that label stays,\n"
+            "      even if this input's is stricter: `--again ID` sets this one.\n",
             work->replaced, work->replaced == 1 ? "it" : "them");
     if (work->complete && !work->folder && !part && work->losses.outdated == 0 &&
         work->counts.accepted + work->counts.known + work->counts.refused + work->refused_here == 0)

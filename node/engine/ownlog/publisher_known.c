@@ -69,7 +69,7 @@ static size_t readers_of(struct engine *engine, uint64_t block) {
 struct comparing {
     const struct item *item;
     unsigned flags;
-    const struct publication *publication; /* may be null, if `counts` is */
+    const struct publication *publication; /* may be null, if `counts` is and there are no flags */
     publisher_counts *counts;
     size_t left; /* the index matches that are still to check */
 };
@@ -89,11 +89,29 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     return same;
 }
 
+/* Was this block of the node sealed to a partner in the audience? */
+static bool shares_reader(struct engine *engine, const struct audience *audience, uint64_t block) {
+    const size_t place = readers_of(engine, block);
+    if (place == SIZE_MAX) return false;
+    const struct bytes ids = bytes_of_buf(&publisher_of(engine)->readers[place].node_ids);
+    for (size_t i = 0; i < audience->count; i++)
+        if (memcmp(audience->readers[i].agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+            ids_have_node(ids, audience->readers[i].node_id))
+            return true;
+    return false;
+}
+
 /* Has the item's source changed since this version under other terms? Then no older version stands for it, as when an event's label
-   is raised and lowered again. The same event under two labels, for two audiences, is no change. */
-static bool source_moved_on(const struct item *held, const struct comparing *comparing) {
-    return (comparing->flags & CONTROL_ITEM_CONVERTED) && comparing->item->modified_ms > held->modified_ms &&
-           novelty_of(held, comparing->item, comparing->flags, false) > NOVELTY_TERMS;
+   is raised and lowered again. The same event under two labels, for two audiences, is no change; a later event or edition that is
+   stricter towards the same readers is one. */
+static bool source_moved_on(struct engine *engine, const struct page_head *head, const struct item *held,
+                            const struct comparing *comparing) {
+    const struct item *item = comparing->item;
+    const bool converted = comparing->flags & CONTROL_ITEM_CONVERTED;
+    const bool edition = (comparing->flags & CONTROL_ITEM_GENERATED) && list_set(comparing->publication->list);
+    if (!(converted || edition) || item->modified_ms <= held->modified_ms) return false;
+    if (converted && novelty_of(held, item, comparing->flags, false) > NOVELTY_TERMS) return true;
+    return item->tlp > held->tlp && (edition || shares_reader(engine, &comparing->publication->audience, head->seq));
 }
 
 void publisher_find(struct engine *engine, const struct item *item) {
@@ -123,7 +141,7 @@ static bool same_next(struct engine *engine, struct comparing *comparing) {
         if (store_item(engine->store, cursor, &head, &held, &encoded) != OK) continue;
         if (memcmp(head.node_id, engine->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(held.id, item->id)) continue;
         const bool other_terms = !novelty_same_terms(&held, item);
-        if (other_terms && !source_moved_on(&held, comparing)) continue;
+        if (other_terms && !source_moved_on(engine, &head, &held, comparing)) continue;
         if (comparing->counts && !comparing->counts(engine, comparing->publication, &head, cursor, &held)) continue;
         if (other_terms) break;
         if (!same_version(engine, &held, comparing)) {

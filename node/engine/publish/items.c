@@ -241,7 +241,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
     if (is_new) publisher_known_none(engine);
-    const bool relabelled = decision->allow && publisher_of(engine)->same.size > 0 && outdated_relabelled(engine, item, flags);
+    const bool relabelled =
+        decision->allow && publisher_of(engine)->same.size > 0 && outdated_relabelled(engine, publication, item, flags);
     if (relabelled && (flags & CONTROL_ITEM_AGAIN)) { /* only a later publication makes its label count again */
         buf_clear(&publisher_of(engine)->same);
         buf_clear(&publication->lacks);

@@ -8,6 +8,7 @@
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/correction.h"
+#include "node/engine/memory/address.h"
 #include "node/engine/ownlog/novelty.h"
 #include "node/engine/objects/later.h"
 #include "node/engine/recall/relatives.h"
@@ -81,13 +82,26 @@ static bool label_was_raised(struct engine *engine, const struct item *item, str
     return register_open(engine) != OK || register_has_version(engine, item, current->version.written_ms);
 }
 
-bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags) {
+/* Was the version sealed to a partner among `agencies`? Two labels are at odds only for a reader that gets both. */
+static bool went_to_any(struct engine *engine, const struct stored_version *version, const struct buf *agencies) {
+    const struct sent_readers *readers = &address_of(engine, version->node_id, version->seq)->readers;
+    for (size_t at = 0; at < agencies->size; at += AGENCY_ID_BYTES)
+        if (memcmp(agencies->data + at, engine->agency_id, AGENCY_ID_BYTES) != 0 &&
+            sent_to_agency(engine, readers, agencies->data + at))
+            return true;
+    return false;
+}
+
+bool outdated_relabelled(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
     uint8_t author[AGENCY_ID_BYTES];
     const bool generated = flags & CONTROL_ITEM_GENERATED; /* each list's version is meant for its own recipients */
-    if (publisher_of(engine)->hit_count < 2 || (generated && !(flags & CONTROL_ITEM_AGAIN))) return false;
+    if (publisher_of(engine)->hit_count < 2) return false;
     kept_author(author, engine, item);
     const struct stored_version *current = stored_current(stored_versions(engine, item->id), author);
-    return current && current->version.tlp != item->tlp && (generated || current->version.modified_ms == item->modified_ms);
+    if (!current || current->version.tlp == item->tlp) return false;
+    if (!generated) return current->version.modified_ms == item->modified_ms;
+    if (flags & CONTROL_ITEM_AGAIN) return true;
+    return current->version.tlp < item->tlp && !list_set(publication->list) && went_to_any(engine, current, &publication->agencies);
 }
 
 /* Null: this node has no version of the item's object that counts. */

@@ -24,7 +24,7 @@ bool outdated_carry(struct engine *engine, const struct item *input, unsigned fl
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags);
 
 /* For an item that is stored in this form: does the same version count under another label by now? Views end. */
-bool outdated_relabelled(struct engine *engine, const struct item *item, unsigned flags);
+bool outdated_relabelled(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
 
 /* Does the item revoke a version that has only been corrected since? Then sets *upto_ms to the `modified` of the last correction.
    Views end. */
