@@ -16,7 +16,7 @@ MAIN_STORIES = {
 # These compute for more than eight seconds each, so they wait for `make check-all`. Shorter tests have their subjects too.
 SLOW = {
     "unit/node/store/test_erasure", "unit/node/store/test_store_faults", "world/test_clocks", "world/test_comparison",
-    "world/test_memory", "world/test_publications", "world/test_restored", "world/test_sisters",
+    "world/test_community", "world/test_memory", "world/test_publications", "world/test_restored", "world/test_sisters",
 }
 
 ONLY_PLAIN = {

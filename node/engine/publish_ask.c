@@ -1,6 +1,7 @@
 /* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
 #include "node/control/items_body.h"
 #include "node/engine/editions/edition.h"
+#include "node/engine/policy/follows.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/publish/listing.h"
 #include "node/engine/publish/marking_answers.h"
@@ -109,6 +110,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         recipients_close(engine, publication);
         publication->open = publication->parts = true;
         publication->recipients_changes = engine->recipients_changes;
+        publishing_of(client)->follows_changes = follows_changes(engine);
         route_open(engine, client);
         listing_open(engine, publication, frame->record);
         pack_write_array(&body, (uint32_t)publication->rows);
@@ -180,23 +182,22 @@ static const char *stop_reason(enum err err) {
     return err == ERR_DENIED ? "a reader's keys changed, and no longer meet the policy file: see `comity matter`" : err_text(err);
 }
 
-/* Checks whether the recipients resolved at the start of the open publication are still valid. Returns null if so, and otherwise
-   the reason, such as a change of the group's members. */
-static const char *outdated(const struct engine *engine, const struct publication *publication) {
+/* Checks whether the recipients resolved at the start of the open publication are still valid, and lets them follow the rosters
+   of followed groups. Returns null if the publication goes on, and otherwise the reason. */
+static const char *outdated(const struct engine *engine, struct publishing *publishing) {
+    const struct publication *publication = &publishing->publication;
     if (!publication->open) return NULL;
-    const struct group_known *group = publication->group_set ? groups_find(engine, publication->group_id) : NULL;
     if (publication->recipients_changes != engine->recipients_changes) return engine->recipients_changed;
+    if (!under_way_follow(engine, publishing)) return "the group's roster changed while publishing: publish the rest again";
     if (audience_withdrawn(&publication->audience, engine->gossip) && !publisher_barred(engine))
         return "a recipient's node was revoked, or its agency frozen, while publishing: publish the rest again";
-    return group && group->changes != publication->group_changes
-               ? "the group's roster changed while publishing: publish the rest again"
-               : NULL;
+    return NULL;
 }
 
 /* Refuses the request unless a publication is open. */
 static enum err publication_open(struct engine *engine, struct client *client) {
-    const struct publishing *publishing = publishing_of(client);
-    const char *why = outdated(engine, &publishing->publication);
+    struct publishing *publishing = publishing_of(client);
+    const char *why = outdated(engine, publishing);
     char by[PRINCIPAL_TEXT_BYTES];
     principal_text(by, &client->principal);
     /* The web process shares its connections among users, and nobody continues another one's publication. */
@@ -412,7 +413,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
 }
 
 void publish_look(struct engine *engine, struct client *client) {
-    const char *why = outdated(engine, &publishing_of(client)->publication);
+    const char *why = outdated(engine, publishing_of(client));
     const bool asked = client->go_on == items_go_on || client->go_on == commit_go_on;
     if (!why) return;
     /* The client's publication has been aborted. Send the error now if one of its requests is waiting for an answer, or if the

@@ -1,86 +1,14 @@
 /* Communities: groups whose roster pins their members, who is who in them, and the truth about partners. */
-#include "tests/world/world.h"
-
-#include "node/base/dir.h"
+#include "tests/world/helpers/members.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
-#include <sys/stat.h>
 
 #include <cmocka.h>
 
-#define FINGERPRINT_BYTES 40
-
-#define assert_says(world, node, line, text)                                                                                       \
-    do {                                                                                                                           \
-        if (!says(world, node, line, text)) fail_msg("no '%s' in: %s", text, world_said(world));                                   \
-    } while (0)
-#define assert_silent(world, node, line, text)                                                                                     \
-    do {                                                                                                                           \
-        if (says(world, node, line, text)) fail_msg("'%s' in: %s", text, world_said(world));                                       \
-    } while (0)
-
-static bool says(struct world *world, size_t node, const char *line, const char *text) {
-    (void)world_ask(world, node, "%s", line);
-    return strstr(world_said(world), text) != NULL;
-}
-
-static bool nobody(size_t by, size_t whom) { return by == whom; }
 static bool three_admins(size_t by, size_t whom) { return by <= C && whom <= C; }
-
-static void fingerprint_take(char out[static FINGERPRINT_BYTES], const char *json) {
-    const char *at = strstr(json, "\"fingerprint\"");
-    assert_non_null(at);
-    assert_int_equal(sscanf(at, "\"fingerprint\" : \"%39[^\"]", out), 1);
-}
-
-/* Files the cards of the nodes `first` to `last`, and returns the options of `group add`. */
-static const char *cards_file(struct world *world, size_t first, size_t last) {
-    static char options[1500];
-    char list[WORLD_NODES_MAX * 64] = "", name[64], folder[600], fingerprint[FINGERPRINT_BYTES];
-    snprintf(folder, sizeof folder, "%s/../cards%zu", world_dir(world, A), first);
-    mkdir(folder, 0700);
-    for (size_t node = first; node <= last; node++) {
-        fingerprint_take(fingerprint, world_must(world, node, "card show %s/card --json", world_dir(world, node)));
-        snprintf(list + strlen(list), sizeof list - strlen(list), "team %zu;%s\r\n", node, fingerprint);
-        snprintf(name, sizeof name, "%zu.card", node);
-        assert_int_equal(dir_write(folder, name, bytes_of_text(world_must(world, node, "card")), 0600), OK);
-    }
-    snprintf(options, sizeof options, "--cards %s --fingerprints %s", folder, world_file(world, "fingerprints.txt", list));
-    return options;
-}
-
-static void join(struct world *world, size_t admin, size_t first, size_t last) {
-    char fingerprint[FINGERPRINT_BYTES], path[600];
-    fingerprint_take(fingerprint, world_must(world, admin, "group invite net --json"));
-    snprintf(path, sizeof path, "%s", world_file(world, "net.group", world_must(world, admin, "group invite net")));
-    for (size_t node = first; node <= last; node++)
-        world_must(world, node, "group join %s --fingerprint %s --tlp-max amber", path, fingerprint);
-}
-
-static void admit(struct world *world, size_t first, size_t last) {
-    world_must(world, A, "group add net %s", cards_file(world, first, last));
-    join(world, A, first, last);
-    world_run(world, MINUTE);
-}
-
-/* a is the one admin, and the nodes up to `last` are members. */
-static struct world *founded(size_t nodes, size_t last, uint64_t seed) {
-    struct world *world = world_open_where(nodes, seed, nobody);
-    world_must(world, A, "group create net --history all");
-    assert_says(world, A, "group follow net --tlp-max amber", "One admin alone decides who reads");
-    admit(world, B, last);
-    return world;
-}
-
-static void policy_set(struct world *world, size_t node, const char *text) {
-    assert_int_equal(dir_write(world_dir(world, node), DIR_POLICY, bytes_of_text(text), 0600), OK);
-    world_stop(world, node);
-    world_start(world, node);
-    world_run(world, 10 * SECOND);
-}
 
 static void both_sign(struct world *world, size_t one, size_t other, const char *verb, const char *what) {
     world_must(world, one, "group %s net %s", verb, what);
@@ -97,8 +25,8 @@ static void test_twenty(void **state) {
     world_must(world, A, "group create net --admins b,c --threshold 2 --tlp-max amber");
     world_run(world, 5 * SECOND);
     for (size_t admin = A; admin <= C; admin++) world_must(world, admin, "group follow net --tlp-max amber");
-    both_sign(world, A, B, "add", cards_file(world, D, LAST));
-    join(world, A, D, LAST);
+    both_sign(world, A, B, "add", members_cards_file(world, D, LAST));
+    members_join(world, A, D, LAST);
     world_run(world, 10 * SECOND);
     assert_says(world, C, "matter", "wait for a person: d, e, f"); /* the admin that has not signed */
     world_must(world, C, "group follow net");
@@ -111,11 +39,11 @@ static void test_twenty(void **state) {
     assert_says(world, D, "export list --tlp-max amber", "blocked.example");
 
     /* One admin alone admits nobody. */
-    world_must(world, A, "group add net %s", cards_file(world, NEWCOMER, NEWCOMER));
+    world_must(world, A, "group add net %s", members_cards_file(world, NEWCOMER, NEWCOMER));
     world_run(world, 20 * SECOND);
     assert_silent(world, D, "trust list", "\nt ");
-    world_must(world, C, "group add net %s", cards_file(world, NEWCOMER, NEWCOMER));
-    join(world, C, NEWCOMER, NEWCOMER);
+    world_must(world, C, "group add net %s", members_cards_file(world, NEWCOMER, NEWCOMER));
+    members_join(world, C, NEWCOMER, NEWCOMER);
     world_run(world, MINUTE);
     assert_says(world, B, "trust list", "\nt ");
     both_sign(world, A, B, "remove", "j");
@@ -137,15 +65,15 @@ static void test_twenty(void **state) {
     const size_t anew = world_agency(world, "k", true);
     world_crash(world, A);
     both_sign(world, B, C, "remove", "k");
-    world_refused(world, B, "comity trust remove k", "group add net %s", cards_file(world, anew, anew));
+    world_refused(world, B, "comity trust remove k", "group add net %s", members_cards_file(world, anew, anew));
     world_must(world, B, "trust remove k");
     world_must(world, C, "trust remove k");
-    both_sign(world, B, C, "add", cards_file(world, anew, anew));
-    join(world, B, anew, anew);
+    both_sign(world, B, C, "add", members_cards_file(world, anew, anew));
+    members_join(world, B, anew, anew);
     world_run(world, MINUTE);
     assert_says(world, D, "matter", "only a person can pin");
     world_refused(world, D, "founded anew", "trust accept k");
-    fingerprint_take(fingerprint, world_must(world, anew, "card show %s/card --json", world_dir(world, anew)));
+    members_fingerprint_take(fingerprint, world_must(world, anew, "card show %s/card --json", world_dir(world, anew)));
     world_refused(world, D, "founded anew", "trust accept %s", fingerprint);
     world_must(world, D, "trust remove k");
     world_must(world, D, "trust accept %s", fingerprint);
@@ -161,15 +89,15 @@ static void test_twenty(void **state) {
 
 /* A wrong fingerprint pins nothing, at either end. */
 static void test_fingerprints(void **state) {
-    struct world *world = *state = founded(4, B, 2);
-    const char *options = cards_file(world, C, D);
+    struct world *world = *state = members_founded(4, B, 2);
+    const char *options = members_cards_file(world, C, D);
     (void)world_file(world, "fingerprints.txt", "AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA-AAAA\n");
     world_refused(world, A, "2 of 2 cards are refused", "group add net %s", options);
     assert_silent(world, A, "trust list", "\nc ");
     world_refused(world, C, "fingerprint differs", "group join %s --tlp-max amber --fingerprint AAAA-AAAA",
                   world_file(world, "net.group", world_must(world, A, "group invite net")));
     assert_says(world, C, "trust list", "No agency is pinned");
-    world_must(world, A, "group add net %s", cards_file(world, C, D));
+    world_must(world, A, "group add net %s", members_cards_file(world, C, D));
     assert_says(world, A, "group show net", "never");
     world_must(world, A, "group create secret --hidden");
     world_refused(world, A, "hidden", "group follow secret --tlp-max amber");
@@ -179,9 +107,9 @@ static void test_fingerprints(void **state) {
 
 /* The ceiling and the policy leave a member out, and stop nothing. A person's pin or removal outlasts the roster. */
 static void test_own_decisions(void **state) {
-    struct world *world = *state = founded(5, E, 3);
+    struct world *world = *state = members_founded(5, E, 3);
     world_must(world, B, "trust accept c");
-    policy_set(world, B, "version: 1\nagencies:\n  d: {label_max: TLP:GREEN}\n");
+    members_policy_set(world, B, "version: 1\nagencies:\n  d: {label_max: TLP:GREEN}\n");
     world_publish(world, B, "most.example", "amber", "group:net");
     assert_non_null(strstr(world_said(world), "LEFT OUT: d"));
     world_publish(world, B, "strict.example", "amber+strict", "group:net");
@@ -206,10 +134,10 @@ static void test_own_decisions(void **state) {
 
 /* Many additions in a day wait for a person, and so does a name that the policy mentions. */
 static void test_waits_for_a_person(void **state) {
-    struct world *world = *state = founded(9, B, 4);
-    policy_set(world, B, "version: 1\nagencies:\n  c: {label_max: TLP:RED}\n");
+    struct world *world = *state = members_founded(9, B, 4);
+    members_policy_set(world, B, "version: 1\nagencies:\n  c: {label_max: TLP:RED}\n");
     world_run(world, 11 * MINUTE);
-    admit(world, C, 8);
+    members_admit(world, C, 8);
     assert_says(world, B, "matter", "more than 5 members in a day");
     assert_silent(world, B, "trust list", "\nd ");
     world_publish(world, B, "early.example", "amber", "group:net");
@@ -251,11 +179,11 @@ static void test_history_at_first_pin(void **state) {
 }
 
 static void test_profiles(void **state) {
-    struct world *world = *state = founded(4, C, 6);
+    struct world *world = *state = members_founded(4, C, 6);
     world_must(world, A, "group profile net --country at --networks 192.0.2.0/24,2001:db8::/32 --domains *.at --asns AS64496");
     world_must(world, B, "group profile net --email duty@b.example --phone '+43 1 5550100' --networks 192.0.2.0/28");
     world_refused(world, B, "192.0.2.0/40", "group profile net --networks 192.0.2.0/40");
-    admit(world, D, D);
+    members_admit(world, D, D);
     assert_says(world, D, "who 192.0.2.7", "overlap");
     assert_true(strstr(world_said(world), "192.0.2.0/28") < strstr(world_said(world), "192.0.2.0/24"));
     assert_silent(world, D, "who 192.0.2.77", "duty@b.example");
@@ -275,12 +203,12 @@ static void test_profiles(void **state) {
 
 /* The decision holds at all of an agency's nodes. One that a stolen node made is taken back. */
 static void test_siblings(void **state) {
-    struct world *world = *state = founded(4, C, 8);
+    struct world *world = *state = members_founded(4, C, 8);
     const size_t second = world_join(world, "--from %s", world_dir(world, B));
     char id[40];
     world_start(world, second);
     world_run(world, 3 * MINUTE);
-    admit(world, D, D);
+    members_admit(world, D, D);
     world_must(world, A, "group remove net c");
     world_run(world, MINUTE);
     world_must(world, second, "publish %s --tlp green --to-all", world_file(world, "all.txt", "all.example\n"));
@@ -300,9 +228,9 @@ static void test_siblings(void **state) {
 
 /* Two members only dial out. TLP:AMBER passes between them, and `publish` says what does not. */
 static void test_dial_out(void **state) {
-    struct world *world = *state = founded(2, B, 9);
+    struct world *world = *state = members_founded(2, B, 9);
     const size_t north = world_agency(world, "north", false), south = world_agency(world, "south", false);
-    admit(world, north, south);
+    members_admit(world, north, south);
     world_publish(world, north, "amber.example", "amber", "south");
     assert_null(strstr(world_said(world), "warning"));
     world_must(world, north, "trust accept south");

@@ -97,7 +97,11 @@ static void lacking_judge(void *context, struct bytes partner) {
 
 static void mesh_judge(struct page *page) {
     const struct logs *logs = &page->logs;
-    if (number(page, "links") == 0 && logs->others > 0)
+    const bool alone = number(page, "links") == 0 && logs->others > 0;
+    if (alone && document_flag(page->document, "awaits_admission"))
+        wrong(page, "no link yet: this agency has joined a group, and waits until its admins add its card. If they have: "
+                    "`comity peers`");
+    else if (alone)
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
     if (logs->frozen > 0) wrong(page, "frozen because two entries contradict each other: %s", logs->frozen_names);
     if (number(page, "links") > 0 && logs->pathless > 0) wrong(page, "no link leads to the logs of %s", logs->pathless_names);

@@ -1,5 +1,7 @@
 #include "crypto/units.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/follows.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/runtime/runtime.h"
@@ -229,6 +231,15 @@ static const char *sealed_with(struct engine *engine) {
     return slots_weakest(engine, &strength) ? strength_name(strength) : "";
 }
 
+/* Has this agency joined a group by its file, and no roster that lists it yet? */
+static bool awaits_admission(const struct engine *engine) {
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        const struct group_known *known = groups_of(engine)->list[i];
+        if (follows_group(engine, known->id, NULL) && !group_belongs(engine, known)) return true;
+    }
+    return false;
+}
+
 enum err status_node(struct engine *engine, struct client *client, const struct frame *frame) {
     struct buf body = {0};
     struct store_counts counts;
@@ -240,9 +251,10 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 63);
+    pack_write_map(&body, 64);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
-                  KEY("agencies_split", agencies_split(engine)), KEY("caught_up", gossip_caught_up(engine->gossip)),
+                  KEY("agencies_split", agencies_split(engine)), KEY("awaits_admission", awaits_admission(engine)),
+                  KEY("caught_up", gossip_caught_up(engine->gossip)),
                   KEY("certificate_days", self ? days_left(agency_node_term(self, now_ms).not_after_ms, now_ms) : 0),
                   KEY("chartered", gossip_agency(engine->gossip, 0)->chartered),
                   KEY("clock_confirmed", clock_check(engine)->clocks.confirmed), KEY("clock_reason", clock_check(engine)->reason),

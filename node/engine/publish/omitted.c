@@ -47,18 +47,21 @@ void omitted_note(struct buf *notes, const uint8_t agency_id[static AGENCY_ID_BY
     buf_put_raw(notes, &note, sizeof note);
 }
 
+void omitted_unseal(struct audience *audience, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const size_t count = audience->count;
+    audience->count = 0;
+    for (size_t i = 0; i < count; i++)
+        if (memcmp(audience->readers[i].agency_id, agency_id, AGENCY_ID_BYTES) != 0)
+            audience->readers[audience->count++] = audience->readers[i];
+    audience_seal(audience);
+}
+
 void omitted_apply(struct engine *engine, struct publication *publication, const struct buf *notes) {
-    struct audience *audience = &publication->audience;
     struct omitted_note note;
     for (size_t at = 0; at < notes->size; at += sizeof note) {
         memcpy(&note, notes->data + at, sizeof note);
         if (has_id(&publication->omitted, sizeof note, note.agency_id)) continue;
-        const size_t count = audience->count;
-        audience->count = 0;
-        for (size_t i = 0; i < count; i++)
-            if (memcmp(audience->readers[i].agency_id, note.agency_id, AGENCY_ID_BYTES) != 0)
-                audience->readers[audience->count++] = audience->readers[i];
-        audience_seal(audience);
+        omitted_unseal(&publication->audience, note.agency_id);
         if (!has_id(&publication->away, AGENCY_ID_BYTES, note.agency_id))
             buf_put_raw(&publication->away, note.agency_id, AGENCY_ID_BYTES);
         note.at_ms = engine_wall_ms(engine);

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/state.h"
 
 struct matter_visitor;
+struct audience;
 struct publication;
 
 struct omitted_note {
@@ -36,5 +37,7 @@ bool omitted_may(const struct engine *engine, const struct publication *publicat
 /* Appends a note on this refusal to `notes`. omitted_apply takes the agencies of such notes out of the audience. */
 void omitted_note(struct buf *notes, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct verdict *refusal);
 void omitted_apply(struct engine *engine, struct publication *publication, const struct buf *notes);
+/* Takes the agency's nodes out of a sealed audience. */
+void omitted_unseal(struct audience *audience, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

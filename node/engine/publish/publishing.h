@@ -23,10 +23,11 @@ struct route {
 struct publishing {
     struct publication publication;
     struct route route;
-    const char *over;    /* why the publication ended before the client ended it; null: it did not */
-    bool stalled;        /* processing is paused in the middle of an ASK_ITEMS frame */
-    struct frame frame;  /* the ASK_ITEMS frame being processed */
-    struct cursor items; /* read position in the ASK_ITEMS frame being processed */
+    uint64_t follows_changes; /* when the recipients were last compared with the followed groups */
+    const char *over;         /* why the publication ended before the client ended it; null: it did not */
+    bool stalled;             /* processing is paused in the middle of an ASK_ITEMS frame */
+    struct frame frame;       /* the ASK_ITEMS frame being processed */
+    struct cursor items;      /* read position in the ASK_ITEMS frame being processed */
     uint64_t item_index;
     struct buf answer; /* the ANSWER_ITEMS reply being built */
     uint32_t answer_count;
@@ -37,5 +38,10 @@ CLIENT_STATE(publishing);
 void publish_left(struct engine *engine, struct client *client);
 /* Ends the client's publication if the facts that determined its recipients have changed; the client must start it again. */
 void publish_look(struct engine *engine, struct client *client);
+
+/* under_way.c: brings the open publication's recipients up to date with the followed groups. False: it has to end. */
+bool under_way_follow(const struct engine *engine, struct publishing *publishing);
+/* Call when this pin has just been counted in recipients_changes. If a roster made it, the open publications go on. */
+void under_way_pinned(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

@@ -17,6 +17,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
+#include "node/engine/policy/follows.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/blocking/neverblock.h"
@@ -275,6 +276,13 @@ static void verdict_put(const struct object_view *view, struct verdict *verdict)
     snprintf(verdict->reason, sizeof verdict->reason, "its value is not blocked: %s", verdict_reason_text(reason));
 }
 
+static void expelled_put(const struct engine *engine, const struct object_view *view, struct verdict *verdict) {
+    if (!verdict->allow || !follows_unblocks(engine, view->author)) return;
+    verdict->allow = false;
+    verdict->rule = "group.expelled";
+    snprintf(verdict->reason, sizeof verdict->reason, "a followed group has removed its author, whose values block nothing");
+}
+
 static void decision_put(struct engine *engine, struct buf *out, const struct target *target, const struct object_view *view,
                          const struct quarantine_verdict *held, const struct sent *sent) {
     const struct item *item = &view->item;
@@ -290,6 +298,7 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, view->author, grant);
         policy_decide(&verdict, &object, &reading->reader, &reading->context);
     }
+    if (exit == POLICY_BLOCKING) expelled_put(engine, view, &verdict);
     held_put(engine, held, &verdict);
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);

@@ -9,6 +9,7 @@
 #include "node/engine/trust/trust.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/publish/publishing.h"
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/identity/trust_admission.h"
@@ -158,6 +159,7 @@ void trust_changed(struct engine *engine, const char *name) {
     /* Publications in progress chose their recipients under the old pins, so their clients have to start again. */
     engine->recipients_changes++;
     engine->recipients_changed = "the list of pinned agencies changed while publishing: publish the rest again";
+    if (name && pinned) under_way_pinned(engine, id);
     common_records_again(engine);
 }
 
