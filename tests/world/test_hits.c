@@ -117,7 +117,8 @@ static void tapped(struct engine *engine, struct store_batch *batch, const struc
 static void tap(struct world *world, size_t node) {
     struct tap *tap = &taps[node];
     buf_free(&tap->heard);
-    *tap = (struct tap){.modules = {engine_modules.list, tap->messages, engine_modules.judge}};
+    *tap = (struct tap){.modules = engine_modules};
+    tap->modules.messages = tap->messages;
     for (size_t i = 0; engine_modules.messages[i].type; i++)
         tap->messages[i] = (struct message_type){engine_modules.messages[i].type, tapped, engine_modules.messages[i].over_link};
     world->nodes[node].engine->modules = &tap->modules;

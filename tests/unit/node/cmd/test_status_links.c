@@ -94,7 +94,7 @@ static void test_attempts(void **state) {
     attempts_close(&attempts, 3, "no answer to the connection attempt", 60);
     assert_int_equal(attempts_find(&attempts, other)->reach, REACH_SILENT);
     attempts_up(&attempts, 2, key);
-    attempts_open(&attempts, 2, key);
+    attempts_open(&attempts, 2, key, 65);
     attempts_up(&attempts, 5, key);
     attempts_close(&attempts, 5, "a second link to one node", 70);
     attempt = attempts_find(&attempts, key);
