@@ -22,6 +22,10 @@ struct sheets {
     size_t remark_size;
     bool remarking; /* such a line is under way */
     enum err error; /* sticky */
+    /* of a sheet that its name sets aside: */
+    char aside[SHOWN_BYTES + 1]; /* the name; "": there is no such sheet under way */
+    uint64_t aside_lines;        /* that are not blank */
+    bool line_counted;
 };
 
 bool sheets_likely(struct bytes head) {
@@ -49,7 +53,32 @@ static void result_note(struct sheets *sheets, enum err err) {
     if (err != OK && err != ERR_SYNTAX) sheets->error = err;
 }
 
+static void aside_count(struct sheets *sheets, struct bytes rows) {
+    for (size_t i = 0; i < rows.size; i++) {
+        const bool filled = rows.data[i] > ' ' && rows.data[i] != ',';
+        sheets->aside_lines += filled && !sheets->line_counted;
+        sheets->line_counted = rows.data[i] != '\n' && (filled || sheets->line_counted);
+    }
+}
+
+/* One refusal stands for the sheet, and counts as its first line. */
+static void aside_end(struct sheets *sheets) {
+    const struct intake_options *options = &sheets->options;
+    char reason[INTAKE_REASON_BYTES], sound[2 * SHOWN_BYTES];
+    const struct intake_place place = {.line = 1, .sheet = options->sheet, .sound = sound};
+    snprintf(sound, sizeof sound, "lines of \"%s\", whose name says that it lists no indicators", sheets->aside);
+    snprintf(reason, sizeof reason,
+             "the name of the sheet \"%s\" says that it lists no indicators; if it does, rename it or say --format csv",
+             sheets->aside);
+    options->refuse(options->context, &place, NULL, reason);
+    if (sheets->aside_lines > 1 && options->leave_out) options->leave_out(options->context, &place, sound, sheets->aside_lines - 1);
+    sheets->aside[0] = 0;
+    sheets->aside_lines = 0;
+    sheets->line_counted = false;
+}
+
 static void sheet_end(struct sheets *sheets) {
+    if (sheets->aside[0]) aside_end(sheets);
     if (sheets->intake) result_note(sheets, intake_finish(sheets->intake));
     intake_free(sheets->intake);
     sheets->intake = NULL;
@@ -69,14 +98,9 @@ static bool sets_aside(const char *name) {
 
 static void sheet_begin(struct sheets *sheets, uint64_t number, const char *name) {
     struct intake_options *options = &sheets->options;
-    char reason[INTAKE_REASON_BYTES];
     options->sheet = number > 0 && number < UINT32_MAX ? (uint32_t)number : 1;
     if (options->format == INTAKE_AUTO && !intake_personal(options) && sets_aside(name)) {
-        snprintf(reason, sizeof reason,
-                 "the name of the sheet \"%.*s\" says that it lists no indicators; if it does, rename it or say --format csv",
-                 SHOWN_BYTES, name);
-        const struct intake_place place = intake_other_kind((struct intake_place){.line = 1, .sheet = options->sheet});
-        options->refuse(options->context, &place, NULL, reason);
+        snprintf(sheets->aside, sizeof sheets->aside, "%.*s", SHOWN_BYTES, name);
         return;
     }
     sheets->intake = intake_new(options);
@@ -104,6 +128,7 @@ enum err sheets_feed(struct sheets *sheets, struct bytes chunk) {
             const uint8_t *mark = memchr(chunk.data + at, '\f', chunk.size - at);
             const struct bytes rows = bytes_of(chunk.data + at, mark ? (size_t)(mark - chunk.data) - at : chunk.size - at);
             if (sheets->intake) result_note(sheets, intake_feed(sheets->intake, rows));
+            if (sheets->aside[0]) aside_count(sheets, rows);
             at += rows.size;
             sheets->remarking = mark != NULL;
         } else if (chunk.data[at] == '\n') {

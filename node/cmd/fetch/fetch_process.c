@@ -2,6 +2,7 @@
    credentials and no connection to the node gathers the input in memory. Then this process gives up the network and the files, and
    runs `comity publish` on that input, over a connection on which the engine accepts only the next edition of this list. */
 #define _GNU_SOURCE /* memfd_create */
+#include "node/base/texts.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
 #include "node/cmd/cli/client.h"
@@ -179,15 +180,16 @@ static uint64_t number_of(const struct jsontree *tree, uint32_t object, const ch
     return member && fields_number(&number, jsontree_at(tree, member)->text, UINT32_MAX) ? number : 0;
 }
 
-/* The command's messages on one line, without its name in front of each. */
+/* The command's messages on one line, without its name in front of each, nor the name that it has for the download. */
 static void error_take(struct ask_fetch_done *done, struct bytes messages) {
-    static const char name[] = "comity publish: ";
+    static const char *const names[] = {"comity publish: ", "standard input: ", NULL};
     struct buf text = {0};
     while (messages.size > 0 && text.size < sizeof done->error) {
-        const struct bytes line = fields_split(&messages, '\n');
-        const size_t skip = line.size >= strlen(name) && memcmp(line.data, name, strlen(name)) == 0 ? strlen(name) : 0;
+        struct bytes line = fields_split(&messages, '\n');
+        for (const char *const *name = names; *name; name++)
+            if (bytes_begins(line, *name)) line = bytes_of(line.data + strlen(*name), line.size - strlen(*name));
         buf_put_text(&text, text.size > 0 ? "; " : "");
-        buf_put_raw(&text, line.data + skip, line.size - skip);
+        buf_put(&text, line);
     }
     if (text.size == 0) buf_put_text(&text, done->refusal[0] ? done->refusal : "it was not published");
     log_escape(done->error, sizeof done->error, text.failed ? bytes_of_text(err_text(ERR_MEMORY)) : bytes_of_buf(&text));

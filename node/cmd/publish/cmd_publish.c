@@ -95,8 +95,7 @@ static void on_unsent(void *context, const char *id) {
 static void on_engine_refused(void *context, const struct intake_place *place, struct bytes id, struct bytes rule,
                               struct bytes reason) {
     struct work *work = context;
-    if (is_edition(work) && edition_expired(rule)) {
-        left_out_add(&work->left, EDITION_EXPIRED, 1);
+    if (!account_refusal(&work->account, account_reason_of(rule), is_edition(work))) {
         work->expired++;
         return;
     }
@@ -133,11 +132,7 @@ static void on_engine_allowed(void *context, const struct intake_place *place, s
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct work *work = context;
     struct intake_place here = place_here(work, place);
-    if (told_before(work)) return;
-    if (place->sound && is_edition(work)) {
-        left_out_add(&work->left, place->sound, 1);
-        return;
-    }
+    if (told_before(work) || !account_refusal(&work->account, place->sound, is_edition(work))) return;
     work->refused_here++;
     on_engine_refused(context, &here, id ? bytes_of_text(id) : bytes_of(NULL, 0), bytes_of(NULL, 0), bytes_of_text(reason));
 }
@@ -172,7 +167,7 @@ static void on_note(void *context, const struct intake_place *place, const char 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
     struct work *work = context;
     (void)place;
-    if (!told_before(work)) left_out_add(&work->left, reason, count);
+    if (!told_before(work)) left_out_add(&work->account.left, reason, count);
 }
 
 static void on_withdraw(void *context, const struct intake_place *place, const char *id) {
@@ -218,7 +213,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     struct marking_talk *talk = work->task->talk;
     char why[STIXCHECK_REASON_BYTES];
     if (work->edition.refused && item->valid_until_ms != 0 && item->valid_until_ms <= work->options.now_ms)
-        left_out_add(&work->left, EDITION_EXPIRED, 1);
+        left_out_add(&work->account.left, ACCOUNT_EXPIRED, 1);
     if (work->edition.refused || (talk && !work->covering && !marking_talk_takes(talk))) return OK;
     if (!publish_validate(work, item, place, why)) {
         work->refused_here++;

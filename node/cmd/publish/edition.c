@@ -61,8 +61,6 @@ static bool partial;
 
 void edition_partial(void) { partial = true; }
 
-bool edition_expired(struct bytes rule) { return bytes_equal_text(rule, "expired"); }
-
 struct counting {
     struct edition_run *run;
     const struct misp_folder *folder; /* null: a single file */

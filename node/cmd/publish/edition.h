@@ -35,9 +35,6 @@ enum outcome edition_begin_file(struct edition_run *run, struct client *client, 
                                 const struct source *source) MUST_USE;
 enum outcome edition_begin_folder(struct edition_run *run, struct client *client, const struct intake_options *options,
                                   struct misp_folder *folder) MUST_USE;
-#define EDITION_EXPIRED "objects whose time is over" /* the reason for leaving them out */
-/* Is this the refusal of an object whose time is over? Such ones belong to a source's normal life. */
-bool edition_expired(struct bytes rule);
 
 /* Call when all of the edition is on disk. */
 enum outcome edition_end(struct edition_run *run, struct client *client) MUST_USE;

@@ -1,6 +1,5 @@
 #include "node/cmd/publish/lint_alone.h"
 #include "node/cmd/cli/dealing.h"
-#include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/marking_questions.h"
 #include "node/cmd/publish/preview.h"
 #include "node/formats/json/document_map.h"
@@ -10,7 +9,7 @@
 #include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/cli/setup.h"
-#include "node/formats/json/left_out_json.h"
+#include "node/formats/account.h"
 #include "node/formats/stix/stixcheck.h"
 #include "node/formats/table/survey.h"
 #include "node/cmd/publish/source.h"
@@ -30,7 +29,7 @@
 struct reading {
     const struct invocation *invocation;
     struct buf out, columns, refusals;
-    struct left_out left;
+    struct account account;
     uint64_t objects, values[OBSERVABLE_KIND_COUNT], refused, now_ms;
     struct derived derived;
     struct stixcheck *check; /* with --strict */
@@ -42,10 +41,7 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     struct reading *reading = context;
     char safe[1024], line[INTAKE_LINE_BYTES];
     (void)id;
-    if (place->sound && command_has(reading->invocation, "edition")) {
-        left_out_add(&reading->left, place->sound, 1);
-        return;
-    }
+    if (!account_refusal(&reading->account, place->sound, command_has(reading->invocation, "edition"))) return;
     reading->refused++;
     if (reading->refused > LISTED_MAX && !command_has(reading->invocation, "verbose")) return;
     if (!reading->invocation->json) {
@@ -61,7 +57,7 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
 /* What `comity publish` refuses whatever the node holds and whoever the recipients are; null: it does not. */
 static const char *objection(struct reading *reading, const struct item *item, struct intake_place *place, char *reason) {
     if (item->valid_until_ms != 0 && item->valid_until_ms <= reading->now_ms) {
-        place->sound = EDITION_EXPIRED;
+        place->sound = ACCOUNT_EXPIRED;
         return "valid_until has passed: an expired object is not published";
     }
     if (reading->check && !place->generated && !place->converted && !stixcheck_valid(reading->check, item, place->shape, reason))
@@ -101,7 +97,7 @@ static void on_note(void *context, const struct intake_place *place, const char 
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
     (void)place;
-    left_out_add(&((struct reading *)context)->left, reason, count);
+    left_out_add(&((struct reading *)context)->account.left, reason, count);
 }
 
 static void on_layout(void *context, const struct table *table) {
@@ -120,7 +116,7 @@ static void report_text(struct reading *reading, enum intake_format format) {
     buf_put(out, bytes_of_buf(&reading->refusals));
     if (reading->refused > LISTED_MAX && !command_has(reading->invocation, "verbose"))
         buf_put_format(out, "... and %" PRIu64 " more refusals; --verbose lists all\n", reading->refused - LISTED_MAX);
-    left_out_text(out, &reading->left);
+    account_text(out, &reading->account);
     buf_put_format(out, "%" PRIu64 " objects, %" PRIu64 " refused (%s)", reading->objects, reading->refused,
                    intake_format_name(format));
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
@@ -145,7 +141,7 @@ static void report_json(struct reading *reading, enum intake_format format) {
         buf_put_u8(&reading->out, ',');
         buf_put(&reading->out, bytes_of_buf(&reading->columns));
     }
-    left_out_json(&json, &reading->left);
+    account_json(&json, &reading->account);
     json_out_key(&json, "refusals");
     json_out_array(&json);
     if (reading->refusals.size > 0) json_out_raw(&json, bytes_of_buf(&reading->refusals));

@@ -7,7 +7,7 @@
 #include "node/cmd/publish/budget_options.h"
 #include "node/cmd/publish/input_format.h"
 #include "node/cmd/publish/preview.h"
-#include "node/formats/json/left_out_json.h"
+#include "node/formats/account.h"
 #include "node/formats/table/survey.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/publish/source.h"
@@ -29,7 +29,7 @@ struct linting {
     struct policy_settings settings;
     struct derived derived;
     struct survey survey;
-    struct left_out left;
+    struct account account;
     char names[READERS_MAX][POLICY_NAME_BYTES];
     size_t name_count;
     bool to_all;
@@ -64,6 +64,8 @@ static void object_json(struct linting *linting, const struct intake_place *plac
 static void object_tell(struct linting *linting, const struct intake_place *place, struct bytes id, bool allow, struct bytes rule,
                         struct bytes reason) {
     char safe_id[512], safe_rule[128], safe_reason[1024];
+    const char *sound = place->sound ? place->sound : account_reason_of(rule);
+    if (!allow && !account_refusal(&linting->account, sound, command_has(linting->invocation, "edition"))) return;
     *(allow ? &linting->allowed : &linting->refused) += 1;
     if (linting->invocation->json) {
         object_json(linting, place, id, allow, rule, reason);
@@ -160,7 +162,7 @@ static enum outcome readers_find(struct linting *linting, const struct audience_
 
 static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
     (void)place;
-    left_out_add(&((struct linting *)context)->left, reason, count);
+    left_out_add(&((struct linting *)context)->account.left, reason, count);
 }
 
 static void report(struct linting *linting, enum intake_format format, bool complete) {
@@ -169,7 +171,7 @@ static void report(struct linting *linting, enum intake_format format, bool comp
     if (!linting->invocation->json) {
         if (linting->left_out > 0)
             buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", linting->left_out);
-        left_out_text(&out, &linting->left);
+        account_text(&out, &linting->account);
         buf_put_format(&out, "%" PRIu64 " could be published, %" PRIu64 " would be refused (%s). No node was asked.\n",
                        linting->allowed, linting->refused, intake_format_name(format));
         command_print_buf(&out);
@@ -185,7 +187,7 @@ static void report(struct linting *linting, enum intake_format format, bool comp
     json_out_bool(&json, complete);
     json_out_key(&json, "format");
     json_out_text(&json, intake_format_name(format));
-    left_out_json(&json, &linting->left);
+    account_json(&json, &linting->account);
     json_out_key(&json, "objects");
     json_out_array(&json);
     if (linting->out.size > 0) json_out_raw(&json, bytes_of_buf(&linting->out));

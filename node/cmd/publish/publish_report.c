@@ -102,7 +102,8 @@ static void report_json(const struct work *work, struct bytes audience, bool com
         links_awaited_json(&json, work->invocation, audience);
     }
     json_out_keys(&json, KEY("complete", work->complete), KEY("format", intake_format_name(work->format)));
-    if (work->format == INTAKE_MISP || work->left.count > 0) left_out_json(&json, &work->left);
+    if (work->format == INTAKE_MISP || work->account.left.count + work->account.refused.count > 0)
+        account_json(&json, &work->account);
     if (work->notes.size > 0) {
         json_out_key(&json, "notes");
         json_out_array(&json);
@@ -179,7 +180,7 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     if (work->left_out > 0) buf_put_format(&out, "... and %" PRIu64 " more refusals; --verbose lists all\n", work->left_out);
     if (work->task->talk && (part || !marking_talk_asks(work->invocation, work->task->path)))
         marking_questions_text(&work->task->talk->questions, &out);
-    left_out_text(&out, &work->left);
+    account_text(&out, &work->account);
     misp_side_text(&work->misp, &out);
     losses_text(&work->losses, &out);
     still_published_text(work, &out);
@@ -250,7 +251,7 @@ void publish_report(const struct work *work, struct bytes audience, enum outcome
     }
     if (work->edition.refused && !work->invocation->json) { /* the engine has said the rest */
         struct buf out = {0};
-        left_out_text(&out, &work->left);
+        account_text(&out, &work->account);
         command_print_buf(&out);
         buf_free(&out);
         return;

@@ -13,7 +13,7 @@
 #include "node/cmd/publish/still_recalled.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/base/progress.h"
-#include "node/formats/json/left_out_json.h"
+#include "node/formats/account.h"
 #include "node/formats/stix/stixcheck.h"
 #include "node/formats/table/survey.h"
 
@@ -41,7 +41,7 @@ struct work {
     bool complete; /* the input was read to its end without error */
     struct survey survey;
     struct budget budget;
-    struct left_out left;
+    struct account account;
     struct misp_side misp;
     struct misp_side unsent;      /* ids of refused entries; in the end, of those that are still published */
     bool unsent_cut;              /* there were too many to ask for all */

@@ -1,6 +1,7 @@
 #include "node/formats/misp/misp.h"
 
 #include "node/formats/text/excerpt.h"
+#include "node/formats/text/left_out.h"
 #include "node/formats/misp/misp_put.h"
 #include "node/base/moment.h"
 #include "node/formats/stix/stix.h"
@@ -14,7 +15,6 @@
 
 #define ABOUT_PEOPLE    "about people: published only with --personal"
 #define REASON_BYTES    256
-#define LEFT_MAX        128 /* reasons of one event */
 #define SHOWN_BYTES_MAX 60
 
 struct misp {
@@ -27,14 +27,11 @@ struct misp {
     struct buf text;
     struct intake_place place; /* of the attribute under way */
     uint64_t index;
+    unsigned told;      /* a bit for each label of which a note has said that a distribution asks for it */
     bool refused;       /* the STIX of it was */
     struct marks marks; /* the options', and what tags say that may not leave: `inner` adds them to the object */
     struct unknown_markings unclear;
-    struct left {
-        char reason[REASON_BYTES];
-        uint64_t count;
-    } left[LEFT_MAX];
-    size_t left_count;
+    struct left_out left; /* of the event under way */
 };
 
 /* --- what is told --- */
@@ -51,22 +48,15 @@ static void refuse(struct misp *misp, struct bytes uuid, const char *reason) {
 /* `type` is of an attribute, or empty. */
 static void leave_out(struct misp *misp, uint64_t count, struct bytes type, const char *reason) {
     char text[REASON_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
-    size_t at = 0;
     snprintf(text, sizeof text, "%s%s%s%s", type.size ? "attributes of type " : "", excerpt(shown, SHOWN_BYTES_MAX, type),
              type.size ? ": " : "", reason);
-    while (at < misp->left_count && strcmp(misp->left[at].reason, text) != 0) at++;
-    if (at == LEFT_MAX) at = LEFT_MAX - 1, snprintf(misp->left[at].reason, REASON_BYTES, "several other reasons");
-    if (at == misp->left_count) {
-        misp->left[misp->left_count++].count = 0;
-        memcpy(misp->left[at].reason, text, sizeof text);
-    }
-    misp->left[at].count += count;
+    left_out_add(&misp->left, text, count);
 }
 
 static void left_tell(struct misp *misp, const struct intake_place *place) {
-    for (size_t i = 0; i < misp->left_count && misp->options->leave_out; i++)
-        misp->options->leave_out(misp->options->context, place, misp->left[i].reason, misp->left[i].count);
-    misp->left_count = 0;
+    for (size_t i = 0; i < misp->left.count && misp->options->leave_out; i++)
+        misp->options->leave_out(misp->options->context, place, misp->left.list[i].reason, misp->left.list[i].count);
+    misp->left.count = 0;
 }
 
 static void withdraw(struct misp *misp, enum misp_form form, struct bytes uuid) {
@@ -511,10 +501,10 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
                             "objects stay. --recall-missing recalls them");
     if (!bar) bar = narrow;
     if (bar && bar[0]) refuse(misp, event->uuid, bar);
-    if (!bar && least != TLP_NONE && misp->options->note) {
-        snprintf(reason, sizeof reason, "event %.*s has distribution %.*s: its content is %s, or more restrictive", UUID_CHARS,
-                 (const char *)event->uuid.data, (int)event->distribution.size, (const char *)event->distribution.data,
-                 tlp_name(least));
+    if (!bar && least != TLP_NONE && misp->options->note && !(misp->told >> least & 1)) {
+        misp->told |= 1u << least;
+        snprintf(reason, sizeof reason, "this event has distribution %.*s: the content of all such is %s, or more restrictive",
+                 (int)event->distribution.size, (const char *)event->distribution.data, tlp_name(least));
         misp->options->note(misp->options->context, &misp->place, reason);
     }
     return !bar;
@@ -532,7 +522,7 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
         return fault.malformed ? err : OK;
     }
     const struct misp_event *event = misp_reader_event(misp->reader);
-    misp->left_count = 0;
+    misp->left.count = 0;
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;
     bool answer = searched(event);
     if ((!answer && !event_judge(misp, event)) || intake_too_old(misp->options, seconds(event->timestamp), *place)) return OK;

@@ -420,6 +420,7 @@ static void columns_note(struct csv *csv) {
         const struct table_column *column = &table->columns[i];
         if (column->column.use != COLUMN_LEFT_OUT || column->filled == 0 || column->by == TABLE_BY_OPERATOR || column->told)
             continue;
+        if (csv->options->since_ms > 0 && column->until_ms != 0) continue; /* row_old reads it */
         char name[64];
         snprintf(name, sizeof name, "%.*s", (int)(column->name.size < 40 ? column->name.size : 40),
                  (const char *)column->name.data);

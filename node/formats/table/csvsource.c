@@ -4,6 +4,7 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/text/percent.h"
 #include "node/formats/text/excerpt.h"
+#include "node/formats/table/jsonlists.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/values/valueset.h"
@@ -139,6 +140,12 @@ static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
     char why[CSVSOURCE_REASON_BYTES];
     const struct csvstatus_column *status = csvstatus_objects(&reader->statuses, row);
     if (!status) return true;
+    if (bytes_equal_text(reader->table->columns[status->field].name, JSONLISTS_STATUS)) {
+        snprintf(reader->reason, sizeof reader->reason,
+                 "a nested member of this entry says that it is no indicator; --column \"%s=none\" disregards such members",
+                 JSONLISTS_STATUS);
+        return false;
+    }
     csvstatus_reason(why, status, csvrow_field(row, status->field));
     if (status->reading == ROWSTATUS_DATED) {
         csvstatus_held(reader->held_reason, status, reader->table->columns[status->field].name);

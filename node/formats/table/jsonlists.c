@@ -22,7 +22,7 @@
 
 /* What stands beside or inside a row, and becomes a further column of it. */
 enum noted { NOTED_TLP, NOTED_PAP, NOTED_LEVEL, NOTED_STATUS, NOTED_COUNT };
-static const char *const columns[NOTED_COUNT] = {"tlp around", "pap around", "marking around", "status within"};
+static const char *const columns[NOTED_COUNT] = {"tlp around", "pap around", "marking around", JSONLISTS_STATUS};
 
 /* All arrays with one path. The first stands for what is in no array. */
 struct list {

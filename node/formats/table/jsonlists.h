@@ -7,6 +7,7 @@
 #include "node/formats/text/input.h"
 
 #define JSONLISTS_BYTES_MAX (1024u << 20)
+#define JSONLISTS_STATUS    "status within" /* the added column that has what a row's nested members say of its status */
 
 /* True if the text begins as JSON, and has nothing of STIX so far. */
 bool jsonlists_possible(struct bytes head);

@@ -474,7 +474,7 @@ static void line_look(struct extracting *extracting, struct bytes line) {
             size = is_blank(line.data[at]) ? observable_spaced_fang_size(bytes_of(line.data + at, line.size - at)) : 1;
         const struct bytes word = bytes_of(line.data + start, at - start);
         extracting->alone = first && at == line.size && isalnum(word.data[0]) && isalnum(line.data[at - 1]);
-        if (word.data[0] == '~' && start >= struck_end && !extracting->enclosed) {
+        if ((word.data[0] == '~' || word.data[0] == '<') && start >= struck_end && !extracting->enclosed) {
             const size_t size =
                 prose_struck_size(bytes_of(word.data, line.size - start < NEAR_BYTES ? line.size - start : NEAR_BYTES));
             struck_end = size > 0 ? start + size : struck_end;

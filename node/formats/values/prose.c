@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem and memrchr */
 #include "node/formats/values/prose.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/date.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/verdict_words.h"
@@ -206,9 +207,17 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
 }
 
 size_t prose_struck_size(struct bytes text) {
-    if (text.size < 5 || text.data[0] != '~' || text.data[1] != '~' || text.data[2] == '~') return 0;
-    const uint8_t *end = memmem(text.data + 2, text.size - 2, "~~", 2);
-    return end && prose_valued(bytes_of(text.data + 2, (size_t)(end - text.data) - 2)) ? (size_t)(end - text.data) + 2 : 0;
+    static const char *const marks[][2] = {{"~~", "~~"}, {"<del>", "</del>"}, {"<s>", "</s>"}, {"<strike>", "</strike>"}};
+    if (text.size < 5 || (text.data[0] != '~' && text.data[0] != '<') || text.data[2] == '~') return 0;
+    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+        if (!bytes_begins(text, marks[i][0])) continue;
+        const uint8_t *start = text.data + strlen(marks[i][0]), *last = text.data + text.size;
+        const uint8_t *end = memmem(start, (size_t)(last - start), marks[i][1], i == 0 ? 2 : 1); /* no tag may stand between */
+        const size_t inner = end ? (size_t)(end - start) : 0;
+        if (!end || !bytes_begins(bytes_of(end, (size_t)(last - end)), marks[i][1])) return 0;
+        return prose_valued(bytes_of(start, inner)) ? strlen(marks[i][0]) + inner + strlen(marks[i][1]) : 0;
+    }
+    return 0;
 }
 
 uint8_t prose_table_header(struct bytes line) {

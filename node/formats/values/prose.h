@@ -33,8 +33,8 @@ const char *prose_aside(enum prose_heading section, struct observable value, boo
 
 #define PROSE_STRUCK "values that are struck through" /* the reason for leaving them out */
 
-/* If the text begins with a passage that has a value and is struck through in Markdown's way ("~~a.example~~"), returns its
-   size. */
+/* If the text begins with a passage that has a value and is struck through in Markdown's way ("~~a.example~~", or <del>),
+   returns its size. */
 size_t prose_struck_size(struct bytes text);
 
 /* If this line is the header row of a table of values, returns its delimiter, a comma or a semicolon; else 0. */

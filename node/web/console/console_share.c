@@ -22,7 +22,7 @@
 #include "node/formats/json/jsontree.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/json/left_out_json.h"
+#include "node/formats/account.h"
 #include "node/formats/table/report.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/values/observable.h"
@@ -46,6 +46,7 @@ struct row {
     struct bytes id, type, value, rule, reason;
     enum tlp tlp;
     const char *state;
+    bool sound; /* it is refused, but the account has it as left out */
 };
 
 struct kind {
@@ -65,7 +66,7 @@ struct sharing {
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
     struct web_markings markings;
     struct survey survey;
-    struct left_out left_out;
+    struct account account;
     struct buf notes; /* the readers' remarks, each ended by a zero */
     struct derived derived;
     struct cover_words words;
@@ -157,6 +158,11 @@ static void row_judge(struct sharing *sharing, struct row *row, const char *stat
     row->reason = kept(sharing, reason, 600);
 }
 
+/* `sound` is the reason for which the account has the row as left out, or null. */
+static void row_account(struct sharing *sharing, struct row *row, const char *sound) {
+    row->sound = sound && account_refusal(&sharing->account, sound, false);
+}
+
 static enum err part_take(void *context, const struct frame *frame) {
     struct sharing *sharing = context;
     struct pack_reader reader = pack_reader_of(frame->body);
@@ -166,8 +172,10 @@ static enum err part_take(void *context, const struct frame *frame) {
     for (uint32_t left = pack_read_array(&reader); left > 0 && schema_next(&told, told_item_schema(), &reader); left--) {
         /* An object that stays recalled is not shared, so it counts as refused. */
         const bool known = told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED);
-        if (told.index < sharing->frame_count && told.err != OK)
-            row_judge(sharing, &sharing->rows[sharing->framed[told.index]], known ? "known" : "refused", told.rule, told.reason);
+        if (told.index >= sharing->frame_count || told.err == OK) continue;
+        struct row *row = &sharing->rows[sharing->framed[told.index]];
+        row_judge(sharing, row, known ? "known" : "refused", told.rule, told.reason);
+        if (!known) row_account(sharing, row, account_reason_of(told.rule));
     }
     return OK;
 }
@@ -289,7 +297,9 @@ static enum err on_accept(void *context, const struct item *item, const struct i
 
 static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
     struct row *row = row_add(context, place, bytes_of_text(id ? id : ""));
-    if (row) row_judge(context, row, "refused", bytes_of_text("input"), bytes_of_text(reason));
+    if (!row) return;
+    row_judge(context, row, "refused", bytes_of_text("input"), bytes_of_text(reason));
+    row_account(context, row, place->sound);
 }
 
 static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
@@ -315,7 +325,7 @@ static void on_leave_out(void *context, const struct intake_place *place, const 
     if (strstr(reason, MISP_WITHDRAWN))
         sharing->withdrawn += count;
     else
-        left_out_add(&sharing->left_out, reason, count);
+        left_out_add(&sharing->account.left, reason, count);
 }
 
 static void on_note(void *context, const struct intake_place *place, const char *text) {
@@ -352,7 +362,7 @@ static enum err cover_read(struct sharing *sharing) {
 
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
     enum intake_format format = INTAKE_AUTO;
-    sharing->left_out = sharing->report.left;
+    sharing->account = (struct account){.left = sharing->report.left};
     buf_clear(&sharing->notes);
     enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
     if (err != ERR_MEMORY && sharing->words.title.size > 0) err = cover_read(sharing);
@@ -372,7 +382,7 @@ static void rows_put(struct json_out *json, const struct sharing *sharing) {
         json_out_map(json, KEY("number", (size_t)(row - sharing->rows)), KEY("line", row->line), KEY("id", row->id),
                      KEY("type", row->type), KEY("value", row->value), KEY("values", row->values),
                      KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("state", row->state),
-                     KEY_IF(row->reason.size > 0, KEY("rule", row->rule)),
+                     KEY_IF(row->sound, KEY("left_out", row->sound)), KEY_IF(row->reason.size > 0, KEY("rule", row->rule)),
                      KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
         accepted += strcmp(row->state, "goes") == 0 || strcmp(row->state, "read") == 0;
         known += strcmp(row->state, "known") == 0;
@@ -387,7 +397,7 @@ static void report_put(struct json_out *json, struct sharing *sharing) {
     buf_clear(&sharing->scratch);
     textlabel_put(&sharing->scratch, textlabel_said(&report->label) ? &report->label : &sharing->survey.label);
     json_out_keys(json, KEY("label", bytes_of_buf(&sharing->scratch)), KEY("aside_count", report->count - report->taken));
-    left_out_json(json, &sharing->left_out);
+    account_json(json, &sharing->account);
     json_out_key(json, "notes");
     json_out_array(json);
     for (size_t at = 0; at < sharing->notes.size; at += strlen((const char *)sharing->notes.data + at) + 1)

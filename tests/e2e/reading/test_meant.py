@@ -3,6 +3,7 @@
 import json
 import os
 import sys
+import zipfile
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from lib import OK, REFUSED, check, check_equal, comity, indicator, main, must, note, story  # noqa: E402
@@ -24,6 +25,8 @@ HARMLESS = {
     "hash.json": json.dumps(indicator("x", pattern="[file:hashes.'SHA-256' = '%s' AND file:name = 'a.exe']" % HASH)),
     "place.json": json.dumps(indicator("y",
                                        pattern="[file:hashes.MD5 = '%s' AND file:parent_directory_ref.path = '/tmp']" % HASH[:32]))}
+MADE = """artifact extension-definition file identity indicator marking-definition observed-data opinion relationship report
+sighting x-comity-alert x-comity-note x-comity-request x-comity-task"""
 RULE = 'alert tcp any any -> any any (msg:"%s"; content:"%s"; sid:9001; rev:%d;)\n'
 SIGMA = """action: global
 title: Loader
@@ -73,6 +76,26 @@ def harmless_is_not_blocked(place):
 
 
 @story
+def the_report_is_true(place):
+    """Counts and reasons are those of the input."""
+    archive = place.path("feed.zip")
+    with zipfile.ZipFile(archive, "w") as packed:
+        packed.writestr("d.txt", "bad1.example\n")
+        packed.writestr("false_positives.txt", "good1.example\n\ngood2.example\n")
+    told = comity("lint", archive, "--member", "*.txt")
+    check('left out 2: lines of "false_positives"' in told.text and "1 objects" in told.text,
+          "a harmless file of an archive is named, and its lines are counted", told)
+    nested = place.path("j.json", json.dumps({"data": [{"domain": name, "attributes": {"false_positive": name < "c"}}
+                                                       for name in ("a.example", "d.example")]}))
+    told = comity("lint", nested)
+    check("a nested member" in told.text and "1 objects" in told.text, "a nested status is called so", told)
+    check_equal(comity("lint", nested, "--column", "status within=none").code, OK, "and the option that it names works")
+    dated = place.path("d.csv", "domain,first_seen\na.example,2020-01-01\nb.example,2020-01-02\n")
+    check_equal([b"columns left out" in comity("lint", dated, *more).err for more in ([], ["--max-age", "30d"])], [True, False],
+                "a column that decides the age is not called left out")
+
+
+@story
 def links_and_rules(place):
     """An attached mail keeps its link, and a rule its identity."""
     found = comity("extract", place.path("note.eml", MAIL))
@@ -100,13 +123,15 @@ def links_and_rules(place):
 @story
 def all_stix_is_valid(place):
     """Whatever the program makes, of files and of commands, passes OASIS's schemas."""
-    node, partner = place.mesh("cert.example", "police.example")
+    node, partner, reader = place.mesh("cert.example", "police.example", "desk.example")
+    grounds = ("--purpose", "fraud", "--legal-basis", "order 7", "--retain-until", "90d")
     key = lambda number: "00000000-0000-4000-8000-%012d" % number
     pairs = [("domain", "m.example"), ("ip-dst|port", "45.9.1.8|80"), ("filename|sha256", "a.exe|" + HASH),
              ("link", "https://a.example/"),
              ("comment", "seen twice"), ("vulnerability", "CVE-2026-1000"), ("email-src", "a@m.example"), ("AS", "64500")]
     attributes = [{"uuid": key(at + 1), "type": kind, "value": value, "to_ids": at < 3, "timestamp": "1767225600"}
                   for at, (kind, value) in enumerate(pairs)]
+    attributes[1]["Sighting"] = [{"uuid": key(50 + kind), "type": str(kind), "date_sighting": "1767225600"} for kind in (0, 1)]
     event = {"uuid": key(0), "info": "An event", "date": "2026-01-01", "timestamp": "1767225600", "Attribute": attributes[1:],
              "Object": [{"uuid": key(99), "name": "domain-ip", "timestamp": "1767225600", "Attribute": attributes[:1]}]}
     results = [
@@ -119,16 +144,28 @@ def all_stix_is_valid(place):
         publish(node, "a.rules", RULE % ("Loader", "beacon", 1)), publish(node, "a.yml", SIGMA),
         publish(node, "a.yar", 'rule Loader { strings: $a = "beacon" condition: $a }\n'),
         node("alert", "send", "--kind", "warning", "--tlp", "amber", "--to", partner.name, "--text", "Phishing from a.example"),
-        node("request", "send", "--to", partner.name, "--kind", "context", "--about", "a.example", "--deadline", "3d"),
+        node("request", "send", "--to", partner.name, "--kind", "context", "--about", "a.example", "--deadline", "3d",
+             "--copy", reader.name),
+        node("publish", place.path("p.csv", "name,date_of_birth,phone\nIlka Beispiel,1981-02-17,+43 664 555 0188\n"),
+             "--tlp", "amber", "--to", partner.name, "--personal", *grounds),
+        publish(node, "sample.bin", "sample", "--file", "--linked-to", "indicator--" + key(2)),
+        publish(node, "marked", "marked.example\n", "--handling", "H1", "--grading", "B2", "--case", "K-1", *grounds),
+        node("correct", "b.example", "--set", "confidence=30", "--reason", "it is less certain"),
+        node("case", "open", "K-1", *grounds), node("case", "add", "K-1", "--text", "A note"),
+        node("case", "add", "K-1", "--value", "Anna Example 1980-03-04", "--value", "+43 660 555 0123", "--value", "k.example"),
         node("group", "create", "daybreak"), node("group", "add", "daybreak", partner.name),
         node("group", "task", "daybreak", "--text", "Watch the harbour")]
     must(lambda: "b.example" in blocked(partner), 20, "the partner has the values")
     results += [partner("sighting", "b.example", "--seen"), partner("sighting", "b.example", "--opinion", "agree")]
+    must(lambda: partner("request", "list", "--json").value["requests"], 20, "and the request")
+    asked = partner("request", "list", "--json").value["requests"][0]["id"]
+    results += [partner("request", "answer", asked, "--text", "It is known here. " * 200), node("case", "export", "K-1")]
     check_equal([str(each) for each in results if each.code != OK], [], "all is taken")
     objects = [each for one in (node, partner) for each in one("export", "stix", "--quiet").value["objects"] + one.feed()]
+    objects += results[-1].value["objects"]
     objects = {json.dumps(each.get("object", each), sort_keys=True) for each in objects}
     objects = [json.loads(each) for each in sorted(objects)]
-    note("types: " + " ".join(sorted({each["type"] for each in objects})))
+    check_equal(sorted(set(MADE.split()) - {each["type"] for each in objects}), [], "each type that the program makes is there")
     if not oasis.present():
         note("the OASIS schemas are not here: nothing is judged by them")
         return

@@ -172,14 +172,16 @@ function outcome(answer, fields, rows) {
 }
 
 /** "3 objects will be sent. One is refused." @param {any} answer of api/share @param {string} key of the first sentence */
-export const counts = (answer, key) =>
-  [
+export function counts(answer, key) {
+  const refused = answer.refused - answer.rows.filter((row) => row.left_out).length;
+  return [
     t(answer.accepted > 0 ? key : key + ".none", { count: answer.accepted }),
     answer.known > 0 ? t("sending.known", { count: answer.known }) : "",
-    answer.refused > 0 ? t("sending.refused", { count: answer.refused }) : "",
+    refused > 0 ? t("sending.refused", { count: refused }) : "",
   ]
     .filter(Boolean)
     .join(" ");
+}
 
 /** The members with which every STIX object begins. @param {string} type */
 export function new_object(type) {

@@ -103,7 +103,10 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
       row.state === "refused" && refusal(row),
     ];
   };
-  const state = (row) => badge(t(row.state === "goes" && !toggle ? "reach.sent" : "share.state." + row.state), TONES[row.state]);
+  const state = (row) => {
+    const shown = row.left_out ? "left" : row.state;
+    return badge(t(shown === "goes" && !toggle ? "reach.sent" : "share.state." + shown), TONES[shown]);
+  };
   const columns = [
     { head: t("share.object"), cell: name },
     { head: t("act.label"), cell: (row) => (row.tlp ? tlp(row.tlp) : ""), class: "tight" },
@@ -120,13 +123,15 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
 }
 
 // What the text says about itself, and what was left out of it.
-const text_notes = ({ label, aside, aside_count, left_out, notes }) =>
+const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], notes }) =>
   el(
     "div",
     {},
     label ? el("p", { class: "notice", role: "status" }, t("share.label", { label: plain(label, 200) })) : null,
     aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
-    left_out.map(({ count, reason }) => el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300))),
+    [...left_out, ...left_out_and_refused].map(({ count, reason }) =>
+      el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300)),
+    ),
     notes.map((note) => el("p", { class: "quiet" }, foreign(note, 400))),
   );
 
