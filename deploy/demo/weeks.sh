@@ -57,8 +57,9 @@ nightfall() {
 
 # --- settings ---
 for node in $A $B $C; do
-    sed -i '/^web\.second_factor:/d' "$work/$node/comity.yaml"
+    sed -i '/^web\.second_factor:/d; /^backup\.other_means:/d' "$work/$node/comity.yaml"
     echo "web.second_factor: optional" >>"$work/$node/comity.yaml"
+    echo "backup.other_means: true" >>"$work/$node/comity.yaml" # these nodes are weeks old, and are thrown away
     printf 'version: 1\nexits: {console: {own_records: yes}}\n' >"$work/$node/policy.yaml"
 done
 echo "agencies: {$B: {hit_no_hit: yes}}" >>"$work/$A/policy.yaml"

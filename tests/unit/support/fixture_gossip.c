@@ -13,7 +13,12 @@ static void record_add(struct buf *chain, struct agency *agency, struct buf *bod
 }
 
 void fixture_agency(struct buf *chain, struct agency *agency, uint32_t number) {
+    fixture_agency_named(chain, agency, number, NULL);
+}
+
+void fixture_agency_named(struct buf *chain, struct agency *agency, uint32_t number, const char *name) {
     struct agency_root_draft root = fixture_root(1, number + 10, number + 20, 1, number + 30);
+    if (name) root.name = name;
     struct buf body = {0};
     enum err err = agency_draft_root(&body, NULL, &root, FIXTURE_NOW_MS);
     assert(err == OK);

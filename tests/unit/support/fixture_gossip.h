@@ -7,6 +7,8 @@
 
 /* An agency whose node signs with seed `number` + 40; `number` is a multiple of 100. */
 void fixture_agency(struct buf *chain, struct agency *agency, uint32_t number);
+/* The same with a name of its own; null: the one that all others have. */
+void fixture_agency_named(struct buf *chain, struct agency *agency, uint32_t number, const char *name);
 /* A NODE record more, for the node of seed `node`; or a cut of the first node. */
 void fixture_agency_node(struct buf *chain, struct agency *agency, uint32_t number, uint32_t node);
 void fixture_agency_revoke(struct buf *chain, struct agency *agency, uint32_t number, uint64_t seq);

@@ -36,7 +36,9 @@ static void party_of_chain(struct party *party, const struct buf *chain, const u
 static void party_make(struct party *party, uint32_t number) {
     struct buf chain = {0};
     struct agency agency;
-    fixture_agency(&chain, &agency, number);
+    char name[32]; /* a namesake of a pinned agency would wait for a person */
+    (void)snprintf(name, sizeof name, "agency-%u", (unsigned)number);
+    fixture_agency_named(&chain, &agency, number, name);
     party_of_chain(party, &chain, agency.id);
     buf_free(&chain);
 }
