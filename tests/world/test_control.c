@@ -31,10 +31,11 @@ static bool endless(const char *name, struct bytes body) {
 }
 
 static void body_make(struct schema_fixture *fixture, struct buf *body, const struct request *request) {
-    static _Alignas(max_align_t) uint8_t record[4096];
+    static _Alignas(max_align_t) uint8_t record[8192];
     const struct schema *table = request->table();
     const struct schema_field *first = table->fields;
     const struct bytes verb = bytes_of_text(request->verb ? request->verb : "");
+    assert_true(table->bytes <= sizeof record);
     do { /* a body that is valid for one verb may be invalid for another */
         buf_free(body);
         fixture->used = 0;
