@@ -311,7 +311,7 @@ static void usual_set(uint8_t *member, const struct schema_field *field, const s
 /* Builds a request's default body, with one field changed as `variant` selects. False: the result is not a valid body. */
 static bool body_make(struct buf *body, const struct request *request, const struct principal *principal, size_t varied,
                       size_t variant) {
-    static _Alignas(max_align_t) uint8_t record[8192];
+    static _Alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
     const struct schema *table = request->table();
     const struct schema_field *field = &table->fields[varied];
     struct buf lists[64] = {{0}};
