@@ -518,7 +518,8 @@ def as_readme_says(place, shell):
             if "police.example" in line:
                 newcomer.types("comity init --dir /tmp/police --agency police.example --no-passphrase\n"
                                "sudo -u comity comity trust add - --as police.example --yes </tmp/police/card")
-            said = newcomer.types(line, answers="/srv/stick\na passphrase\na passphrase\n" if "comity-setup" in line else None)
+            answers = "/srv/stick\n/var/backups/comity\na passphrase\na passphrase\n"
+            said = newcomer.types(line, answers=answers if "comity-setup" in line else None)
         check("cert.example" in said and "root keys" not in said, "the service's node answers, and its root keys are away", said)
         newcomer.installed_session("/usr")
         newcomer.types("dpkg --purge comity")
