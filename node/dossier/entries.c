@@ -85,7 +85,7 @@ static struct bytes name_key(struct dossier *dossier, const struct dossier_entry
 static struct dossier_entry *entry_new(struct dossier *dossier, const struct answer *answer, enum dossier_section section) {
     struct dossier_entry *grown = array_room(dossier->entries, dossier->count, &dossier->capacity, sizeof *grown);
     if (grown) dossier->entries = grown;
-    if (dossier->count == dossier->capacity || dossier->count == DOSSIER_ENTRIES_MAX) {
+    if (!grown || dossier->count == DOSSIER_ENTRIES_MAX) {
         dossier->cut = true;
         return NULL;
     }

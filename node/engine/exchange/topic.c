@@ -258,6 +258,7 @@ enum err topic_answer(struct engine *engine, struct store_batch *batch, const st
                                 .at_ms = engine_wall_ms(engine),
                                 .own = true};
     union topic_any row;
+    assert(heard.kind);
     if (!topic_at(engine, topic, index, &row)) return ERR_CORRUPT;
     said->to = row.head.other;
     enum err err = topic_say(engine, batch, said);
