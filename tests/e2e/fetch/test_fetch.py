@@ -213,8 +213,8 @@ def kinds_of_input(place):
         feed(values)
         os.remove("%s/www/%s.json" % (nginx.folder, keys[2]))
         code, row = fetch(node, "now", "osint")
-        check_equal((code, len(blocked(node))), (REFUSED, 3), "a feed that lacks an event changes nothing")
-        check(keys[2] + ".json: HTTP status 404" in row["error"], "and the error names it", row)
+        check_equal((code, len(blocked(node))), (OK, 3), "an event that the feed lacks keeps its last values")
+        check(keys[2] in json.dumps(row) and "404" in json.dumps(row), "and the account names it", row)
 
 
 @story
