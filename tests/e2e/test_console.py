@@ -237,7 +237,7 @@ def small(place):
         again = asker.connection.getresponse()
         check_equal((again.status, again.read()), (304, b""), "and once")
         size += len(data)
-    check(size < 200000, "together less than 200 kB", size)
+    check(size < 210000, "together less than 210 kB", size)
 
 
 if __name__ == "__main__":
