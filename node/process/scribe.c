@@ -81,6 +81,13 @@ static _Noreturn void scribe_run(int fd, pid_t engine, const char *dir, const st
 
 /* --- the engine's side --- */
 
+int scribe_fd(void) { return scribe.pid != 0 ? scribe.fd : -1; }
+
+void scribe_lost(void) {
+    log_warn("the process that writes the engine's files has ended, so the engine starts again");
+    _exit(PROC_EXIT_FAILED);
+}
+
 static enum err order_give(enum dir_change change, const char *name, struct bytes content) {
     struct order order = {.change = change, .content_bytes = (uint32_t)content.size};
     enum err err;
@@ -89,8 +96,7 @@ static enum err order_give(enum dir_change change, const char *name, struct byte
     if (all_send(scribe.fd, &order, sizeof order) && all_send(scribe.fd, content.data, content.size) &&
         all_receive(scribe.fd, &err, sizeof err))
         return err;
-    log_warn("the process that writes the engine's files has ended, so the engine starts again");
-    _exit(PROC_EXIT_FAILED);
+    scribe_lost();
 }
 
 enum err scribe_start(const char *dir, const struct scribe_file *files) {
