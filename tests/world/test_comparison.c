@@ -488,8 +488,15 @@ static size_t differences(const char *one, const char *other) {
 static void secrets_read(struct world *world, struct buf *out) {
     static const char *const lines[] = {"get " ID(4), "get " ID(6),    "get " ID(7),          "get " ID(8),
                                         "get " ID(a), "get " ALERT(2), "group show nightfall"};
-    for (size_t i = 0; i < COUNT(lines); i++)
-        buf_put_format(out, "%s: %s\n", lines[i], world_must(world, A, "%s --json", lines[i]));
+    static const char heard[] = "\"heard\":\"";
+    for (size_t i = 0; i < COUNT(lines); i++) {
+        const char *text = world_must(world, A, "%s --json", lines[i]);
+        buf_put_format(out, "%s: ", lines[i]);
+        /* A linked member was last heard just now, so that time is left out. */
+        for (const char *at; (at = strstr(text, heard)); text = strchr(at + strlen(heard), '"'))
+            buf_put_raw(out, text, (size_t)(at - text));
+        buf_put_format(out, "%s\n", text);
+    }
     /* Showing a case would mark its meetings as seen, so its rows are read directly. */
     const struct engine *engine = world->nodes[A].engine;
     uint8_t covert[CASE_ID_BYTES];
