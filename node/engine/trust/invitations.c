@@ -174,10 +174,9 @@ static void card_hear(struct engine *engine, struct bytes binary) {
                           invitation->name);
         }
         if (invitation->accepted && !engine_agency(engine, id) && !invitation->wanted[0] &&
-            pin_name_reserved(engine, invitation->name)) {
-            invitation->accepted = false;
-            engine_notice(engine, TRUST_NAME_WAITS ": `comity invite accept`", invitation->name);
-        }
+            pin_name_reserved(engine, invitation->name))
+            engine_notice(engine, "the guest of `invite --yes` calls itself %s, and gets that name's rights in the policy file",
+                          invitation->name);
     }
     card_file_free(&invitation->guest);
     invitation->guest = file;
