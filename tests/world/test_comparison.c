@@ -488,13 +488,16 @@ static size_t differences(const char *one, const char *other) {
 static void secrets_read(struct world *world, struct buf *out) {
     static const char *const lines[] = {"get " ID(4), "get " ID(6),    "get " ID(7),          "get " ID(8),
                                         "get " ID(a), "get " ALERT(2), "group show nightfall"};
-    static const char heard[] = "\"heard\":\"";
     for (size_t i = 0; i < COUNT(lines); i++) {
         const char *text = world_must(world, A, "%s --json", lines[i]);
         buf_put_format(out, "%s: ", lines[i]);
-        /* A linked member was last heard just now, so that time is left out. */
-        for (const char *at; (at = strstr(text, heard)); text = strchr(at + strlen(heard), '"'))
-            buf_put_raw(out, text, (size_t)(at - text));
+        /* The members' directory says how long ago each was heard, which changes by itself. */
+        const char *directory = strstr(text, "\"directory\":[");
+        if (directory) {
+            buf_put_raw(out, text, (size_t)(directory - text));
+            text = strstr(directory, "}],");
+            assert_non_null(text);
+        }
         buf_put_format(out, "%s\n", text);
     }
     /* Showing a case would mark its meetings as seen, so its rows are read directly. */

@@ -2,6 +2,7 @@
 
 #include "gossip/records/proof.h"
 #include "node/base/dir.h"
+#include "node/base/moment.h"
 #include "node/control/page_record.h"
 #include "node/control/request_json.h"
 #include "node/engine/policy/accounts.h"
@@ -117,7 +118,8 @@ static void item_put(const struct world *world, struct buf *out, const struct it
 /* Appends one MessagePack value as text; `key` is its map key. If it is an array, `skipped` has a bit for each element to leave
    out. */
 static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
-    static const char *const varying[] = {"cursor", "gone", "rtt_ms", "since_s", NULL}, *const numbered[] = {"id", "command", NULL};
+    static const char *const varying[] = {"cursor", "gone", "quiet_s", "rtt_ms", "since_s", NULL};
+    static const char *const numbered[] = {"id", "command", NULL};
     const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
     if ((first & 0xf0) == 0x80 || first == 0xde || first == 0xdf) {
         buf_put_text(out, "{");
@@ -134,7 +136,11 @@ static void value_put(const struct world *world, struct buf *out, struct pack_re
         buf_put_text(out, "]");
     } else if ((first & 0xe0) == 0xa0 || (first >= 0xd9 && first <= 0xdb)) {
         const struct bytes text = pack_read_str(in);
-        text_put(out, among(key, numbered) ? without_number(text) : text);
+        uint64_t moment_ms;
+        if (text.size == sizeof "2026-01-01T00:00:00.000Z" - 1 && moment_parse(&moment_ms, text))
+            number_put(world, out, moment_ms);
+        else
+            text_put(out, among(key, numbered) ? without_number(text) : text);
     } else if (first >= 0xc4 && first <= 0xc6) {
         struct bytes bytes = pack_read_bin(in);
         struct proof proof;
