@@ -89,7 +89,7 @@ uint64_t matter_count(const struct matter_visitor *visitor, struct matter *matte
 /* Set a matter's id, cause and command, like printf. A text that does not fit is truncated at a character boundary. */
 void matter_id(struct matter *matter, enum matter_kind kind, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* `id` names the sentence, such as "alert.urgent": a literal, or a choice of literals. Each conversion of the format is one of its
-   values. node/web/console/assets/causes.de.js has a row for each id. */
+   values. The catalogues in node/web/console/languages have the text cause.ID for each. */
 void matter_cause(struct matter *matter, const char *id, const char *format, ...) __attribute__((format(printf, 3, 4)));
 /* Adds a value that the English sentence has only inside a clause. Call it after matter_cause. */
 void matter_value(struct matter *matter, const char *format, ...) __attribute__((format(printf, 2, 3)));

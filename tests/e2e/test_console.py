@@ -1,20 +1,20 @@
 #!/usr/bin/python3
 """The console: people log in, find, and are shown no more than they may see; in Debian's Chromium, with texts that would rather be
 something else."""
+import glob
 import gzip
 import os
 
 import browser
 import web
 from browser import Asker, Browser
-from lib import check, check_equal, indicator, main, must, story
+from lib import ROOT, check, check_equal, indicator, main, must, story
 
 MARKUP = "<img src=x onerror=\"document.title='taken'\"><script>document.title='taken'</script>"
 TURNED = "invoice\u202egnp.exe\u2066\u200b"
 LONG = "long " + "x" * 2000
 REASON = "withdrawn for the test " + MARKUP + TURNED + "y" * 300
-ASSETS = os.path.join(os.path.dirname(os.path.dirname(os.path.dirname(os.path.abspath(__file__)))), "node", "web", "console",
-                      "assets")
+CONSOLE = os.path.join(ROOT, "node", "web", "console")
 
 
 def looks(node):
@@ -226,11 +226,12 @@ def small(place):
     web.start(place, node)
     lasting(place, node)
     asker, size = Asker(node), 0
-    for name in os.listdir(ASSETS):
+    for path in glob.glob(CONSOLE + "/assets/*") + glob.glob(CONSOLE + "/languages/*"):
+        name = os.path.basename(path)
         asker.connection.request("GET", "/console/" + name, headers={"Accept-Encoding": "gzip"})
         response = asker.connection.getresponse()
         data = response.read()
-        with open(os.path.join(ASSETS, name), "rb") as file:
+        with open(path, "rb") as file:
             check(response.status == 200 and gzip.decompress(data) == file.read(), "%s is served as it stands" % name,
                   response.status)
         asker.connection.request("GET", "/console/" + name, headers={"If-None-Match": response.getheader("ETag")})

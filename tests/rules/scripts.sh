@@ -1,6 +1,6 @@
 #!/bin/sh
-# scripts: the console's scripts pass TypeScript's checks of their JSDoc types, make no markup of text, and have the words that they
-# use. The type of a word demands both languages. One TAP line a rule.
+# scripts: the console's scripts pass TypeScript's checks of their JSDoc types, make no markup of text, and have the texts that they
+# use, in every language. One TAP line a rule.
 set -u
 cd "$(dirname "$0")/../../node/web/console/assets" || exit 2
 number=0
@@ -29,11 +29,7 @@ fi
 verdict "no text becomes markup or code" \
     "$(grep -nE 'innerHTML|outerHTML|insertAdjacentHTML|document\.write|DOMParser|\beval\(|new Function' ./*.js)"
 verdict "no var, loose comparison or debugging" "$(grep -nE '^ *var | [=!]= |\bconsole\.log\b|\bdebugger\b' ./*.js)"
-defined=$(sed -n 's/^  "\([^"]*\)": .*/\1/p' ./*.words.js && sed -n 's/^  \([a-z_]*\): {.*/page.\1/p' pages.js)
-verdict "every word that is used has a text" \
-    "$(grep -ohE '\b(t|sentence)\("[^"]+"[,)]' ./*.js | cut -d '"' -f 2 | sort -u | grep -vxF "$defined")"
-verdict "no word has two texts" "$(echo "$defined" | sort | uniq -d)"
-verdict "every matter has a German sentence" "$(/usr/bin/python3 -B ../../../../tests/rules/causes.py 2>&1)"
+verdict "every language has every text, with its placeholders" "$(/usr/bin/python3 -B ../../../../tests/rules/languages.py 2>&1)"
 
 echo "1..$number"
 exit "$broken"

@@ -1,4 +1,5 @@
-/* assets: the console's files. The Makefile gzips all files of assets/, and lists them in files.h as X(symbol, name). */
+/* assets: the console's files. The Makefile gzips all files of assets/ and languages/, and lists them in files.h as
+   X(symbol, name). */
 #include "node/web/console/console.h"
 
 #include "node/web/console/files.h"
@@ -20,6 +21,7 @@ static const char *type_of(const char *name) {
     const char *ending = strrchr(name, '.');
     if (strcmp(ending, ".js") == 0) return "text/javascript; charset=utf-8";
     if (strcmp(ending, ".css") == 0) return "text/css; charset=utf-8";
+    if (strcmp(ending, ".json") == 0) return "application/json";
     return strcmp(ending, ".svg") == 0 ? "image/svg+xml" : "text/html; charset=utf-8";
 }
 

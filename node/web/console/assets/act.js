@@ -1,5 +1,4 @@
 // act: requests in which the user acts. They are the command line's own, and the engine checks right and second factor.
-import "./act.words.js";
 import { ask, asker, Refused } from "./ask.js";
 import { choice, dialog, field } from "./forms.js";
 import { empty } from "./show.js";

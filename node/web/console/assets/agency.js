@@ -1,5 +1,4 @@
 // agency: what the pages about the agency's own people, tools and partners have in common.
-import "./agency.words.js";
 import { ask, asker } from "./ask.js";
 import { choice } from "./forms.js";
 import { copier, el, foreign, style, svg } from "./show.js";

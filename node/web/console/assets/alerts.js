@@ -1,5 +1,4 @@
 // Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one.
-import "./alerts.words.js";
 import { may, request } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { area, button, check, choice, field, toast } from "./forms.js";

@@ -4,7 +4,7 @@ import { ask, asker, events, matters, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
 import { el, empty, foreign, head, icon, problem, put, tlp } from "./show.js";
 import { search_address } from "./terms.js";
-import { choose, language, languages, number, t, words } from "./words.js";
+import { choose, language, languages, number, t } from "./words.js";
 
 /**
  * What a page's function `show` gets.
@@ -25,7 +25,6 @@ import { choose, language, languages, number, t, words } from "./words.js";
  * @property {() => void} resumed is called when the page is in sight again
  */
 
-for (const [name, { title }] of Object.entries(pages)) words({ ["page." + name]: title });
 const load = (name) => import("./" + name + ".js");
 const offered = (name) => Object.keys(pages).includes(name) && !pages[name].heading && (pages[name].may?.(user) ?? true);
 /** @returns {HTMLInputElement} */

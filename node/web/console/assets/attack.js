@@ -1,5 +1,4 @@
 // attack: the techniques of a dossier under their tactics, in the order of an attack.
-import "./dossier.words.js";
 import { el, foreign, picture, plain } from "./show.js";
 import { joined, link_to, long_table, sources } from "./terms.js";
 import { number, t, t_or } from "./words.js";

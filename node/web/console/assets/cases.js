@@ -1,5 +1,4 @@
 // Cases: this agency's own records as dossiers, with the partners' objects that meet them.
-import "./cases.words.js";
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";

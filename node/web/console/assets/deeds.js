@@ -1,5 +1,4 @@
 // deeds: what a user does to one object or value: correct, recall, report a sighting, export evidence.
-import "./deeds.words.js";
 import { may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";

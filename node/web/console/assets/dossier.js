@@ -1,6 +1,5 @@
 // Dossier: all that the agencies say about one report, event, actor, campaign, malware or other object, with the source of each
 // statement. node/dossier/dossier.h explains heads and parts.
-import "./dossier.words.js";
 import { ask } from "./ask.js";
 import { attack } from "./attack.js";
 import { csv, download } from "./files.js";

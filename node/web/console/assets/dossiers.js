@@ -1,5 +1,4 @@
 // Dossiers: reports, actors, campaigns, malware and techniques, the newest first, or those with some words in their names.
-import "./dossier.words.js";
 import { address, el, empty, head, put } from "./show.js";
 import { subject_list, subjects } from "./subjects.js";
 import { t } from "./words.js";

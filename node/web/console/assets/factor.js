@@ -1,5 +1,4 @@
 // factor: the second factor. Dialogs that set up one-time codes and ask for a fresh one, and the way to the agency's provider.
-import "./login.words.js";
 import { explained, handover, patient, qr } from "./agency.js";
 import { ask, asker, self } from "./ask.js";
 import { dialog, field } from "./forms.js";

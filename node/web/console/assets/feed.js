@@ -1,5 +1,4 @@
 // Feed: what comes, the newest first, with the filter language of `comity feed`. Only the rows in sight are in the page.
-import "./feed.words.js";
 import { ask } from "./ask.js";
 import { object, title } from "./object.js";
 import { el, empty, line, problem, style, tlp, when } from "./show.js";

@@ -1,6 +1,5 @@
 // graph: a dossier's relationships in fixed columns. Indicators are bundled by kind, and what does not fit a column by count. A
 // click takes some boxes out of a bundle.
-import "./dossier.words.js";
 import { button } from "./forms.js";
 import { address, el, picture, plain, put, svg, svg_text } from "./show.js";
 import { cut, kind_name, link_to, long_table, sources, title_of, type_name } from "./terms.js";

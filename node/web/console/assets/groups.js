@@ -1,5 +1,4 @@
 // Groups: joint operations of several agencies, with their members.
-import "./groups.words.js";
 import { may, request } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
 import { button, check, dialog, field, toast } from "./forms.js";

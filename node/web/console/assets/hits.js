@@ -1,7 +1,5 @@
 // Hit/no-hit: asks partners whether they know a value or a person, without telling them which, and lists the hits so far. The field
 // `id` shows one question, and `value` and `case` fill in a new one.
-import "./deeds.words.js";
-import "./hits.words.js";
 import { lacking, may, told } from "./act.js";
 import { area, button, check, choice, form, toast } from "./forms.js";
 import { ask_partner } from "./requests.js";

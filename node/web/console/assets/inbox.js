@@ -1,6 +1,5 @@
 // Inbox: the morning's work. First what waits for somebody, then what arrived, by report. Beside it, what concerns this agency,
 // and the numbers of all arrivals.
-import "./inbox.words.js";
 import { told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";

@@ -1,5 +1,4 @@
 // Ledger: who sent, received, looked at and changed what, in sentences, the newest first.
-import "./ledger.words.js";
 import { may, request } from "./act.js";
 import { day_end, explained } from "./agency.js";
 import { ask } from "./ask.js";

@@ -1,5 +1,4 @@
 // lookup: many values in one table: known, never to be blocked, unknown.
-import "./search.words.js";
 import { ask } from "./ask.js";
 import { csv, download } from "./files.js";
 import { button, progress } from "./forms.js";

@@ -1,5 +1,4 @@
 // matter: something that waits for a person, with its text and its buttons.
-import "./inbox.words.js";
 import { cause } from "./causes.js";
 import { markdown } from "./markdown.js";
 import { badge, distance, el, foreign, icon, person, tlp, when } from "./show.js";

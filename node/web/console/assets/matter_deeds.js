@@ -1,5 +1,4 @@
 // matter_deeds: the buttons of an open matter: the way to the page that settles it, acknowledging, and the second person.
-import "./matter_deeds.words.js";
 import { may, request, told } from "./act.js";
 import { cause } from "./causes.js";
 import { button, dialog, field, toast } from "./forms.js";

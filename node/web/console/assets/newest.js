@@ -1,5 +1,4 @@
 // newest: a list of the newest objects that match a filter, which looks further on request.
-import "./act.words.js";
 import { ask } from "./ask.js";
 import { button, progress } from "./forms.js";
 import { el, problem, put } from "./show.js";

@@ -1,6 +1,4 @@
 // object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
-import "./alerts.words.js";
-import "./cases.words.js";
 import { ask } from "./ask.js";
 import { markdown } from "./markdown.js";
 import { address, badge, el, facts, foreign, put, tlp, when } from "./show.js";

@@ -1,8 +1,7 @@
-// pages: the console's pages, in the order of the navigation. The page NAME is the module NAME.js.
+// pages: the console's pages, in the order of the navigation. The page NAME is the module NAME.js, and its title the text page.NAME.
 
 /**
  * @typedef {object} Entry
- * @property {import("./words.js").Texts} title
  * @property {"read" | "share" | "agency"} [section] its place in the navigation; show.js has an icon of the same name
  * @property {string} [under] the page that the navigation marks while this one is shown
  * @property {boolean} [beside] the navigation offers it while `under` or one of its other pages is shown
@@ -18,31 +17,31 @@ const holds = (right) => (user) => user.rights.includes(right);
 
 /** @type {Record<string, Entry>} */
 export const pages = {
-  inbox: { section: "read", counts: [], title: ["Inbox", "Eingang"] },
-  publications: { under: "inbox", title: ["All that arrived", "Alles Eingegangene"] },
-  week: { section: "read", title: ["The week", "Die Woche"] },
-  search: { section: "read", title: ["Look up", "Nachschlagen"] },
-  feed: { under: "search", beside: true, title: ["Feed", "Feed"] },
-  dossiers: { section: "read", title: ["Dossiers", "Dossiers"] },
-  dossier: { under: "dossiers", title: ["Dossier", "Dossier"] },
-  cases: { section: "read", may: holds("records"), counts: ["case", "hit"], title: ["Cases", "Vorgänge"] },
-  hits: { under: "cases", beside: true, may: (user) => analyst(user) && holds("records")(user), title: ["Hits", "Treffer"] },
+  inbox: { section: "read", counts: [] },
+  publications: { under: "inbox" },
+  week: { section: "read" },
+  search: { section: "read" },
+  feed: { under: "search", beside: true },
+  dossiers: { section: "read" },
+  dossier: { under: "dossiers" },
+  cases: { section: "read", may: holds("records"), counts: ["case", "hit"] },
+  hits: { under: "cases", beside: true, may: (user) => analyst(user) && holds("records")(user) },
 
   // Exchange with partners
-  share: { section: "share", may: analyst, title: ["Share", "Teilen"] },
-  sent: { section: "share", may: analyst, title: ["Sent", "Gesendet"] },
-  requests: { section: "share", may: analyst, counts: ["request", "permission"], title: ["Requests", "Anfragen"] },
-  alerts: { section: "share", may: analyst, counts: ["alert"], title: ["Alerts", "Alarme"] },
-  quarantine: { section: "share", may: analyst, counts: ["held"], title: ["Quarantine", "Quarantäne"] },
+  share: { section: "share", may: analyst },
+  sent: { section: "share", may: analyst },
+  requests: { section: "share", may: analyst, counts: ["request", "permission"] },
+  alerts: { section: "share", may: analyst, counts: ["alert"] },
+  quarantine: { section: "share", may: analyst, counts: ["held"] },
 
   // This agency
-  partners: { section: "agency", may: analyst, title: ["Partners", "Partner"] },
-  groups: { under: "partners", beside: true, may: analyst, title: ["Groups", "Gruppen"] },
-  manage: { section: "agency", heading: true, title: ["Administration", "Verwaltung"] },
-  tools: { under: "manage", beside: true, may: holds("accounts"), title: ["Tools", "Werkzeuge"] },
-  users: { under: "manage", beside: true, may: holds("accounts"), title: ["Users", "Konten"] },
-  ledger: { under: "manage", beside: true, may: from("officer"), title: ["Ledger", "Protokoll"] },
-  account: { title: ["Your account", "Ihr Konto"] },
+  partners: { section: "agency", may: analyst },
+  groups: { under: "partners", beside: true, may: analyst },
+  manage: { section: "agency", heading: true },
+  tools: { under: "manage", beside: true, may: holds("accounts") },
+  users: { under: "manage", beside: true, may: holds("accounts") },
+  ledger: { under: "manage", beside: true, may: from("officer") },
+  account: {},
 };
 
 /** Addresses of earlier versions, and the pages that they lead to. @type {Record<string, string>} */

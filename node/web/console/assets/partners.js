@@ -1,5 +1,4 @@
 // Partners: each pinned agency with its link, reliability, agreements and groups; the mesh; invitations.
-import "./partners.words.js";
 import { may, request, told } from "./act.js";
 import "./agency.js";
 import { ask } from "./ask.js";

@@ -1,7 +1,4 @@
 // person: the dossier of a person's record: who it is, what is in force about them, and where this agency has met them.
-import "./cases.words.js";
-import "./inbox.words.js";
-import "./requests.words.js";
 import { may, request, told } from "./act.js";
 import { person_of, record_title, shown, status_badges, stored_facts } from "./object.js";
 import { photographs } from "./photograph.js";

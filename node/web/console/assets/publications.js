@@ -1,6 +1,5 @@
 // Publications: what was sent or received together, as one row and one page. As a page, it lists what arrived; the fields `id` and
 // `author` show one publication. sent.js shows this agency's own with the same parts.
-import "./deeds.words.js";
 import { may, told } from "./act.js";
 import { correct, recall, whole_recall } from "./deeds.js";
 import { button } from "./forms.js";

@@ -1,5 +1,4 @@
 // Quarantine: one table of what waits for a decision before it may block. The field `entry` puts one entry first.
-import "./quarantine.words.js";
 import { may, request, told } from "./act.js";
 import { button, check, choice, dialog, field, progress, toast } from "./forms.js";
 import { address, badge, el, empty, foreign, head, line, plain, problem, put, style, when } from "./show.js";

@@ -1,6 +1,5 @@
 // reach: who has an object. One picture serves before sending, after it and during a recall; what was sent and what may be sent
 // are shown apart.
-import "./reach.words.js";
 import { request, told } from "./act.js";
 import { ask, asker } from "./ask.js";
 import { button } from "./forms.js";

@@ -1,6 +1,5 @@
 // Requests: requests for information as conversations, and partners' requests to pass an object on. The field `id` shows one
 // conversation, and `about` begins a new request.
-import "./requests.words.js";
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";

@@ -1,6 +1,5 @@
 // Look up: decides what a text is, and shows the page for it: an id's dossier, a value's page, a table of many values, or the
 // dossiers with this name.
-import "./search.words.js";
 import { ask } from "./ask.js";
 import { area, button, form, progress } from "./forms.js";
 import { lookup, match_badge, match_link } from "./lookup.js";

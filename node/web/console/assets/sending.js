@@ -1,6 +1,5 @@
 // sending: the part that every page shares which publishes something: label and recipients, the preview of who gets it, and the
 // button. What the preview shows is the node's dry run of exactly what the button sends.
-import "./sending.words.js";
 import { label_choice, reasoned, told } from "./act.js";
 import { check, choice, field } from "./forms.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";

@@ -1,5 +1,4 @@
 // Sent: this agency's publications, and its recalls. The field `id` shows one publication, or one object and who has it.
-import "./sending.words.js";
 import { may } from "./act.js";
 import { ask } from "./ask.js";
 import { object_buttons } from "./deeds.js";

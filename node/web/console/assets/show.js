@@ -1,5 +1,4 @@
 // show: pieces of a page. Everything becomes text nodes: nothing that another agency wrote is ever read as markup.
-import "./common.words.js";
 import { has, locale, sentence, t, t_or } from "./words.js";
 
 /** @typedef {Node | string | number | boolean | null | undefined | any[]} Content lists nest; null and false are left out */

@@ -1,5 +1,4 @@
 // terms: STIX's and Comity's terms in the user's language, and the small pieces that the pages for reading share.
-import "./terms.words.js";
 import { address, badge, el, foreign, plain, put, table } from "./show.js";
 import { t, t_or } from "./words.js";
 

@@ -1,5 +1,4 @@
 // timeline: what happened to a value, in a lane for each agency and one for the own logs, above the score as it decays.
-import "./value.words.js";
 import { el, foreign, picture, svg, svg_text, when } from "./show.js";
 import { long_table } from "./terms.js";
 import { locale, number, t } from "./words.js";

@@ -1,5 +1,4 @@
 // Tools: the firewalls, SIEMs and other programs that read from this node, each with its token.
-import "./tools.words.js";
 import { request } from "./act.js";
 import { day_end, explained, groups_of, handover, label_choice, name_props } from "./agency.js";
 import { button, choice, dialog, field, progress, toast } from "./forms.js";

@@ -1,5 +1,4 @@
 // Users: the people who use the console. Nobody is offered more than they have themselves.
-import "./users.words.js";
 import { factor_badge, rights_text } from "./account.js";
 import { request } from "./act.js";
 import { explained, group_names, groups_of, handover, label_choice, name_props } from "./agency.js";

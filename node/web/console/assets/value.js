@@ -1,5 +1,4 @@
 // value: the page of one value. It begins with the verdict: block or not, and why.
-import "./value.words.js";
 import { told as answer_to } from "./act.js";
 import { object, quoted, shown } from "./object.js";
 import { address, distance, el, foreign, head, section, style } from "./show.js";

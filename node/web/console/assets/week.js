@@ -1,6 +1,5 @@
 // The week: one page for a director, which prints on A4. The field `back` goes so many weeks into the past; `figure` and `agency`
 // open what stands behind a figure of that week.
-import "./week.words.js";
 import { told } from "./act.js";
 import { button, progress } from "./forms.js";
 import { address, el, empty, foreign, head, line, put, section, style, svg, table, tlp, when } from "./show.js";

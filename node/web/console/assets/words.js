@@ -1,21 +1,32 @@
-// words: the interface's texts. Each page brings its own in NAME.words.js. The browser's language decides until somebody chooses.
-export const languages = { en: "English", de: "Deutsch" };
+// words: the interface's texts, from the catalogues in ../languages. The browser's language decides until somebody chooses.
+async function load(name) {
+  const response = await fetch(name + ".json");
+  if (!response.ok) throw new Error(name + ".json: HTTP " + response.status);
+  return response.json();
+}
 
-/** @typedef {string | [one: string, others: string]} Text A pair is for the number one, and for all other numbers. */
-/** @typedef {[english: Text, german: Text]} Texts */
+/** Each language's own name, by its tag. The Makefile lists them. @type {Record<string, string>} */
+export const languages = await load("languages");
 
-const chosen = localStorage.getItem("language");
-export const language = Object.keys(languages).includes(chosen)
-  ? chosen
-  : (navigator.languages || ["en"]).map((each) => each.slice(0, 2)).find((each) => languages[each]) || "en";
+// A browser that asks for de-AT gets that catalogue if there is one, and else de.
+const wanted = [localStorage.getItem("language") ?? "", ...(navigator.languages || [])].flatMap((tag) => [tag, tag.split("-")[0]]);
+export const language = wanted.find((tag) => Object.hasOwn(languages, tag)) ?? "en";
 
-/** @type {Map<string, Text>} */
-const texts = new Map();
+/** A translator's tool writes an empty text for what is not translated yet. @param {string} tag */
+async function catalogue(tag) {
+  const texts = new Map(Object.entries(await load(tag)).filter(([, text]) => text));
+  return { texts, plural: new Intl.PluralRules(tag) };
+}
+// The first catalogue that has a text gives it, so English stands in for what a translation lacks.
+const catalogues = await Promise.all([...new Set([language, "en"])].map(catalogue));
 
-/** Adds texts. Their keys are shared by all pages. @param {Record<string, Texts>} more */
-export function words(more) {
-  const at = Object.keys(languages).indexOf(language);
-  for (const [key, both] of Object.entries(more)) texts.set(key, both[at]);
+/** A text that depends on a number has a key for each plural form of its language: days_one, days_other. */
+function text_of(key, count = NaN) {
+  for (const { texts, plural } of catalogues) {
+    const text = texts.get(key + "_" + plural.select(count)) ?? texts.get(key);
+    if (text) return text;
+  }
+  return null;
 }
 
 /** @param {string} name */
@@ -25,17 +36,16 @@ export function choose(name) {
 }
 
 /** @param {string} key */
-export const has = (key) => texts.has(key);
+export const has = (key) => text_of(key) !== null;
 
 /**
  * t("found", {count: 3}): {count} becomes 3.
  * @param {string} key
  * @param {Record<string, any>} values
+ * @returns {string}
  */
 export function t(key, values = {}) {
-  let text = texts.get(key) ?? key;
-  if (Array.isArray(text)) text = text[Number(values.count) === 1 ? 0 : 1];
-  return text.replace(/\{(\w+)\}/g, (whole, name) =>
+  return (text_of(key, Number(values.count)) ?? key).replace(/\{(\w+)\}/g, (whole, name) =>
     name in values ? String(typeof values[name] === "number" ? number(values[name]) : values[name]) : whole,
   );
 }
