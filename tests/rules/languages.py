@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""languages [FILE...]: checks the console's catalogues, or these ones, and prints a line for each fault. English must have every text
-that the scripts and the node's matters name. Every other language must have the texts of English, with the same placeholders."""
+"""languages [FILE...]: checks the console's catalogues, or these ones, and prints a line for each fault. English must have every
+text that the scripts and the node's matters name. Other languages must have the texts of English, with the same placeholders."""
 import glob
 import json
 import os

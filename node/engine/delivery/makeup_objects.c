@@ -380,7 +380,9 @@ static bool was_first_reader(const struct returned *returned, const uint8_t *nod
     return store_page_head(engine->store, returned->place.cursor, &head) != OK || head.arrived_ms >= returned->since_ms;
 }
 
-/* Queues a block's objects if they are meant for the agency, and the block cannot bring them there. */
+/* Queues a block's objects if they are meant for the agency, and the block cannot bring them there. Say B2 is back. A block for
+   agency B is `named`; it is `sealed` too if B2 can open it. While relays keep a sealed block, B2 fetches it and nothing is queued.
+   `anew`: the node counts as having been sent the objects, yet may lack them, so they go once more. */
 static void missed_owe(void *context, const struct entry *entry, const struct block_body *body) {
     const uint8_t *node_id = entry->node_id;
     const uint64_t seq = entry->seq;

@@ -1,4 +1,11 @@
-/* reader: turns payloads into pages. A payload waits until the key process has opened its epoch (epochs.h). */
+/* reader: a partner's objects arrive encrypted, and the engine has no key to open their epoch. Searches need them in clear and
+   indexed. This folder turns what the core has accepted into pages.
+
+   Say A1 publishes a block for agency B. B1's core accepts the entry, which reader_entries stores. When the payload comes,
+   reader_payload asks the key process for the epoch's secret, and the payload waits (ownlog/epochs.h). reader_pages then writes its
+   items and their index in one batch, and the modules hear that they arrived. If B1 cannot read the block, unread.h remembers it,
+   so that A is told. The core learns by a ticket that the batch is on disk. It reads stored entries through load.h, and gets its
+   logs at a start from logs.h. tallies.h and concerns.h count arrivals for the console. */
 #ifndef NODE_READER_H
 #define NODE_READER_H
 

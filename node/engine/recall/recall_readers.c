@@ -1,5 +1,8 @@
-/* Compares who had a recalled block with who has answered. The recall is complete when no reader is OUTLOOK_AWAITED. The readers
-   are those of the block; for a recall in a lost node's name (`told`), also the nodes that were told of it. */
+/* Compares who had a recalled block with who has answered. The recall is complete when no reader is OUTLOOK_AWAITED.
+
+   Say A1 recalls a block that went to B1 and C1. B1 has sent its receipt "erased". C1 is off, so it is awaited, until it answers or
+   C revokes it. If A1 is lost and A2 recalls in its name, A2 may not know the block's readers. It then tells the nodes that are
+   pinned, and notes them in `told`, which is empty for every other recall. Those are awaited too. */
 #include "node/engine/recall/receipts.h"
 
 #include "node/engine/policy/groups.h"
@@ -128,8 +131,9 @@ static void others_tell(const struct listing *listing, bool readers_known) {
     }
 }
 
-/* A reader that was left out of a replacement has its objects from the first block. One that cannot be asked would be
-   awaited for ever. */
+/* Say a recall of one object replaced a block while C1 was away, so the replacement does not name C1. C1 still has the other
+   objects from the first block, and is a reader. It is left out if its release cannot be asked for a receipt: it would never
+   answer. */
 static enum err first_readers_add(struct listing *listing, struct own_block block) {
     struct engine *engine = listing->engine;
     struct sent_readers first = {0}, *readers = &listing->readers;

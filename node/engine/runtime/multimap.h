@@ -1,5 +1,6 @@
 /* multimap: maps a 64-bit hash to any number of numbers, in memory. Nothing is ever removed: the user checks each number that it
-   gets, and builds the map anew when too many are stale. The hashes must be keyed if foreign data decides them. Zero-initialise. */
+   gets, and builds the map anew when too many are stale. The hashes must be keyed if foreign data decides them. Zero-initialise.
+   Thousands of numbers may share a hash, such as all records with one domain. hashtable.h would pass them all to add one more. */
 #ifndef NODE_MULTIMAP_H
 #define NODE_MULTIMAP_H
 

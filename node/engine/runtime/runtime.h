@@ -1,6 +1,13 @@
-/* runtime: the state and services that all modules of the engine share. Each module's own state is declared in its header
-   (state.h). engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, engine_act.c
-   carries out the core's actions. */
+/* runtime: the engine is one loop that many modules share, and a folder may call only those below it. This lowest folder has what
+   they all need.
+
+   Say an operator of A1 recalls an object. The server finds the request's row (request.h), knows who asks (principal.h), and notes
+   the effects that the row allows (acting.h). The recall's module finds its own state (state.h), writes a batch, and answers
+   (answer.h). Modules above it hear of the removal through their rows in modules.c (module.h). A long job does a bounded part in
+   each round.
+
+   engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, and engine_act.c carries out
+   the core's actions. */
 #ifndef NODE_RUNTIME_H
 #define NODE_RUNTIME_H
 

@@ -29,7 +29,7 @@ def faults(place, text):
 @story
 def checked(place):
     """Each kind of fault is named with its key."""
-    check_equal(faults(place, "\ufeff" + json.dumps(ENGLISH, indent=1).replace("\n", "\r\n")), [], "a copy that Windows saved is fine")
+    check_equal(faults(place, "\ufeff" + json.dumps(ENGLISH, indent=1).replace("\n", "\r\n")), [], "as Windows saves it")
     wrong = dict(ENGLISH, **{"page.inbox": "", "page.inbx": "Skrzynka", COUNTED + "_few": "{liczba}", COUNTED + "_other": "wiele"})
     check_equal(sorted(faults(place, json.dumps(wrong)[:-1] + ', "page.week": "Tydzień"}')), sorted([
         '"page.inbox" is missing', 'English has no text "page.inbx"', '"page.week" has two texts',

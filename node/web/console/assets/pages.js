@@ -1,4 +1,5 @@
-// pages: the console's pages, in the order of the navigation. The page NAME is the module NAME.js, and its title the text page.NAME.
+// pages: the console's pages, in the order of the navigation. The page NAME is the module NAME.js, and its title is
+// the text page.NAME.
 
 /**
  * @typedef {object} Entry
