@@ -4,9 +4,11 @@
 
 #include "node/base/log.h"
 #include "node/base/moment.h"
+#include "node/formats/text/excerpt.h"
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define COLUMNS_MAX   16
@@ -102,9 +104,11 @@ static void put_uint(struct buf *out, struct bytes key, uint64_t value) {
 }
 
 static void put_safe(struct buf *out, struct bytes text) {
-    char safe[CELL_MAX * 4];
-    log_escape(safe, sizeof safe, text);
-    buf_put_text(out, safe);
+    const size_t room = 4 * text.size + 1; /* a byte becomes at most \xNN */
+    char *safe = malloc(room);
+    if (safe) log_escape(safe, room, text);
+    buf_put_text(out, safe ? safe : "(out of memory)");
+    free(safe);
 }
 
 static void put_scalar(struct buf *out, struct pack_reader *reader, struct bytes key) {
@@ -133,7 +137,7 @@ static void put_indent(struct buf *out, unsigned depth) {
 /* A table whose cells are cut to what is there; the first row's keys are the head. */
 struct table {
     const struct document_look *look;
-    char cells[COLUMNS_MAX][CELL_MAX];
+    char cells[COLUMNS_MAX][EXCERPT_BYTES(CELL_MAX)];
     size_t widths[COLUMNS_MAX];
     size_t columns;
 };
@@ -153,8 +157,7 @@ static bool row_read(struct table *table, struct pack_reader *reader, bool heads
             buf_clear(&cell);
             table->look->name(&cell, name_shown(key));
         }
-        struct bytes shown = bytes_of_buf(&cell);
-        snprintf(table->cells[i], CELL_MAX, "%.*s", (int)shown.size, shown.size > 0 ? (const char *)shown.data : "");
+        excerpt(table->cells[i], CELL_MAX - 1, bytes_of_buf(&cell));
         buf_free(&cell);
         if (strlen(table->cells[i]) > table->widths[i]) table->widths[i] = strlen(table->cells[i]);
     }

@@ -154,6 +154,27 @@ static void test_documents(void **state) {
     buf_free(&out);
 }
 
+/* A long text is shown whole. Only a table's cell is cut, between characters, and says so. */
+static void test_long_texts(void **state) {
+    (void)state;
+    char text[1025] = "", expected[1300];
+    struct buf document = {0}, out = {0};
+    for (size_t i = 0; i < 1024; i++) text[i] = "\xc3\xa4"[i % 2];
+    pack_write_map(&document, 2);
+    put_str(&document, "reason");
+    put_str(&document, text);
+    put_str(&document, "rows");
+    pack_write_array(&document, 1);
+    pack_write_map(&document, 1);
+    put_str(&document, "note");
+    put_str(&document, text);
+    snprintf(expected, sizeof expected, "reason: %s\nrows:\n  note\n  %.158s...\n", text, text);
+    assert_int_equal(document_text(&out, bytes_of_buf(&document)), OK);
+    check_text(&out, expected);
+    buf_free(&document);
+    buf_free(&out);
+}
+
 static void test_depth_and_strange_kinds_are_refused(void **state) {
     (void)state;
     static const uint8_t float32[] = {0xca, 0, 0, 0, 0}, negative[] = {0xff}, map_of_uint[] = {0x81, 0x01, 0x01},
@@ -184,6 +205,7 @@ int main(void) {
         cmocka_unit_test(test_strings),
         cmocka_unit_test(test_commas),
         cmocka_unit_test(test_documents),
+        cmocka_unit_test(test_long_texts),
         cmocka_unit_test(test_depth_and_strange_kinds_are_refused),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
