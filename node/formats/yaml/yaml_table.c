@@ -192,6 +192,43 @@ static const struct yaml_field *field_find(const struct yaml_table *table, const
     return NULL;
 }
 
+/* Is the key the first part of a dotted name, as "web" is of "web.listen"? */
+static bool begins_names(const struct yaml_table *table, const char *key) {
+    const size_t size = strlen(key);
+    for (const struct yaml_field *field = table->fields; field < table->fields + table->count; field++)
+        if (strncmp(field->name, key, size) == 0 && field->name[size] == '.') return !field_find(table, key);
+    return false;
+}
+
+/* Puts the lines of a section "web:" in its place, as "web.listen" and so on. */
+static bool sections_flatten(struct yaml_tree *tree, const struct yaml_node *given, const struct yaml_table *table) {
+    struct yaml_node *map = &tree->nodes[given - tree->nodes];
+    for (struct yaml_node **place = &map->first, *section; (section = *place) != NULL;) {
+        if (!begins_names(table, section->key) || section->kind == YAML_LIST || section->text[0]) {
+            place = &section->next;
+            continue;
+        }
+        *place = section->next;
+        map->count--;
+        struct yaml_node **end = place;
+        for (struct yaml_node *child = section->first, *next; child; child = next) {
+            const size_t size = strlen(section->key) + strlen(child->key) + 2;
+            char *key = (char *)arena_take(&tree->texts, size);
+            if (!key) return yaml_tree_refuse(tree, child, "%s", err_text(ERR_MEMORY));
+            snprintf(key, size, "%s.%s", section->key, child->key);
+            child->key = key;
+            const struct yaml_node *twin = yaml_tree_find(map, key);
+            if (twin) return yaml_tree_refuse_key(tree, child, "appears twice, also in line %zu; remove one", twin->key_line);
+            next = child->next;
+            child->next = *end;
+            *end = child;
+            end = &child->next;
+            map->count++;
+        }
+    }
+    return true;
+}
+
 static bool keys_good(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table) {
     char known[YAML_LIST_BYTES] = "";
     const struct yaml_node *child = map->first;
@@ -208,7 +245,7 @@ static bool keys_good(struct yaml_tree *tree, const struct yaml_node *map, const
 bool yaml_table_read(struct yaml_tree *tree, const struct yaml_node *map, const struct yaml_table *table, void *record) {
     const struct yaml_field *fields = table->fields;
     if (!map) return yaml_tree_refuse(tree, NULL, "the file is empty; begin with \"%s: %s\"", fields->name, fields->needed);
-    if (!yaml_tree_want(tree, map, YAML_MAP) || !keys_good(tree, map, table)) return false;
+    if (!yaml_tree_want(tree, map, YAML_MAP) || !sections_flatten(tree, map, table) || !keys_good(tree, map, table)) return false;
     for (const struct yaml_field *field = fields; field < fields + table->count; field++) {
         const struct yaml_node *child = field->json_only ? NULL : yaml_tree_find(map, field->name);
         if (child && !yaml_field_read(tree, child, field, record)) return false;

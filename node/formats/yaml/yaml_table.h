@@ -1,5 +1,5 @@
 /* yaml_table: a map in a YAML file as a table of its fields. Strict reading, error messages, the list of known keys and writing all
-   follow from the table; a new setting is a row.
+   follow from the table; a new setting is a row. A name with a dot, such as "web.listen", may also be written as a section.
 
        struct clause {
            enum tlp label_max;

@@ -27,6 +27,11 @@ static void test_refusals_name_their_place(void **state) {
         {"agency: A\nlisten_on: x\n",
          "comity.yaml:2:1:", "valid values: agency, listen, advertise, payload_quota, cache, sync, log_level"},
         {"agency: A\n\nagency: B\n", "comity.yaml:3:1:", "appears twice"},
+        {"agency: A\nweb.listen: 127.0.0.1:1\nweb:\n  listen: 127.0.0.1:2\n",
+         "comity.yaml:4:3:", "web.listen: appears twice, also in line 2"},
+        {"agency: A\nweb:\n  lisen: 127.0.0.1:2\n", "comity.yaml:3:3:", "web.lisen: there is no such setting"},
+        {"agency: A\nweb:\n  listen: nowhere\n", "comity.yaml:3:11:", "web.listen: "},
+        {"agency: A\nweb: on\n", "comity.yaml:2:1:", "no such setting"},
         {"agency: \"\"\n", "comity.yaml:1:9:", "1 to 64 bytes"},
         {"agency: \"a\\tb\"\n", "comity.yaml:1:9:", "control character"},
         {"agency: \"a\\0b\"\n", "comity.yaml:1:9:", "NUL byte"},
@@ -221,9 +226,32 @@ static void test_other_encodings(void **state) {
     assert_string_equal(config.agency_name, "cert.example");
 }
 
+static void test_sections_read_like_dotted_names(void **state) {
+    (void)state;
+    static struct config dotted, nested;
+    struct buf one = {0}, other = {0};
+    char message[CONFIG_ERROR_TEXT_MAX];
+    assert_int_equal(parse(&dotted,
+                           "agency: A\nweb.listen: 127.0.0.1:1\nweb.metrics: 127.0.0.1:2\nweb.url: https://a.example\n"
+                           "backup.folder: /b\nsync: false\n",
+                           message),
+                     OK);
+    assert_int_equal(parse(&nested,
+                           "web:\n  listen: 127.0.0.1:1\n  metrics: 127.0.0.1:2\nlive:\n  # listen: 127.0.0.1:3\nagency: A\n"
+                           "web.url: https://a.example\nsync: false\nbackup: {folder: /b}\n",
+                           message),
+                     OK);
+    assert_int_equal(config_write(&one, &dotted), OK);
+    assert_int_equal(config_write(&other, &nested), OK);
+    assert_string_equal(nested.web_metrics, "127.0.0.1:2");
+    assert_true(bytes_equal(bytes_of_buf(&one), bytes_of_buf(&other)));
+    buf_free(&one), buf_free(&other);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_refusals_name_their_place),
+        cmocka_unit_test(test_sections_read_like_dotted_names),
         cmocka_unit_test(test_values_are_read),
         cmocka_unit_test(test_what_is_written_parses),
         cmocka_unit_test(test_the_example_says_the_defaults),
