@@ -4,6 +4,9 @@
 
 /* The node's state, for `comity status`. Reply: a document. */
 REQUEST(86, ASK_STATUS, "status", TABLE(ask_nothing), BY_LOGIN, 0, status_node)
+/* The tools that read from this node, and one step of counting the values that may be blocked; with the flag, in a store of any
+   size. Reply: a document {blocked_state, blocked_values, tools, tools_left_out}. While the state is "counting", ask again. */
+REQUEST(246, ASK_TOOLS, "tools", TABLE(ask_flag), BY_LOGIN, 0, tools_ask)
 /* The partners' nodes, for `comity peers`. Reply: a document. */
 REQUEST(87, ASK_PEERS, "peers", TABLE(ask_nothing), BY_LOGIN | BY_ANALYSTS, 0, status_peers)
 /* How much of its allowances each partner has used. Reply: a document. */

@@ -109,7 +109,7 @@ class Node:
         with open(self.log, "ab") as log:
             self.process = subprocess.Popen([*prefix, self.comity, "run", "--dir", self.dir], stdin=subprocess.DEVNULL, stdout=log,
                                             stderr=log)
-        if not wait_until(lambda: self.run("status").returncode == 0 or self.process.poll() is not None, 30, 0.05):
+        if not wait_until(lambda: self.run("status", "--json").returncode == 0 or self.process.poll() is not None, 30, 0.05):
             raise RuntimeError("%s did not start: %s" % (self.name, self.log_tail()))
         if self.process.poll() is not None:
             raise RuntimeError("%s ended: %s" % (self.name, self.log_tail()))

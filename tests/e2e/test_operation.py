@@ -403,9 +403,9 @@ def status_and_top(place):
     """A screenful: what is wrong first. top prints once into a pipe, and lives on a terminal until q."""
     a, b = place.mesh("agency.a", "agency.b", start=False)
     a.start()
-    must(lambda: "WRONG\n" in a("status").text, 20, "alone, something is wrong")
+    must(lambda: "PROBLEMS\n" in a("status").text, 20, "alone, something is wrong")
     text = a("status").text
-    check("no link to any of 1 other nodes" in text and text.index("WRONG") < text.index("\nlinks "), "the missing link, in front", text)
+    check("no link to any of 1 other nodes" in text and text.index("PROBLEMS") < text.index("\nlinks "), "the missing link, in front", text)
     check_equal(a("top", "--every", "0").code, USAGE, "0 seconds are refused")
     b.start()
     place.link(a, b)

@@ -61,7 +61,7 @@ static void a_stolen_node(void **state) {
     world_publish(world, A, "good.example", "amber", "b");
     world_run(world, MINUTE);
     unsigned long long last = 0;
-    const char *said = strstr(world_must(world, A, "status"), "own log at ");
+    const char *said = strstr(world_must(world, A, "status --details"), "own log at ");
     assert_non_null(said);
     last = strtoull(said + strlen("own log at "), NULL, 10);
     world_publish(world, A, "thief.example", "amber", "b");

@@ -23,7 +23,7 @@ static unsigned shown(struct world *world, size_t node, const char *before) {
 }
 
 static unsigned own_entries(struct world *world, size_t node) {
-    const char *at = strstr(world_must(world, node, "status"), "own log at ");
+    const char *at = strstr(world_must(world, node, "status --details"), "own log at ");
     assert_non_null(at);
     return (unsigned)strtoul(at + strlen("own log at "), NULL, 10);
 }

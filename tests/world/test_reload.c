@@ -178,7 +178,7 @@ static void test_never_block(void **state) {
                 is_protected(world, "three.example.net"));
     assert_int_equal(world_ask(world, A, "never-block check two.example.net --json"), 3);
     assert_non_null(strstr(world_said(world), "\"reload_needed\":false"));
-    assert_true(says(world, A, "status", "never-block.txt of 2"));
+    assert_true(says(world, A, "status --details", "never-block.txt of 2"));
     policy_write(world, A, GREEN_AT_MOST);
     static const char *const bad[] = {"one.example.net!\n", "two.example.net one.example.net\n",
                                       "two.example.net, one.example.net!\n", "block anyway two.example.net, three.example.net\n"};

@@ -34,7 +34,7 @@ bool terminal_present(void) { return terminal.present; }
 static const struct {
     const char *style, *words;
 } styles[] = {
-    {RED, "TLP:RED|URGENT|WRONG|failed|not linked|OVERDUE|refused|revoked|suspended"},
+    {RED, "TLP:RED|URGENT|PROBLEMS|failed|not linked|OVERDUE|refused|revoked|suspended"},
     {YELLOW, "TLP:AMBER|TLP:AMBER+STRICT|NEEDS ATTENTION|expired|proposed"},
     {GREEN, "TLP:GREEN|answered|granted|in force|linked"},
 };

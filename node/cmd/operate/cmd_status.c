@@ -6,11 +6,14 @@
 #include "node/cmd/cli/links_known.h"
 #include "node/cmd/cli/matter_list.h"
 #include "node/cmd/operate/peers_page.h"
-#include "node/cmd/operate/status_links.h"
 #include "node/formats/json/document.h"
 #include "node/base/moment.h"
 #include "node/process/laststop.h"
 #include "node/base/log.h"
+
+#define COUNT_STEPS         200
+#define COUNT_STEPS_PATIENT 1000000
+#define TOOLS_WAIT_MS       30000
 
 static enum outcome document_add(const struct invocation *invocation, struct buf *document, struct bytes more) {
     enum err err = more.size > 0 ? document_merge(document, more) : OK;
@@ -51,9 +54,27 @@ static enum outcome backup_add(const struct invocation *invocation, struct buf *
     return outcome;
 }
 
-static enum outcome page_print(struct bytes document) {
+/* And with the tools and the count of blocked values, if the running node knows the question. Each request counts for a few
+   milliseconds. */
+static enum outcome tools_add(const struct invocation *invocation, struct buf *document) {
+    const bool patient = command_has(invocation, "details");
+    struct buf tools = {0};
+    struct link_end end;
+    const struct link_question question = {ASK(TOOLS, ask_flag, patient), .timeout_ms = TOOLS_WAIT_MS, .part = link_document,
+                                           .context = &tools};
+    for (int left = patient ? COUNT_STEPS_PATIENT : COUNT_STEPS; left > 0; left--) {
+        buf_clear(&tools);
+        if (link_once(invocation->dir, &question, &end) != OK || end.err != OK) buf_clear(&tools);
+        if (!bytes_equal_text(document_string(bytes_of_buf(&tools), "blocked_state"), "counting")) break;
+    }
+    const enum outcome outcome = document_add(invocation, document, bytes_of_buf(&tools));
+    buf_free(&tools);
+    return outcome;
+}
+
+static enum outcome page_print(struct bytes document, bool details) {
     struct buf page = {0};
-    status_links_page(&page, document);
+    status_page(&page, document, details);
     command_print_buf(&page);
     buf_free(&page);
     return OUTCOME_SUCCESS;
@@ -95,10 +116,12 @@ static enum outcome status_run(const struct invocation *invocation) {
     enum outcome outcome = ask(invocation, FRAME_ASK_STATUS, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = matters_add(invocation, &document);
     if (outcome == OUTCOME_SUCCESS) outcome = backup_add(invocation, &document);
+    const bool details = command_has(invocation, "details");
+    if (outcome == OUTCOME_SUCCESS && (details || !invocation->json)) outcome = tools_add(invocation, &document);
     if (outcome == OUTCOME_NOT_RUNNING) stopped_print(invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = invocation->json ? client_document_print(invocation, bytes_of_buf(&document), NULL)
-                                   : page_print(bytes_of_buf(&document));
+                                   : page_print(bytes_of_buf(&document), details);
     if (outcome == OUTCOME_SUCCESS && !document_flag(bytes_of_buf(&document), "publishing"))
         outcome = command_fail(invocation, OUTCOME_REFUSED, "the node runs but does not accept publications at this moment");
     buf_free(&document);
@@ -117,13 +140,17 @@ static enum outcome peers_run(const struct invocation *invocation) {
 
 static const struct command_option status_options[] = {
     {"alive", NULL, "print no page, and exit 0 if the node answers at all: for checks that restart it"},
+    {"details", NULL, "add the node's internal figures, list all tools, and count the blocked values also in a large store"},
     {0},
 };
 
 const struct command cmd_status = {
     .name = "status",
-    .synopsis = "[--alive]",
-    .summary = "show open matters, problems and the node's state; exit 0 only when it accepts publications",
+    .synopsis = "[--details] [--alive]",
+    .summary = "show problems, partners, the last backup and tools; exit 0 only when the node accepts publications",
+    .details =
+        "The page begins with \"All is well.\", or with the open matters (tasks for a person) and the problems, each with its\n"
+        "remedy. With --details, the JSON also has the tools and the number of blocked values.",
     .prints_json = true,
     .options = status_options,
     .run = status_run,

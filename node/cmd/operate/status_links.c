@@ -1,7 +1,5 @@
 #include "node/cmd/operate/status_links.h"
 
-#include "node/cmd/cli/matter_list.h"
-#include "node/cmd/operate/status_page.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/links_known.h"
@@ -59,9 +57,10 @@ static void wait_say(void *context, struct bytes row) {
     if (saying->waits++ >= ROWS_SHOWN_MAX) return;
     log_escape(name, sizeof name, document_string(row, "agency"));
     if (why[0])
-        snprintf(text, sizeof text, "nothing can be sealed to %s now: %s", name, why);
+        snprintf(text, sizeof text, "nothing can be encrypted to %s now: %s", name, why);
     else
-        snprintf(text, sizeof text, "%" PRIu64 " objects are queued for %s", objects, name);
+        snprintf(text, sizeof text, "%" PRIu64 " objects are queued for %s; they leave by themselves once it can be reached",
+                 objects, name);
     saying->wrong(saying->context, text);
 }
 
@@ -112,7 +111,8 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     /* Report the objects that wait in the outbox, unless publishing is blocked: in that case the status page has reported them
        already. */
     if (outbox > 0 && document_string(document, "publishing_reason").size == 0) {
-        snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published", outbox);
+        snprintf(text, sizeof text, "%" PRIu64 " objects wait in the outbox to be published; the node sends them by itself",
+                 outbox);
         wrong(context, text);
     }
     if (dropped > 0) {
@@ -122,30 +122,4 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
                  dropped);
         wrong(context, text);
     }
-}
-
-static void line_add(void *context, const char *text) { buf_put_format(context, "  * %s\n", text); }
-
-void status_links_page(struct buf *out, struct bytes document) {
-    static const char well[] = "All is well.\n\n", wrong[] = "WRONG\n";
-    struct buf page = {0}, lines = {0};
-    size_t head = 0;
-    bool known = status_page(&page, document) > 0;
-    status_links(document, line_add, &lines);
-    /* Find the status page's overall verdict: it follows the first empty line, after the open matters. */
-    while (head + 2 < page.size && memcmp(page.data + head, "\n\n", 2) != 0) head++;
-    head += 2;
-    buf_put_raw(out, page.data, head);
-    bool waits = matter_status(out, document) > 0;
-    if (waits) buf_put_text(out, "\n");
-    if (known || lines.size > 0) buf_put_text(out, wrong);
-    buf_put(out, bytes_of_buf(&lines));
-    if (known)
-        head += strlen(wrong);
-    else if (waits || lines.size > 0)
-        /* drop the page's "all is well" text, but keep the empty line after it if there are problems to list */
-        head += strlen(well) - (lines.size > 0);
-    buf_put_raw(out, page.data + head, page.size - head);
-    buf_free(&page);
-    buf_free(&lines);
 }

@@ -9,7 +9,4 @@ typedef void status_say(void *context, const char *text);
 
 void status_links(struct bytes document, status_say *wrong, void *context);
 
-/* Formats the page of `comity status`, and adds missing links and undelivered objects to its list of problems. */
-void status_links_page(struct buf *out, struct bytes document);
-
 #endif

@@ -6,6 +6,9 @@
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
 #include "node/cmd/cli/links_known.h"
+#include "node/cmd/cli/matter_list.h"
+#include "node/cmd/operate/status_links.h"
+#include "node/cmd/operate/status_tools.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -23,6 +26,8 @@ struct logs {
     struct buf *out; /* of the second pass */
     size_t count, linked, others, frozen, pathless, refused, incomplete, shown;
     uint64_t behind, missing, own_head;
+    struct name_list partners;
+    struct bytes own, last; /* the names of this agency and of the last partner */
     char frozen_names[NAMES_BYTES], pathless_names[NAMES_BYTES], refused_names[NAMES_BYTES];
 };
 
@@ -47,17 +52,19 @@ static uint64_t number(const struct page *page, const char *key) { return docume
 
 static void wrong(struct page *page, const char *format, ...) __attribute__((format(printf, 2, 3)));
 static void wrong(struct page *page, const char *format, ...) {
-    char text[600];
+    char text[800];
     va_list arguments;
     va_start(arguments, format);
     vsnprintf(text, sizeof text, format, arguments);
     va_end(arguments);
     if (page->wrong++ == 0) {
-        terminal_cell(page->out, "WRONG");
+        terminal_cell(page->out, "PROBLEMS");
         buf_put_u8(page->out, '\n');
     }
     buf_put_format(page->out, "  * %s\n", text);
 }
+
+static void link_wrong(void *page, const char *text) { wrong(page, "%s", text); }
 
 static void node_judge(struct page *page) {
     char why[SAFE_BYTES], ago[HUMAN_BYTES];
@@ -71,9 +78,13 @@ static void node_judge(struct page *page) {
         wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity reload`");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
     if (!document_flag(page->document, "showing"))
-        wrong(page, "restored from a backup, or repaired: nothing is shown until a partner has reported the later recalls");
+        wrong(page,
+              "restored from a backup, or repaired: nothing is shown until a partner has reported the later recalls. That ends by "
+              "itself once a partner is linked: `comity peers`");
     if (prekey < STATUS_PAGE_WARN_DAYS)
-        wrong(page, "partners can seal to this node for %llu more days: it publishes a new prekey as soon as it can write its log",
+        wrong(page,
+              "partners can encrypt to this node for %llu more days. It renews its key as soon as it can publish: solve the other "
+              "problems first",
               (unsigned long long)prekey);
     uint64_t ago_s = number(page, "restart_ago_s");
     human_span(ago, ago_s * 1000);
@@ -103,12 +114,23 @@ static void mesh_judge(struct page *page) {
                     "`comity peers`");
     else if (alone)
         wrong(page, "no link to any of %zu other nodes: is the network up, and the port open? `comity peers`", logs->others);
-    if (logs->frozen > 0) wrong(page, "frozen because two entries contradict each other: %s", logs->frozen_names);
-    if (number(page, "links") > 0 && logs->pathless > 0) wrong(page, "no link leads to the logs of %s", logs->pathless_names);
-    if (logs->refused > 0) wrong(page, "over their payload quota, so that new payloads are not fetched: %s", logs->refused_names);
+    if (logs->frozen > 0)
+        wrong(page,
+              "frozen because two entries contradict each other: %s. That agency must replace its node: `man comity-incidents`",
+              logs->frozen_names);
+    if (number(page, "links") > 0 && logs->pathless > 0)
+        wrong(page, "no link leads to the logs of %s, so nothing new arrives from there: `comity peers` says why",
+              logs->pathless_names);
+    if (logs->refused > 0)
+        wrong(page,
+              "over their payload quota, so that new payloads are not fetched: %s. Raise payload_quota in comity.yaml, and restart",
+              logs->refused_names);
     document_each(page->document, "lacking_there", lacking_judge, page);
     if (page->direct_late > 0)
-        wrong(page, "%llu direct blocks have waited more than an hour for a reader", (unsigned long long)page->direct_late);
+        wrong(page,
+              "%llu batches of TLP:AMBER+STRICT or TLP:RED have waited more than an hour for a direct link to a recipient: `comity "
+              "peers` says why",
+              (unsigned long long)page->direct_late);
 }
 
 static void rest_judge(struct page *page) {
@@ -156,6 +178,10 @@ static void log_count(void *context, struct bytes log) {
     logs->refused += document_number(log, "refused") > 0;
     logs->incomplete += incomplete(log);
     if (own) logs->own_head = document_number(log, "head");
+    /* An agency's nodes follow each other. */
+    if (!bytes_equal(name, logs->own) && !bytes_equal(name, logs->last))
+        name_list_add(&logs->partners, safe((char[SAFE_BYTES]){0}, name));
+    logs->last = name;
     if (frozen) name_add(logs->frozen_names, name);
     if (pathless) name_add(logs->pathless_names, name);
     if (document_number(log, "refused") > 0) name_add(logs->refused_names, name);
@@ -199,7 +225,7 @@ static void direct_show(void *context, struct bytes block) {
     char span[HUMAN_BYTES];
     human_span(span, document_number(block, "since_s") * 1000);
     buf_put_format(
-        page->out, "  entry %llu waits for %llu of %llu readers since %s\n", (unsigned long long)document_number(block, "entry"),
+        page->out, "  entry %llu waits for %llu of %llu recipients since %s\n", (unsigned long long)document_number(block, "entry"),
         (unsigned long long)document_number(block, "unacknowledged"), (unsigned long long)document_number(block, "readers"), span);
     document_each(block, "unacknowledged_by", reader_show, page->out);
 }
@@ -260,54 +286,45 @@ static void mesh_show(struct page *page) {
     char behind[HUMAN_BYTES], missing[HUMAN_BYTES];
     human_count(behind, logs->behind);
     human_count(missing, logs->missing);
-    buf_put_format(page->out, "%-12s %llu open, to %zu of %zu other nodes; %llu agencies are pinned\n", "links",
-                   (unsigned long long)number(page, "links"), logs->linked, logs->others,
-                   (unsigned long long)number(page, "agencies_pinned"));
+    buf_put_format(page->out, "%-12s to %zu of %zu other nodes", "links", logs->linked, logs->others);
+    if (logs->behind + logs->missing > 0)
+        buf_put_format(page->out, "; %s entries and %s payloads have yet to arrive", behind, missing);
+    else if (logs->linked > 0)
+        buf_put_text(page->out, "; all known entries are here");
+    buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.count > 0 ? logs->partners.text : "none");
     if (number(page, "agencies_pinned") > 0 && number(page, "strangers_refused") > 0)
         buf_put_format(page->out, "%-12s %llu connections of nodes that are not pinned here were refused: `comity peers`\n", "",
                        (unsigned long long)number(page, "strangers_refused"));
     partners_show(page);
-    if (logs->behind + logs->missing == 0)
-        buf_put_format(page->out, "%-12s %zu, and all known entries are here\n", "logs", logs->count);
-    else
-        buf_put_format(page->out, "%-12s %zu; %s entries and %s payloads are pending\n", "logs", logs->count, behind, missing);
-    buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks pending %llu\n", "publishing",
-                   document_flag(page->document, "publishing") ? "yes" : "no", (unsigned long long)logs->own_head,
-                   (unsigned long long)number(page, "outbox"), (unsigned long long)number(page, "direct_pending_count"));
+}
+
+/* What has yet to reach a recipient. The objects in the outbox are among the problems. */
+static void waiting_show(struct page *page) {
+    if (number(page, "direct_pending_count") > 0)
+        buf_put_format(page->out, "%-12s %llu batches wait for a direct link, or for its receipt\n", "sending",
+                       (unsigned long long)number(page, "direct_pending_count"));
     document_each(page->document, "direct_pending", direct_show, page);
-    char released[SAFE_BYTES];
+    if (number(page, "recalls_waiting") > 0)
+        buf_put_format(page->out, "%-12s %llu wait for recipients, %llu of them for more than a day: `comity recall status`\n",
+                       "recalls", (unsigned long long)number(page, "recalls_waiting"),
+                       (unsigned long long)number(page, "recalls_overdue"));
+    if (number(page, "recalls_nodes_awaited") > 0)
+        buf_put_format(page->out, "%-12s others wait for %llu of this agency's nodes: `comity recall status`\n",
+                       number(page, "recalls_waiting") > 0 ? "" : "recalls",
+                       (unsigned long long)number(page, "recalls_nodes_awaited"));
+}
+
+static void own_show(struct page *page) {
+    char taken[HUMAN_BYTES], room[HUMAN_BYTES], released[SAFE_BYTES];
+    human_size(taken, number(page, "disk_bytes"));
+    human_size(room, number(page, "disk_free_bytes"));
+    buf_put_format(page->out, "%-12s the store takes %s, and %s are free\n", "disk", taken, room);
     if (!document_flag(page->document, "chartered"))
         buf_put_format(page->out, "%-12s anyone who copies ops.key can add nodes to this agency, until `comity root charter`\n",
                        "keys");
     else if (document_string(page->document, "partners_released").size > 0)
         buf_put_format(page->out, "%-12s partners of an earlier version would trust anyone who copied ops.key: %s\n", "keys",
                        safe(released, document_string(page->document, "partners_released")));
-    buf_put_format(page->out, "%-12s %llu wait for readers, %llu of them for more than a day; %llu receipts are missing\n",
-                   "recalls", (unsigned long long)number(page, "recalls_waiting"),
-                   (unsigned long long)number(page, "recalls_overdue"),
-                   (unsigned long long)number(page, "recalls_receipts_missing"));
-    if (number(page, "recalls_nodes_awaited") > 0)
-        buf_put_format(page->out, "%-12s others wait for %llu of this agency's nodes: `comity recall status`\n", "",
-                       (unsigned long long)number(page, "recalls_nodes_awaited"));
-}
-
-static void store_show(struct page *page) {
-    char items[HUMAN_BYTES], payloads[HUMAN_BYTES], entries[HUMAN_BYTES], taken[HUMAN_BYTES], room[HUMAN_BYTES];
-    human_count(items, number(page, "items"));
-    human_count(payloads, number(page, "payloads"));
-    human_count(entries, number(page, "entries"));
-    human_size(taken, number(page, "disk_bytes"));
-    human_size(room, number(page, "disk_free_bytes"));
-    buf_put_format(page->out, "%-12s %s readable here, the nodes' own messages included; %s payloads and %s entries stored\n",
-                   "objects", items, payloads, entries);
-    buf_put_format(page->out, "%-12s %s, and %s are free\n", "store", taken, room);
-    buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu\n", "keys",
-                   (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"));
-    char strength[SAFE_BYTES];
-    if (document_string(page->document, "sealed_with").size > 0)
-        buf_put_format(page->out, "%-12s %s (the weakest objects of the last day, since the node started)\n", "sealed with",
-                       safe(strength, document_string(page->document, "sealed_with")));
-    buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "web process on" : "web process off");
 }
 
 static void backup_show(struct page *page) {
@@ -354,34 +371,49 @@ static void never_block_show(struct page *page) {
     buf_put_text(page->out, dates.shown > 0 ? "\n" : "no lists\n");
 }
 
-static void fetched_show(void *context, struct bytes list) {
-    struct page *page = context;
-    char name[SAFE_BYTES], error[SAFE_BYTES], age[HUMAN_BYTES];
-    human_span(age, 1000 * document_number(list, "age_s"));
-    buf_put_format(page->out, "%-12s %s: ", "fetched", safe(name, document_string(list, "name")));
-    if (document_string(list, "checked").size > 0)
-        buf_put_format(page->out, "%llu objects, current %s ago", (unsigned long long)document_number(list, "objects"), age);
-    else
-        buf_put_text(page->out, "never");
-    safe(error, document_string(list, "error"));
-    buf_put_format(page->out, "%s%s\n", error[0] ? "; the last attempt failed: " : "", error);
+static void details_show(struct page *page) {
+    char items[HUMAN_BYTES], payloads[HUMAN_BYTES], entries[HUMAN_BYTES], strength[SAFE_BYTES];
+    human_count(items, number(page, "items"));
+    human_count(payloads, number(page, "payloads"));
+    human_count(entries, number(page, "entries"));
+    buf_put_format(page->out, "\nDETAILS\n%-12s %llu links open; %zu logs; agencies pinned: %llu\n", "mesh",
+                   (unsigned long long)number(page, "links"), page->logs.count,
+                   (unsigned long long)number(page, "agencies_pinned"));
+    buf_put_format(page->out, "%-12s %s; own log at %llu, outbox %llu, direct blocks pending %llu\n", "publishing",
+                   document_flag(page->document, "publishing") ? "yes" : "no", (unsigned long long)page->logs.own_head,
+                   (unsigned long long)number(page, "outbox"), (unsigned long long)number(page, "direct_pending_count"));
+    buf_put_format(page->out, "%-12s %llu receipts are missing\n", "recalls",
+                   (unsigned long long)number(page, "recalls_receipts_missing"));
+    buf_put_format(page->out, "%-12s %s readable here, the nodes' own messages included; %s payloads and %s entries stored\n",
+                   "objects", items, payloads, entries);
+    buf_put_format(page->out, "%-12s certificate for %llu days, prekey for %llu\n", "keys",
+                   (unsigned long long)number(page, "certificate_days"), (unsigned long long)number(page, "prekey_days"));
+    if (document_string(page->document, "sealed_with").size > 0)
+        buf_put_format(page->out, "%-12s %s (the weakest objects of the last day, since the node started)\n", "sealed with",
+                       safe(strength, document_string(page->document, "sealed_with")));
+    buf_put_format(page->out, "%-12s %s\n", "web", document_flag(page->document, "web") ? "web process on" : "web process off");
+    never_block_show(page);
+    logs_show(page);
 }
 
-size_t status_page(struct buf *out, struct bytes document) {
-    struct page page = {.out = out, .document = document};
+size_t status_page(struct buf *out, struct bytes document, bool details) {
+    struct page page = {.out = out, .document = document, .logs.own = document_string(document, "agency")};
     document_each(document, "logs", log_count, &page.logs);
     document_each(document, "direct_pending", direct_count, &page);
     head_show(&page);
+    const bool waits = matter_status(out, document) > 0;
+    if (waits) buf_put_text(out, "\n");
+    status_links(document, link_wrong, &page);
     node_judge(&page);
     mesh_judge(&page);
     rest_judge(&page);
-    buf_put_text(out, page.wrong ? "\n" : "All is well.\n\n");
+    buf_put_text(out, page.wrong ? "\n" : waits ? "" : "All is well.\n\n");
     mesh_show(&page);
-    store_show(&page);
+    waiting_show(&page);
     backup_show(&page);
-    never_block_show(&page);
-    document_each(document, "fetched", fetched_show, &page);
-    logs_show(&page);
+    status_tools(out, document, details);
+    own_show(&page);
+    if (details) details_show(&page);
     notices_show(&page);
     return page.wrong;
 }

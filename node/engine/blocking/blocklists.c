@@ -351,6 +351,14 @@ void blocklist_leave(struct engine *engine, struct blocklist *list) {
     list->used_ms = engine_monotonic_ms(engine);
 }
 
+const struct blocklist *blocklist_find(const struct engine *engine, const struct principal *principal) {
+    for (size_t i = 0; i < BLOCKLISTS_MAX; i++) {
+        const struct blocklist *list = blocklists_of(engine)->lists[i];
+        if (list && same_rights(&list->rights, principal)) return list;
+    }
+    return NULL;
+}
+
 /* --- from one run to the next --- */
 
 /* Is a change of verdicts known that no fence has announced yet? The next run would not know of it. */

@@ -63,6 +63,8 @@ MODULE_STATE(blocklists);
    is no room for a new list, because all lists are in use. */
 enum err blocklist_enter(struct engine *engine, const struct principal *principal, struct blocklist **out) MUST_USE;
 void blocklist_leave(struct engine *engine, struct blocklist *list);
+/* The blocklist for these rights as it was last brought up to date; null if nobody has asked for it. */
+const struct blocklist *blocklist_find(const struct engine *engine, const struct principal *principal);
 
 /* How up to date a blocklist must be to answer a request. The goal is fixed when the request arrives, so that a steady stream of
    new objects cannot keep the request waiting. */

@@ -1,6 +1,7 @@
 /* status_links, attempts: the reports on missing links and on queued objects. */
 #include "gossip/codec/pack.h"
 #include "node/cmd/operate/status_links.h"
+#include "node/cmd/operate/status_page.h"
 #include "node/engine/runtime/attempts.h"
 #include "node/formats/json/document_put.h"
 
@@ -66,10 +67,10 @@ static void test_page(void **state) {
         document_put_uint(&document, "certificate_days", 80);
         document_put_uint(&document, "prekey_days", 70);
         document_put_text(&document, "agency", "cert.example");
-        status_links_page(&out, bytes_of_buf(&document));
+        status_page(&out, bytes_of_buf(&document), false);
         buf_put_u8(&out, 0);
         const char *text = (const char *)out.data,
-                   *verdict = strstr(text, outbox ? "WRONG\n  * 1 objects wait" : "All is well.\n\n");
+                   *verdict = strstr(text, outbox ? "PROBLEMS\n  * 1 objects wait" : "All is well.\n\n");
         assert_true(verdict && verdict < strstr(text, "\nlinks "));
         assert_true(!strstr(text, "All is well") == (outbox > 0));
         buf_free(&document);

@@ -224,9 +224,9 @@ static void test_status_page(void **state) {
     (void)state;
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct buf document = status_of(rows[i].key, rows[i].value), out = {0};
-        size_t wrong = status_page(&out, bytes_of_buf(&document));
+        size_t wrong = status_page(&out, bytes_of_buf(&document), true);
         buf_put_u8(&out, 0);
-        const char *text = (const char *)out.data, *at = strstr(text, "WRONG\n  * ");
+        const char *text = (const char *)out.data, *at = strstr(text, "PROBLEMS\n  * ");
         assert_int_equal(wrong, rows[i].says ? 1 : 0);
         if (rows[i].says)
             assert_true(at && strstr(text, rows[i].says) && at < strstr(text, "\nlinks "));
