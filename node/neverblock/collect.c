@@ -19,7 +19,6 @@
 #include <time.h>
 #include <unistd.h>
 
-#define OWN_BYTES_MAX     (16 * 1024 * 1024)
 #define POPULAR_BYTES_MAX (64 * 1024 * 1024)
 #define HOST_BYTES        256
 
@@ -221,7 +220,7 @@ enum err collect(struct buf *compact, const struct collect_source *source, struc
     const struct textlist_options popular = {.list = "popular-names", .entries_max = COLLECT_POPULAR_NAMES, .rows = true};
     suffixes_open();
     own_take(&work);
-    text_take(&work, source->own_path, &own, OWN_BYTES_MAX);
+    text_take(&work, source->own_path, &own, COLLECT_OWN_BYTES_MAX);
     shipped_write(&writer, !text_take(&work, popular_path, &popular, POPULAR_BYTES_MAX));
     suffixes_take(&work);
     warninglists_take(&work);

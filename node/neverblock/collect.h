@@ -15,7 +15,8 @@
 #define COLLECT_MADE          "never-block.made"
 #define COLLECT_SKIPPED       "never-block.skipped" /* the first fault of the lists in force; absent if they have none */
 #define COLLECT_OWN           "never-block.txt"     /* the operator's own entries (deploy/examples/never-block.txt.example) */
-#define COLLECT_POPULAR       "popular-names.txt"   /* if this file exists, it replaces the built-in list of popular names */
+#define COLLECT_OWN_BYTES_MAX (16 * 1024 * 1024)
+#define COLLECT_POPULAR       "popular-names.txt" /* if this file exists, it replaces the built-in list of popular names */
 #define COLLECT_POPULAR_NAMES 1000
 #define COLLECT_SKIPPED_BYTES 1024
 

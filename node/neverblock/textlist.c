@@ -46,15 +46,22 @@ static void refuse(struct reading *reading, struct bytes value, const char *why)
              (int)(value.size < 80 ? value.size : 80), (const char *)value.data, why);
 }
 
-/* Reads the comments "# list: NAME" and "# date: DATE". */
-static void comment_take(struct reading *reading, struct bytes text) {
+bool textlist_heading(struct bytes line, struct bytes *name) {
+    line = trim(line);
+    return line.size > 0 && line.data[0] == '#' && begins(trim(bytes_of(line.data + 1, line.size - 1)), "list:", name) &&
+           name->size > 0 && name->size <= LISTS_NAME_BYTES_MAX;
+}
+
+/* Reads the lines "# list: NAME" and "# date: DATE". */
+static void comment_take(struct reading *reading, struct bytes line) {
     struct bytes rest;
-    if (begins(text, "list:", &rest) && rest.size > 0 && rest.size <= LISTS_NAME_BYTES_MAX) {
+    if (textlist_heading(line, &rest)) {
         text_cut_copy(reading->about.name, sizeof reading->about.name, rest);
         reading->begun = false;
         reading->entries = 0;
     }
-    if (begins(text, "date:", &rest) && !reading->begun) text_cut_copy(reading->about.date, sizeof reading->about.date, rest);
+    if (begins(trim(bytes_of(line.data + 1, line.size - 1)), "date:", &rest) && !reading->begun)
+        text_cut_copy(reading->about.date, sizeof reading->about.date, rest);
 }
 
 static void put(struct reading *reading, enum lists_match match, struct observable value) {
@@ -108,22 +115,32 @@ static bool is_rank(struct bytes field) {
     return true;
 }
 
-/* Each field between commas is a value, but for a leading rank. */
+struct bytes textlist_field(struct bytes field, bool leads) {
+    field = trim(field);
+    if (field.size > 2 && field.data[0] == '"' && field.data[field.size - 1] == '"')
+        field = bytes_of(field.data + 1, field.size - 2);
+    return leads && is_rank(field) ? bytes_of(field.data, 0) : field;
+}
+
 static void fields_take(struct reading *reading, struct bytes line) {
     for (bool first = true; line.size > 0; first = false) {
-        struct bytes field = trim(fields_split(&line, ','));
-        if (field.size > 2 && field.data[0] == '"' && field.data[field.size - 1] == '"')
-            field = bytes_of(field.data + 1, field.size - 2);
-        if (field.size > 0 && !(first && line.size > 0 && is_rank(field))) value_take(reading, field, LISTS_EXACT);
+        const struct bytes field = fields_split(&line, ','), value = textlist_field(field, first && line.size > 0);
+        if (value.size > 0) value_take(reading, value, LISTS_EXACT);
     }
+}
+
+bool textlist_exception(struct bytes text, struct bytes *value) {
+    text = trim(text);
+    if (!begins(text, "block anyway", value) && !begins(text, "block-anyway", value)) return false;
+    if (value->size > 0 && value->data[0] == ':') *value = trim(bytes_of(value->data + 1, value->size - 1));
+    return true;
 }
 
 static void entry_take(struct reading *reading, struct bytes text) {
     struct bytes rest;
-    if (begins(text, "block anyway", &rest) || begins(text, "block-anyway", &rest)) {
+    if (textlist_exception(text, &rest)) {
         if (!reading->options->exceptions)
             return refuse(reading, text, "this list cannot exempt a value; write it into never-block.txt");
-        if (rest.size > 0 && rest.data[0] == ':') rest = trim(bytes_of(rest.data + 1, rest.size - 1));
         return value_take(reading, rest, LISTS_ANYWAY);
     }
     if (!reading->options->rows) return fields_take(reading, text);
@@ -136,7 +153,7 @@ static void line_take(struct reading *reading, struct bytes line) {
     reading->line++;
     if (comment) {
         if (trim(bytes_of(line.data, (size_t)(comment - line.data))).size == 0)
-            comment_take(reading, trim(bytes_of(comment + 1, line.size - (size_t)(comment + 1 - line.data))));
+            comment_take(reading, bytes_of(comment, line.size - (size_t)(comment - line.data)));
         line.size = (size_t)(comment - line.data);
     }
     line = trim(line);

@@ -15,6 +15,12 @@
 /* Parses a name (also one without a dot), an address or a network. Anything else gives ERR_SYNTAX with *reason. */
 enum err textlist_value(struct observable *out, struct bytes text, struct arena *arena, const char **reason) MUST_USE;
 
+/* The parts of a line. Is it "# list: NAME"? Is it, without its comment, "block anyway VALUE"? */
+bool textlist_heading(struct bytes line, struct bytes *name);
+bool textlist_exception(struct bytes text, struct bytes *value);
+/* The value in a field between commas; empty if there is none. A number is a rank if it `leads` further fields. */
+struct bytes textlist_field(struct bytes field, bool leads);
+
 struct textlist_options {
     const char *file; /* the file's name, for error messages */
     /* the list's name for the entries that come before the file's first line "# list:", which starts a list with another name */

@@ -3,6 +3,7 @@
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
+#include "node/cmd/operate/neverblock_edit.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -149,20 +150,30 @@ static enum outcome check(const struct invocation *invocation) {
     return outcome == OUTCOME_SUCCESS && stopped ? OUTCOME_REFUSED : outcome;
 }
 
-static const struct command_verb verbs[] = {{"list", "", list}, {"check", "VALUE...", check}, {"reload", "", list}, {0}};
+static const struct command_verb verbs[] = {{"add", "VALUE...", neverblock_edit},
+                                            {"remove", "VALUE...", neverblock_edit},
+                                            {"list", "", list},
+                                            {"check", "VALUE...", check},
+                                            {"reload", "", list},
+                                            {0}};
+
+static const struct command_option options[] = {{"note", "TEXT", "add: why; it stands beside the value as a comment"}, {0}};
 
 const struct command cmd_neverblock = {
     .name = "never-block",
-    .synopsis = "list | check VALUE... | reload",
-    .summary = "manage the names and addresses that never appear in files for firewalls, resolvers and sensors",
+    .synopsis = "add VALUE... [--note TEXT] | remove VALUE... | list | check VALUE... | reload",
+    .summary = "manage the allowlist: names and addresses that no firewall, resolver or sensor gets",
     .details =
         "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
-        "DIR/never-block.txt adds entries or exempts values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
+        "`add` and `remove` change DIR/never-block.txt at this node, with effect at once. '*.name' covers all names below it.\n"
+        "That file can also exempt values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
         "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
         "`reload` reads all lists again, also for a running node; after a bad line it changes nothing and exits 3.\n"
         "`check` exits 3 if the files put one of the values on a list, and says if the running node needs a reload for that.\n"
         "Only the running node knows the addresses of linked partners: use\n"
         "`comity why ID export-blocking` or `comity status` for those.",
     .prints_json = true,
+    .options = options,
+    .options_of_verbs = true,
     .verbs = verbs,
 };

@@ -1,0 +1,123 @@
+#include "node/cmd/operate/neverblock_edit.h"
+
+#include "gossip/codec/pack.h"
+#include "node/access/access_files.h"
+#include "node/base/dir.h"
+#include "node/cmd/cli/settings_source.h"
+#include "node/cmd/cli/setup.h"
+#include "node/cmd/operate/neverblock_make.h"
+#include "node/formats/json/document_map.h"
+#include "node/neverblock/collect.h"
+#include "node/neverblock/textlist.h"
+#include "node/neverblock/textlist_edit.h"
+
+#include <string.h>
+
+#define NOTE_BYTES_MAX 200
+
+static bool is_adding(const struct invocation *invocation) { return strcmp(invocation->arguments[0], "add") == 0; }
+
+static bool note_good(const char *note) {
+    for (const char *at = note; *at; at++)
+        if ((uint8_t)*at < ' ') return false;
+    return strlen(note) <= NOTE_BYTES_MAX && pack_utf8_valid(bytes_of_text(note));
+}
+
+/* The node only reads the settings of `run --config`, and would overwrite a changed copy. */
+static enum outcome file_read(const struct invocation *invocation, struct buf *text) {
+    char path[DIR_PATH_MAX], own[DIR_PATH_MAX];
+    const enum outcome outcome = settings_source_path(invocation, NULL, COLLECT_OWN, path);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    if (dir_path(own, invocation->dir, COLLECT_OWN) != OK || strcmp(own, path) != 0)
+        return command_fail(invocation, OUTCOME_REFUSED, "this node takes the list from %s: edit that file, then `comity reload`",
+                            path);
+    const enum err err = dir_read_path(text, path, COLLECT_OWN_BYTES_MAX);
+    if (err != OK && err != ERR_NOT_FOUND) return command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
+    if (text->size > 0 && memchr(text->data, 0, text->size))
+        return command_fail(invocation, OUTCOME_REFUSED, "%s is not in UTF-8: save it so, or edit it by hand", path);
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome value_edit(const struct invocation *invocation, struct buf *text, const char *value) {
+    const char *note = command_has(invocation, "note") ? command_value(invocation, "note") : "", *reason = "";
+    const enum err err = is_adding(invocation) ? textlist_add(text, bytes_of_text(value), COLLECT_OWN, note, &reason)
+                                               : textlist_remove(text, bytes_of_text(value), &reason);
+    if (err == OK || err == ERR_EXISTS) return OUTCOME_SUCCESS;
+    if (err == ERR_SYNTAX) return command_usage(invocation, "%s: %s; nothing was changed", value, reason);
+    if (err != ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    return command_fail(invocation, OUTCOME_NOT_FOUND,
+                        "%s/" COLLECT_OWN " has no entry %s; nothing was changed. `comity never-block check` names the list that "
+                        "protects a value.\nTo block it all the same, write \"block anyway: VALUE\" into that file, then `comity "
+                        "never-block reload`",
+                        invocation->dir, value);
+}
+
+static enum outcome file_edit(const struct invocation *invocation) {
+    struct buf text = {0};
+    enum outcome outcome = file_read(invocation, &text);
+    for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
+        outcome = value_edit(invocation, &text, invocation->arguments[i]);
+    enum err err = text.size > COLLECT_OWN_BYTES_MAX ? ERR_TOO_BIG : OK;
+    if (outcome == OUTCOME_SUCCESS && err == OK) err = dir_write(invocation->dir, COLLECT_OWN, bytes_of_buf(&text), 0600);
+    buf_free(&text);
+    if (outcome != OUTCOME_SUCCESS || err == OK) return outcome;
+    return command_fail(invocation, command_outcome(err), "%s/" COLLECT_OWN ": %s; nothing was changed", invocation->dir,
+                        err_text(err));
+}
+
+/* Says what holds now, for another entry or list may decide otherwise. */
+static void result_put(struct buf *out, const struct invocation *invocation, const struct lists *lists, const char *text) {
+    struct arena arena = {0};
+    struct observable value;
+    struct json_out json = json_out_of(out);
+    struct lists_verdict verdict = {.list = ""};
+    const char *reason;
+    if (textlist_value(&value, bytes_of_text(strncmp(text, "*.", 2) == 0 ? text + 2 : text), &arena, &reason) == OK)
+        verdict = lists_explain(lists, value);
+    const bool stopped = verdict.word == LISTS_STOPPED;
+    if (invocation->json) {
+        json_out_map(&json, KEY("value", text), KEY("protected", stopped), stopped ? KEY("list", verdict.list) : KEY_NIL("list"));
+        json_out_line(&json);
+    } else if (!is_adding(invocation)) {
+        buf_put_format(out, "%s is removed%s%s.\n", text, stopped ? ", but still protected by " : ", and may be blocked again",
+                       stopped ? verdict.list : "");
+    } else {
+        buf_put_format(out, "%s %s.\n", text,
+                       stopped ? "is protected: tools drop it at their next pull"
+                               : "is listed, but a line \"block anyway\" in " COLLECT_OWN " overrules that");
+    }
+    arena_free(&arena);
+}
+
+static bool has_siblings(const struct invocation *invocation) {
+    struct card_file own = {0};
+    size_t nodes = 0;
+    if (setup_own_card(invocation, &own) == OUTCOME_SUCCESS)
+        for (size_t i = 0; i < own.card.agency.node_count; i++) nodes += !own.card.agency.nodes[i].revoked;
+    card_file_free(&own);
+    return nodes > 1;
+}
+
+enum outcome neverblock_edit(const struct invocation *invocation) {
+    struct lists *lists = NULL;
+    struct buf out = {0};
+    int lock = -1;
+    if (command_has(invocation, "note") && !note_good(command_value(invocation, "note")))
+        return command_usage(invocation, "--note: give one line of at most %d bytes", NOTE_BYTES_MAX);
+    /* With a bad line in one of the files, the change would be saved but not come into force. */
+    enum outcome outcome = neverblock_make(invocation, NEVERBLOCK_TRY, NULL);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const enum err err = access_hold(&lock, invocation->dir, true); /* two such commands take turns */
+    if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s/" ACCESS_LOCK ": %s", invocation->dir, err_text(err));
+    outcome = file_edit(invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = neverblock_make(invocation, NEVERBLOCK_RELOAD, &lists);
+    access_let_go(&lock);
+    for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
+        result_put(&out, invocation, lists, invocation->arguments[i]);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json && has_siblings(invocation))
+        buf_put_text(&out, "Each node has its own list: run this command at your agency's other nodes too.\n");
+    command_print_buf(&out);
+    buf_free(&out);
+    lists_free(lists);
+    return outcome;
+}
