@@ -27,6 +27,7 @@ struct stream {
     struct web *web;
     struct MHD_Connection *connection;
     uint8_t token[HASH_BYTES];
+    uint8_t rights[HASH_BYTES]; /* what the token could read when the stream began */
     unsigned labels;
     struct web_taking *taking;
     uint64_t news;    /* as counted when it last had all */
@@ -189,14 +190,21 @@ static void stream_free(void *context) {
     free(stream);
 }
 
-/* Is the token still valid? Revoking a token ends its streams. */
+static void rights_hash(uint8_t out[static HASH_BYTES], const struct token *token) {
+    hash_of(out, "comity-web-stream", bytes_of(&(uint8_t){(uint8_t)token->label_max}, 1), token->scope);
+}
+
+/* Is the token still valid? Revoking a token ends its streams, and so does a change of what it may read: the client comes again,
+   and is reset. */
 static bool stream_permitted(struct stream *stream) {
     struct web *web = stream->web;
+    uint8_t rights[HASH_BYTES];
     pthread_rwlock_rdlock(&web->tokens_lock);
     const struct token *token = tokens_of_hash(&web->tokens, stream->token);
     bool good = token && token->read && (token->expires_ms == 0 || token->expires_ms > clock_wall_ms());
+    if (good) rights_hash(rights, token);
     pthread_rwlock_unlock(&web->tokens_lock);
-    return good;
+    return good && memcmp(rights, stream->rights, HASH_BYTES) == 0;
 }
 
 /* A group that this agency has joined since, and that the token names, counts from now on. */
@@ -419,6 +427,7 @@ enum MHD_Result web_feed_events(struct web_request *request) {
         taking->limit = PAGE_EVENTS;
         taking->end.more = true; /* the first look */
         memcpy(stream->token, request->user.token.hash, sizeof stream->token);
+        rights_hash(stream->rights, &request->user.token);
         if (stream_register(stream, request->share)) return stream_answer(request, stream);
         result = web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "Too many streams are open; a token may have %d",
                            WEB_TOKEN_STREAMS_MAX);

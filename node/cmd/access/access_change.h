@@ -1,4 +1,4 @@
-/* access_change: for `comity client`. It locks and reads the file that lists who may use the
+/* access_change: for `comity client` and `comity token change`. It locks and reads the file that lists who may use the
    node's services, rewrites it with one line added or removed, and notifies the running node. */
 #ifndef NODE_ACCESS_CHANGE_H
 #define NODE_ACCESS_CHANGE_H

@@ -5,10 +5,11 @@
 #include "node/access/token_settings.h"
 #include "node/base/dir.h"
 #include "node/base/moment.h"
+#include "node/cmd/access/access_change.h"
+#include "node/cmd/access/token_options.h"
 #include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
-#include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/stopped_change.h"
 #include "node/cmd/cli/terminal.h"
@@ -85,56 +86,6 @@ static enum outcome change_make(const struct invocation *invocation, struct toke
 
 /* --- add --- */
 
-static enum outcome token_rights(const struct invocation *invocation, struct token *token) {
-    const char *to = command_value(invocation, "publish-to");
-    token->read = command_has(invocation, "read") || !command_has(invocation, "write");
-    token->write = command_has(invocation, "write");
-    token->misp_published = command_has(invocation, "misp-published");
-    token->sightings = command_has(invocation, "sightings");
-    token->recipients = bytes_of_text(to ? to : "-");
-    bool group = !token_groups_all(token) && token_groups_some(token);
-    if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
-    if (token->sightings && !token->read) return command_usage(invocation, "--sightings needs --read");
-    if (to && !token->write) return command_usage(invocation, "--publish-to needs --write");
-    if (token->write && !to && !group)
-        return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
-                                         "pinned), or --collections group:NAME: to that group");
-    if (to && !token_recipients_good(token->recipients))
-        return command_usage(invocation, "--publish-to %s: give the names of at most %d pinned agencies with commas between, or *",
-                             to, TOKENS_RECIPIENTS_MAX);
-    return OUTCOME_SUCCESS;
-}
-
-static enum outcome token_options(const struct invocation *invocation, struct token *token) {
-    const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
-    const char *rate = command_value(invocation, "rate");
-    const char *certificate = command_value(invocation, "certificate");
-    uint64_t number = token_tool_rate(token_tool_find(asked_text(command_value(invocation, "for"))));
-    token->label_max = TLP_AMBER;
-    if (label && (!tlp_parse(&token->label_max, bytes_of_text(label)) || token->label_max > TLP_AMBER_STRICT))
-        return command_usage(
-            invocation,
-            "--tlp-max %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never serves TLP:RED", label);
-    if (collections_parse(token, bytes_of_text(collections ? collections : "*")) != OK)
-        return command_usage(
-            invocation,
-            "--collections %s: give some of all, clear, green, amber, amber-strict, and group:NAME (at most %d), with "
-            "commas between, or * for all of them",
-            collections, TOKENS_GROUPS_MAX);
-    token->bound = certificate != NULL;
-    if (certificate && !fingerprint_parse(token->fingerprint, bytes_of_text(certificate)))
-        return command_usage(
-            invocation,
-            "--certificate %s: give the SHA-256 fingerprint of the client's certificate, 64 hexadecimal digits, as "
-            "`openssl x509 -noout -fingerprint -sha256 -in client.crt` prints it",
-            certificate);
-    if (dealing_moment(invocation, "until", true, &token->expires_ms) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
-    if (rate && (!fields_number(&number, bytes_of_text(rate), TOKENS_RATE_MAX) || number == 0))
-        return command_usage(invocation, "--rate %s: give requests a second, 1 to %d", rate, TOKENS_RATE_MAX);
-    token->rate = (unsigned)number;
-    return token_rights(invocation, token);
-}
-
 /* Prints the token, or the tool's settings with it. The address goes to standard error where standard output is the bare token. */
 static void token_say(const struct invocation *invocation, const struct config *config, const struct token *token,
                       const char *text) {
@@ -172,13 +123,19 @@ static void token_say(const struct invocation *invocation, const struct config *
 }
 
 static enum outcome add(const struct invocation *invocation) {
-    struct token token = {.name = bytes_of_text(invocation->arguments[1])};
+    struct token token = {.name = bytes_of_text(invocation->arguments[1]),
+                          .label_max = TLP_AMBER,
+                          .read = !command_has(invocation, "write"),
+                          .rate = token_tool_rate(token_tool_find(asked_text(command_value(invocation, "for")))),
+                          .scope = bytes_of_text("*"),
+                          .recipients = bytes_of_text("-")};
     struct config config;
     if (!fields_name_valid(token.name))
         return command_usage(invocation, "%s: a name is 1 to 64 of letters, digits, dot, dash and underscore",
                              invocation->arguments[1]);
     const char *tool = command_value(invocation, "for");
     if (command_has(invocation, "definitions")) return command_usage(invocation, "--definitions belongs to `comity token change`");
+    if (command_has(invocation, "without")) return command_usage(invocation, "--without belongs to `comity token change`");
     if (tool && !token_tool_find(bytes_of_text(tool)))
         return command_usage(invocation, "--for %s: give one of " TOKEN_SETTINGS_TOOLS, tool);
     enum outcome outcome = token_options(invocation, &token);
@@ -264,16 +221,54 @@ static enum outcome remove_one(const struct invocation *invocation) {
     return outcome;
 }
 
-static enum outcome change_one(const struct invocation *invocation) {
-    const char *given = command_value(invocation, "definitions");
-    const bool with = given && strcmp(given, "yes") == 0;
+/* --- change --- */
+
+/* Writes the name's lines with their new rights. Each node of the agency may have issued a token of that name. */
+static enum outcome lines_change(const struct invocation *invocation, struct bytes file, struct buf *lines, struct buf *said) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    struct json_out json = json_out_of(said);
+    struct bytes line;
+    for (bool elsewhere; outcome == OUTCOME_SUCCESS && access_next(&line, &elsewhere, &file);) {
+        struct tokens one;
+        if (!bytes_equal_text(access_key(line, 1), invocation->arguments[1])) continue;
+        if (tokens_parse(&one, line, &(size_t){0}) != OK || one.count != 1)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "its line cannot be read: see `comity token list`");
+        if (outcome == OUTCOME_SUCCESS) outcome = token_options(invocation, one.items);
+        if (outcome == OUTCOME_SUCCESS) {
+            if (elsewhere) buf_put_text(lines, ACCESS_ELSEWHERE "\n");
+            token_write(lines, one.items);
+            invocation->json ? token_json(&json, one.items) : token_line(said, one.items);
+            if (invocation->json) json_out_line(&json);
+        }
+        tokens_free(&one);
+    }
+    if (outcome == OUTCOME_SUCCESS && lines->failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (outcome != OUTCOME_SUCCESS || lines->size > 0) return outcome;
+    return command_fail(invocation, OUTCOME_NOT_FOUND, "%s has no token; `comity token list` shows who has",
+                        invocation->arguments[1]);
+}
+
+static enum outcome rights_change(const struct invocation *invocation) {
+    struct access_change change;
+    struct buf lines = {0}, said = {0};
+    enum outcome outcome = access_change_open(invocation, &change, ACCESS_TOKENS, true);
+    if (outcome == OUTCOME_SUCCESS) outcome = lines_change(invocation, bytes_of_buf(&change.file), &lines, &said);
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = access_change_save(invocation, &change, bytes_of_text(invocation->arguments[1]), bytes_of_buf(&lines),
+                                     &(struct link_question){.type = FRAME_ASK_TOKENS, .timeout_ms = RELOAD_MS});
+    access_change_end(&change);
+    if (!invocation->json && (command_has(invocation, "tlp-max") || command_has(invocation, "collections")))
+        buf_put_text(&said, "Lists and feeds follow by themselves. A TAXII client that asks only for changes does not: let it read "
+                            "everything again.\n");
+    if (outcome == OUTCOME_SUCCESS) command_print_buf(&said);
+    buf_free(&lines);
+    buf_free(&said);
+    return outcome;
+}
+
+static enum outcome definitions_change(const struct invocation *invocation, bool with) {
     struct client client;
     struct buf out = {0};
-    if (!given || (!with && strcmp(given, "no") != 0))
-        return command_usage(invocation, "give --definitions yes or --definitions no");
-    /* The other options are rights, which only a new token gets. */
-    if (invocation->given_count > 1)
-        return command_usage(invocation, "only --definitions can be changed: remove the token, and add it again");
     enum outcome outcome = client_open(&client, invocation);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(
@@ -289,28 +284,45 @@ static enum outcome change_one(const struct invocation *invocation) {
     return outcome;
 }
 
+static enum outcome change_one(const struct invocation *invocation) {
+    const char *definitions = command_value(invocation, "definitions");
+    if (command_has(invocation, "for")) return command_usage(invocation, "--for belongs to `comity token add`");
+    if (invocation->given_count == 0)
+        return command_usage(invocation, "say what changes, such as --tlp-max green or --without write");
+    if (!definitions) return rights_change(invocation);
+    if (strcmp(definitions, "yes") != 0 && strcmp(definitions, "no") != 0)
+        return command_usage(invocation, "give --definitions yes or --definitions no");
+    if (invocation->given_count > 1)
+        return command_usage(invocation, "--definitions applies at this node alone, and rights at all: give two commands");
+    return definitions_change(invocation, strcmp(definitions, "yes") == 0);
+}
+
 static const struct command_verb verbs[] = {
     {"add", "NAME", add}, {"change", "NAME", change_one}, {"list", "", list}, {"remove", "NAME", remove_one}, {0}};
 
 static const struct command_option options[] = {
-    {"tlp-max", "LABEL", "add: the most restrictive label that the token shows (default: TLP:AMBER); never TLP:RED"},
+    {"tlp-max", "LABEL", "add, change: the most restrictive label that the token shows (a new one: TLP:AMBER); never TLP:RED"},
     {"collections", "C[,C...]",
-     "add: only these of all, clear, green, amber, amber-strict, and group:NAME; the token then shows a group's objects only if "
+     "add, change: only these of all, clear, green, amber, amber-strict, and group:NAME; the token then shows a group's objects "
+     "only if "
      "that group is listed"},
-    {"read", NULL, "add: may read; this is the default for a token without --write"},
-    {"write", NULL, "add: may post objects, which the node publishes"},
-    {"publish-to", "NAME[,NAME...]", "add: the pinned agencies that may read the posted objects; * for all"},
+    {"read", NULL, "add, change: may read; this is the default for a new token without --write"},
+    {"write", NULL, "add, change: may post objects, which the node publishes"},
+    {"publish-to", "NAME[,NAME...]", "add, change: the pinned agencies that may read the posted objects; * for all"},
     {"misp-published", NULL,
-     "add: the MISP feed marks events above TLP:CLEAR as published too, so that MISP's rule exports take them. First set the "
+     "add, change: the MISP feed marks events above TLP:CLEAR as published too, so that MISP's rule exports take them. First set "
+     "the "
      "feed's distribution in MISP to \"Inherit from feed\", or MISP passes these events on to other servers"},
-    {"sightings", NULL, "add: may report sightings through MISP's API; they reach an author by the rule of `comity match --tell`"},
+    {"sightings", NULL,
+     "add, change: may report sightings through MISP's API; they reach an author by the rule of `comity match --tell`"},
     {"for", "TOOL", "add: print the address and the settings to paste, for one of " TOKEN_SETTINGS_TOOLS},
     {"certificate", "FINGERPRINT",
-     "add: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
-    {"until", "TIME", "add: 30d, 12h, or a date (default: the token is valid until it is removed)"},
+     "add, change: valid only with this client certificate; the certificate alone also gives access (web.client_ca)"},
+    {"until", "TIME", "add, change: 30d, 12h, or a date (default: the token is valid until it is removed)"},
+    {"without", "RIGHT,...", "change: take away read, write, sightings or misp-published, or the condition certificate or until"},
     {"definitions", "yes|no",
      "change: whether its TAXII pages at this node end with the definitions that their objects refer to; a new token's do"},
-    {"rate", "N", "add: requests per second; 50 by default, 5000 for crowdsec and graylog"},
+    {"rate", "N", "add, change: requests per second; 50 by default, 5000 for crowdsec and graylog"},
     {0},
 };
 
@@ -319,11 +331,12 @@ const struct command cmd_token = {
     .synopsis =
         "add NAME [--for TOOL] [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] "
         "[--certificate FINGERPRINT] | "
-        "change NAME --definitions yes|no | list | remove NAME",
-    .summary = "create, list and revoke the tokens that give tools access to the web process",
+        "change NAME [--tlp-max LABEL] [--until TIME] [--without RIGHT,...] [--definitions yes|no] | list | remove NAME",
+    .summary = "create, change and revoke the tokens that give tools access to the web process",
     .details =
         "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"
-        "or as a Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.",
+        "or as a Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.\n"
+        "`change` sets the rights that you name, and leaves the others. The tool keeps its token.",
     .prints_json = true,
     .options = options,
     .verbs = verbs,

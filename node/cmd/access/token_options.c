@@ -1,0 +1,82 @@
+#include "node/cmd/access/token_options.h"
+
+#include "node/cmd/cli/dealing.h"
+
+#include <stdio.h>
+
+static enum outcome rights_drop(const struct invocation *invocation, struct token *token) {
+    const char *without = command_value(invocation, "without");
+    for (struct bytes rest = bytes_of_text(without ? without : ""); rest.size > 0;) {
+        const struct bytes name = fields_split(&rest, ',');
+        char option[32];
+        snprintf(option, sizeof option, "%.*s", (int)name.size, (const char *)name.data);
+        if (bytes_equal_text(name, "read"))
+            token->read = false;
+        else if (bytes_equal_text(name, "write"))
+            token->write = false;
+        else if (bytes_equal_text(name, "sightings"))
+            token->sightings = false;
+        else if (bytes_equal_text(name, "misp-published"))
+            token->misp_published = false;
+        else if (bytes_equal_text(name, "certificate"))
+            token->bound = false;
+        else if (bytes_equal_text(name, "until"))
+            token->expires_ms = 0;
+        else
+            return command_usage(invocation, "--without %s: give read, write, sightings, misp-published, certificate or until",
+                                 option);
+        if (command_has(invocation, option)) return command_usage(invocation, "give --%s or --without %s", option, option);
+    }
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome rights_read(const struct invocation *invocation, struct token *token) {
+    const char *to = command_value(invocation, "publish-to");
+    token->read |= command_has(invocation, "read");
+    token->write |= command_has(invocation, "write");
+    token->misp_published |= command_has(invocation, "misp-published");
+    token->sightings |= command_has(invocation, "sightings");
+    if (rights_drop(invocation, token) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
+    if (to || !token->write) token->recipients = bytes_of_text(to ? to : "-");
+    const bool group = !token_groups_all(token) && token_groups_some(token);
+    if (!token->read && !token->write) return command_usage(invocation, "a token must read or write; to end it, remove it");
+    if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
+    if (token->sightings && !token->read) return command_usage(invocation, "--sightings needs --read");
+    if (to && !token->write) return command_usage(invocation, "--publish-to needs --write");
+    if (token->write && !to && bytes_equal_text(token->recipients, "-") && !group)
+        return command_usage(invocation, "--write needs --publish-to NAME[,NAME...]: the recipients of posted objects (* for all "
+                                         "pinned), or --collections group:NAME: to that group");
+    if (to && !token_recipients_good(token->recipients))
+        return command_usage(invocation, "--publish-to %s: give the names of at most %d pinned agencies with commas between, or *",
+                             to, TOKENS_RECIPIENTS_MAX);
+    return OUTCOME_SUCCESS;
+}
+
+enum outcome token_options(const struct invocation *invocation, struct token *token) {
+    const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
+    const char *rate = command_value(invocation, "rate"), *certificate = command_value(invocation, "certificate");
+    uint64_t number = token->rate;
+    if (label && (!tlp_parse(&token->label_max, bytes_of_text(label)) || token->label_max > TLP_AMBER_STRICT))
+        return command_usage(
+            invocation,
+            "--tlp-max %s: give TLP:CLEAR, TLP:GREEN, TLP:AMBER or TLP:AMBER+STRICT; the web process never serves TLP:RED", label);
+    if (collections_parse(token, collections ? bytes_of_text(collections) : token->scope) != OK)
+        return command_usage(
+            invocation,
+            "--collections %s: give some of all, clear, green, amber, amber-strict, and group:NAME (at most %d), with "
+            "commas between, or * for all of them",
+            collections ? collections : "", TOKENS_GROUPS_MAX);
+    token->bound |= certificate != NULL;
+    if (certificate && !fingerprint_parse(token->fingerprint, bytes_of_text(certificate)))
+        return command_usage(
+            invocation,
+            "--certificate %s: give the SHA-256 fingerprint of the client's certificate, 64 hexadecimal digits, as "
+            "`openssl x509 -noout -fingerprint -sha256 -in client.crt` prints it",
+            certificate);
+    if (command_has(invocation, "until") && dealing_moment(invocation, "until", true, &token->expires_ms) != OUTCOME_SUCCESS)
+        return OUTCOME_USAGE;
+    if (rate && (!fields_number(&number, bytes_of_text(rate), TOKENS_RATE_MAX) || number == 0))
+        return command_usage(invocation, "--rate %s: give requests a second, 1 to %d", rate, TOKENS_RATE_MAX);
+    token->rate = (unsigned)number;
+    return rights_read(invocation, token);
+}
