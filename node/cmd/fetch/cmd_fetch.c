@@ -222,7 +222,7 @@ static const struct command_option options[] = {
     {"max-objects", "N", "add: the most objects that an edition may have; 5000000 by default, or 1000000 rules"},
     {"max-work", "TIME", "add: the processor time for reading an edition; 10m by default, less for rules"},
     {"timeout", "TIME", "add: the longest that a download may take; 10m by default"},
-    {"replace", NULL, "add: the list is fetched already, and gets these settings instead"},
+    {"replace", NULL, "add: a list of this name was added before, and gets these settings instead"},
     {"no-wait", NULL, "add, now, allow: return before the list has been fetched"},
     {"recall-missing", NULL, "now: accept the next edition even if little or nothing is left in it"},
     {"keep", NULL, "remove: leave the values of the last edition in force"},

@@ -10,6 +10,7 @@
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/filter/filter.h"
@@ -273,10 +274,23 @@ static const char *object_id(char room[static REQUEST_ID_BYTES], const char *nam
     return room;
 }
 
+/* Without a recipient there is no table, and the other keys are empty. */
+static enum err status_words(struct buf *out, struct bytes document) {
+    struct buf brief = {0};
+    if (document_count(document, "receipts") > 0 || !document_flag(document, "complete") ||
+        document_number(document, "nodes_not_asked") > 0)
+        return terminal_document(out, document);
+    document_map(&brief, KEY("complete", (bool)true));
+    const enum err err = terminal_document(out, bytes_of_buf(&brief));
+    buf_put_text(out, "The node waits for no recipient's receipt.\n");
+    buf_free(&brief);
+    return err;
+}
+
 static enum outcome status(const struct invocation *invocation) {
     const char *id = invocation->argument_count == 2 ? invocation->arguments[1] : "";
     return client_print(invocation, QUESTION(RECALL_STATUS, ask_name, asked_text(object_id((char[REQUEST_ID_BYTES]){0}, id))),
-                        NULL);
+                        status_words);
 }
 
 enum outcome recalling_reason(const struct invocation *invocation) {

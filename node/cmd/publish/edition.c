@@ -146,12 +146,16 @@ static enum outcome begin(struct edition_run *run, struct client *client, struct
         run->found.count += at == 0 || mark_compare(run->marks.data + at - width, run->marks.data + at) != 0;
     buf_free(&run->marks);
     run->found.partial = partial;
+    log_escape(safe, sizeof safe, bytes_of_text(run->refusal));
+    /* The node refuses such an edition in any case. The cause comes first, and the consequence after it. */
+    const bool told = run->found.cut && safe[0];
+    if (told) (void)command_fail(client->invocation, OUTCOME_REFUSED, "refused: %s", safe);
     const enum outcome outcome = client_exchange(client, QUESTION_OF(EDITION, ask_edition, &run->found), NULL, NULL, NULL);
     run->begun = outcome == OUTCOME_SUCCESS;
     run->refused = !run->begun;
     run->doubted = outcome == OUTCOME_REFUSED;
-    log_escape(safe, sizeof safe, bytes_of_text(run->refusal));
-    return outcome == OUTCOME_REFUSED && safe[0] ? command_fail(client->invocation, outcome, "refused: %s", safe) : outcome;
+    return outcome == OUTCOME_REFUSED && safe[0] && !told ? command_fail(client->invocation, outcome, "refused: %s", safe)
+                                                          : outcome;
 }
 
 enum outcome edition_begin_file(struct edition_run *run, struct client *client, const struct intake_options *options,

@@ -226,6 +226,8 @@ static void report_text(const struct work *work, struct bytes audience, bool com
     if (part) publish_part_text(&out, part->lines_before + part->lines, publish_part_resume_line(part));
     if (committed && work->task->whole && work->counts.accepted == 0)
         buf_put_text(&out, " Nothing was published: a file goes whole or not at all.\n");
+    else if (committed && !part && work->counts.accepted + work->counts.known == 0 && work->counts.refused + work->refused_here > 0)
+        buf_put_text(&out, " Nothing was published.\n");
     else if (committed && !part)
         buf_put_format(&out, " On disk; cursor %" PRIu64 ".\n", work->counts.cursor);
     if (committed && !part && work->counts.accepted > 0)

@@ -63,7 +63,7 @@ static bool is_short(char out[static LIST_FAULT_BYTES], const struct ask_edition
 static bool is_broken(char out[static LIST_FAULT_BYTES], const struct ask_edition *asked, uint64_t count, uint64_t refused) {
     refused += asked->unreadable;
     if (asked->cut)
-        snprintf(out, LIST_FAULT_BYTES, "it cannot be read to its end");
+        snprintf(out, LIST_FAULT_BYTES, "it is no list, or cannot be read to its end");
     else if (refused > count + asked->retracted && !asked->certain)
         snprintf(out, LIST_FAULT_BYTES, "%" PRIu64 " of its entries are refused, and only %" PRIu64 " can be %s", refused, count,
                  refused == asked->unreadable ? "read" : "published");

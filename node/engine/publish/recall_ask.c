@@ -334,11 +334,13 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
     if (found.foreign)
         return server_refuse(client, ERR_DENIED, "%.*s is an object of %s: only its author can recall it", shown, id.data,
                              engine_agency_name(engine, found.foreign));
-    return server_refuse(client, ERR_NOT_FOUND,
-                         stixid_type(id).size > 0
-                             ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
-                             : "%.*s is not an object id, and names no own object here; `comity search VALUE` shows ids",
-                         shown, id.data);
+    return server_refuse(
+        client, ERR_NOT_FOUND,
+        stixid_type(id).size > 0
+            ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
+            : "this agency has published no object with the id or value %.*s, and only the author can recall an object. "
+              "`comity search VALUE` shows who reported it; `comity never-block add VALUE` keeps it off your block lists",
+        shown, id.data);
 }
 
 /* --- the request --- */
