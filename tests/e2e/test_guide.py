@@ -51,7 +51,15 @@ ASKED = {
     "restore backup": "restore",
     "forgotten passphrase": "root rotate",
     "root keys": "root rotate --key",
-    "stop": "status --alive",
+    "shutdown": "stop",
+    "allowlist": "never-block add",
+    "whitelist": "never-block add",
+    "IOC": "search VALUE",
+    "audit log": "ledger show",
+    "2FA": "user reset",
+    "schedule": "fetch add",
+    "community": "group join",
+    "token rights": "token change",
     "proxy": "check-config",
     "upgrade": "backup",
     "liveness": "status --alive",
@@ -126,6 +134,7 @@ class Scene:
 
     def __init__(self, place):
         self.place = place
+        self.started = []  # by the examples, in the background
         self.own, self.police, _ = place.mesh("cert.example", "police.example", "court.example")
         self.inviter, self.ministry = place.node("customs.example"), place.node("ministry.example", relayed=False)
         self.words = {"FINGERPRINT": self.ministry.fingerprint(), "https://lists.example": "http://127.0.0.1:%d" % free_port()}
@@ -164,6 +173,8 @@ class Scene:
         if command == "run":  # a node that listens nowhere
             comity("init", "--agency", "idle.example", "--passphrase-file", self.place.path("passphrase.txt"),
                    "--dir", self.place.path("idle"))
+            return self.place.path("idle")
+        if command == "stop":
             return self.place.path("idle")
         if command == "join":
             self.words["CODE"] = self.inviter.start()("invite", "--yes", "--json").value["code"]
@@ -219,8 +230,7 @@ class Scene:
         env = dict(os.environ, COMITY_DIR=folder, PATH=os.path.dirname(os.path.abspath(COMITY)) + os.pathsep + os.environ["PATH"])
         done = subprocess.run(["sh", "-c", line], cwd=self.place.dir, env=env, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               stderr=subprocess.STDOUT, text=True, timeout=60 * PATIENCE, check=False)
-        for pid in re.findall(r"To stop it: kill (\d+)", done.stdout):
-            end(int(pid))
+        self.started += [int(pid) for pid in re.findall(r"runs as process (\d+)", done.stdout)]
         return done
 
 
@@ -233,6 +243,14 @@ def end(pid):
 def examples_work(place):
     """Every command's help begins with examples, and each of them succeeds in a shell."""
     scene = Scene(place)
+    try:
+        examples_run(scene)
+    finally:
+        for pid in filter(alive, scene.started):
+            end(pid)
+
+
+def examples_run(scene):
     for command in re.findall(r"^  (\S+) ", comity("help", "--all").text, re.MULTILINE)[:-1]:
         lines = examples(command)
         check(lines, "%s has an example" % command, "Add a row for it to node/cmd/cli/examples.c, and what that needs to Scene.")

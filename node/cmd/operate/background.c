@@ -25,7 +25,7 @@ static void started_print(const struct invocation *invocation, pid_t child) {
         json_out_map(&json, KEY("pid", (uint64_t)child), KEY("log", log));
         json_out_line(&json);
     } else {
-        buf_put_format(&out, "The node runs as process %ld, and logs to %s. To stop it: kill %ld\n", (long)child, log, (long)child);
+        buf_put_format(&out, "The node runs as process %ld, and logs to %s. `comity stop` stops it.\n", (long)child, log);
     }
     command_print_buf(&out);
     buf_free(&out);
