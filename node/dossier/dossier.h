@@ -11,7 +11,7 @@
 #include "node/formats/text/arena.h"
 
 #define DOSSIER_ENTRIES_MAX 20000 /* objects; a larger dossier has the newest, and says that it is cut */
-#define DOSSIER_HEADS_MAX   32
+#define DOSSIER_HEADS_MAX   512   /* each report that the console's form writes has an object of its own for an actor */
 
 /* In the order in which they are shown. */
 enum dossier_section {

@@ -95,31 +95,35 @@ static void source_put(struct json_out *json, struct bytes source) {
     json_out_array_end(json);
 }
 
-/* The members that make the report what it is, and so its id. Returns the strictest label. */
-static enum tlp content_put(struct buf *out, const struct cover *cover, const struct cover_words *words) {
-    struct json_out json = json_out_of(out);
+enum tlp cover_terms(const struct cover *cover, struct marks *marks) {
     enum tlp tlp = cover->left_out_tlp;
+    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at)) {
+        if (cover->parts.data[at] == TLP_NONE) continue;
+        tlp = tlp_stricter(tlp, (enum tlp)cover->parts.data[at]);
+        restrictions_take(marks, marks_at(cover, at));
+    }
+    restrictions_take(marks, bytes_of_buf(&cover->left_out_marks));
+    return tlp;
+}
+
+/* The members that make the report what it is, and so its id. */
+static void content_put(struct buf *out, const struct cover *cover, const struct cover_words *words) {
+    struct json_out json = json_out_of(out);
     json_out_keys(&json, KEY("name", words->title), KEY_IF(words->summary.size > 0, KEY("description", words->summary)));
     if (words->source.size > 0) source_put(&json, words->source);
     json_out_key(&json, "object_refs");
     json_out_array(&json);
-    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at)) {
-        if (cover->parts.data[at] == TLP_NONE) continue;
-        tlp = tlp_stricter(tlp, (enum tlp)cover->parts.data[at]);
-        json_out_string(&json, id_at(cover, at));
-    }
+    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at))
+        if (cover->parts.data[at] != TLP_NONE) json_out_string(&json, id_at(cover, at));
     json_out_array_end(&json);
-    return tlp;
 }
 
 enum err cover_deliver(const struct cover *cover, const struct intake_options *options, const struct cover_words *words) {
     struct buf content = {0};
     struct marks marks = {.legal_basis = options->marks ? options->marks->legal_basis : bytes_of(NULL, 0)};
     if (words->title.size == 0 || cover->count == 0 || cover->parts.failed) return buf_result(&cover->parts);
-    const enum tlp tlp = content_put(&content, cover, words);
-    for (size_t at = 0; at < cover->parts.size; at = part_next(cover, at))
-        if (cover->parts.data[at] != TLP_NONE) restrictions_take(&marks, marks_at(cover, at));
-    restrictions_take(&marks, bytes_of_buf(&cover->left_out_marks));
+    const enum tlp tlp = cover_terms(cover, &marks);
+    content_put(&content, cover, words);
     const struct made made = {
         .type = "report", .name = bytes_of_buf(&content), .members = bytes_of_buf(&content), .tlp = tlp, .marks = &marks};
     const enum err err = content.failed ? ERR_MEMORY : made_deliver(&made, options, (struct intake_place){.line = 1});

@@ -121,6 +121,8 @@ struct misp_head {
     /* the MISP event's descriptive JSON members (`facts`) and its tags, cached from the stored object that describes the event (at
        the cursor `sample`); empty: not read yet */
     struct buf facts, tags;
+    /* if the tags come from a report's parts: 1 + the number of the last withdrawal before they were read; else 0 */
+    uint64_t tags_withdrawn;
     struct buf api_tags; /* the event's tags in the form of MISP's API */
 };
 SCHEMA_FOR(misp_head);

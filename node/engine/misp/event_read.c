@@ -2,6 +2,7 @@
 
 #include "node/base/moment.h"
 #include "node/control/requests_misp.h"
+#include "node/engine/misp/report_tags.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/misp_tags.h"
 #include "node/formats/json/document_map.h"
@@ -67,6 +68,20 @@ static void title_make(struct buf *out, const struct engine *engine, const struc
     buf_put_format(out, ", %s (Comity)", tlp_name(event->tlp));
 }
 
+static void report_tags_put(struct offer *offer, struct misp_head *event) {
+    struct buf tags = {0};
+    report_tags(&tags, offer);
+    if (tags.size > 0) event->tags_withdrawn = tombstones_of(offer->engine)->last + 1;
+    for (struct pack_reader reader = pack_reader_of(bytes_of_buf(&tags)); !tags.failed && reader.cursor.left > 0;) {
+        const struct bytes tag = pack_read_str(&reader);
+        if (tag.size == 0) break;
+        misp_tag(&(struct json_out){&event->tags, .comma = true}, tag, MISP_TAG_OF_FILE);
+        misp_tag(&(struct json_out){&event->api_tags, .comma = true}, tag, MISP_TAG_OF_API);
+    }
+    event->facts.failed |= tags.failed;
+    buf_free(&tags);
+}
+
 static void facts_read(struct offer *offer, struct misp_head *event) {
     struct json_out facts = json_out_of(&event->facts), tags = json_out_of(&event->tags);
     struct misp_back said = {0};
@@ -76,8 +91,11 @@ static void facts_read(struct offer *offer, struct misp_head *event) {
     buf_clear(&event->tags);
     buf_clear(&event->api_tags);
     if (event->kind == MISP_EVENT_ORIGINAL && offer_shown_at(offer, event->sample) && offer->back) said = *offer->back;
-    if (event->kind == MISP_EVENT_REPORT && event->sample && offer_report(offer, event->sample))
+    event->tags_withdrawn = 0;
+    if (event->kind == MISP_EVENT_REPORT && event->sample && offer_report(offer, event->sample)) {
         said.event_info = jsonpick_string(offer->other.view.item.text, "name", name, sizeof name);
+        report_tags_put(offer, event);
+    }
     if (said.event_info.size == 0) {
         title_make(&title, offer->engine, event);
         said.event_info = bytes_of_buf(&title);
@@ -96,7 +114,9 @@ static unsigned labels_before(const struct offer *offer, unsigned labels, uint64
 }
 
 void event_facts(struct json_out *json, struct offer *offer, struct misp_head *event, const struct misp_audience *audience) {
-    if (event->facts.size == 0 || event->facts.failed || event->stale || event->touched_to != 0) facts_read(offer, event);
+    const bool withdrawn = event->tags_withdrawn != 0 && event->tags_withdrawn != tombstones_of(offer->engine)->last + 1;
+    if (event->facts.size == 0 || event->facts.failed || event->stale || event->touched_to != 0 || withdrawn)
+        facts_read(offer, event);
     json_out_raw(json, bytes_of_buf(&event->facts));
     json_out_key(json, "timestamp");
     json_out_digits(json, event_time_s(event, audience));

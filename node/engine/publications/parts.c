@@ -47,9 +47,13 @@ static void head_make(struct engine *engine, const struct publication *publicati
     parts_readers_set(head, readers);
 }
 
-static bool heads_alike(const struct publication_head *a, const struct publication_head *b) {
+static bool readers_alike(const struct publication_head *a, const struct publication_head *b) {
     return a->everybody == b->everybody && memcmp(a->group_id, b->group_id, HASH_BYTES) == 0 &&
-           bytes_equal(a->readers, b->readers) && bytes_equal(a->withheld, b->withheld) && strcmp(a->by, b->by) == 0;
+           bytes_equal(a->readers, b->readers) && bytes_equal(a->withheld, b->withheld);
+}
+
+static bool heads_alike(const struct publication_head *a, const struct publication_head *b) {
+    return readers_alike(a, b) && strcmp(a->by, b->by) == 0;
 }
 
 /* --- which publication is continued --- */
@@ -70,6 +74,17 @@ static uint64_t repeated_find(struct engine *engine, const struct publication_he
             for (size_t n = 0; n < count; n++) common += register_includes(engine, id, notes[n].part.mark);
             if (4 * common >= 3 * count && 2 * common > other.last_count) return id;
         }
+    }
+    return 0;
+}
+
+/* The standing publication that has this report and the same readers, whoever sent it and however much it grows; 0: none. */
+static uint64_t report_find(struct engine *engine, const struct publication_head *head, uint64_t mark) {
+    for (size_t k = 0; k < register_of_mark(engine, mark).count; k++) {
+        const uint64_t id = register_of_mark(engine, mark).list[k].id;
+        struct publication_head other;
+        const struct registered *row = register_find(engine, id, &other);
+        if (row && row->recalled_ms == 0 && readers_alike(head, &other)) return id;
     }
     return 0;
 }
@@ -105,9 +120,13 @@ static void notes_enter(struct engine *engine, struct client *client) {
     struct buf readers = {0}, value = {0};
     if (count == 0) return;
     head_make(engine, &publishing_of(client)->publication, &head, &readers);
-    const bool repeats = !parts->covered && 4 * parts->stored >= 3 * count && register_open(engine) == OK;
-    uint64_t id = parts->continues == 0 && repeats ? repeated_find(engine, &head, notes, count) : parts->continues;
-    if (id != 0 && (register_standing(engine, id, &before, &value) != OK || !heads_alike(&head, &before))) id = 0;
+    const bool reported = !parts->covered && parts->report != 0 && register_open(engine) == OK;
+    const uint64_t of_report = reported ? report_find(engine, &head, parts->report) : 0;
+    const bool repeats = of_report != 0 || (!parts->covered && 4 * parts->stored >= 3 * count && register_open(engine) == OK);
+    uint64_t id = of_report != 0 ? of_report : parts->continues;
+    if (id == 0 && repeats) id = repeated_find(engine, &head, notes, count);
+    if (id != 0 && (register_standing(engine, id, &before, &value) != OK || (id != of_report && !heads_alike(&head, &before))))
+        id = 0;
     head.last_count = count;
     head.first_ms = id != 0 ? before.first_ms : head.time_ms;
     head.source = parts->source;
@@ -148,7 +167,9 @@ void parts_note(struct engine *engine, struct client *client, const struct item 
     if (publisher->same.size > 0 && (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)))
         note.cursor = get_be64(publisher->same.data);
     parts->stored += known || publisher->hit_count > 0;
-    parts->covered |= !known && publisher->hit_count == 0 && bytes_equal_text(item->type, "report");
+    const bool report = !known && bytes_equal_text(item->type, "report");
+    parts->covered |= report && publisher->hit_count == 0;
+    if (report && client->principal.session != 0) parts->report = note.part.mark;
     secrecy_join(&parts->source, secrecy_of_item(engine, item, engine->agency_id, NULL));
     buf_put_raw(&parts->notes, &note, sizeof note);
     if (parts->notes.failed) engine_fail(engine, "out of memory for a publication");

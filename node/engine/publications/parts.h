@@ -15,6 +15,7 @@ struct parts {
     struct buf notes;
     uint64_t stored;       /* how many of the noted objects were stored before */
     bool covered;          /* one of them is a new report, which makes a new publication */
+    uint64_t report;       /* the mark of a report of which a user of the console sends a new version; 0: none */
     struct secrecy source; /* of all of them */
     uint64_t continues;    /* the publication that they belong to in any case; 0: not decided */
     uint64_t last;         /* the publication that was last entered for this connection; 0: none */

@@ -15,6 +15,7 @@
    the event is indexed under these words. */
 #define EVENT_WORDS_MAX 16
 #define WORD_BYTES_MAX  128
+#define TAG_BYTES_MAX   255
 
 struct classed {
     const char *name;
@@ -122,6 +123,35 @@ enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct b
         if ((size_t)(equals - tag.data) >= size && memcmp(equals - size, endings[i].name, size) == 0) return endings[i].class;
     }
     return SUBJECT_NONE;
+}
+
+const char *subject_galaxy(struct bytes type) {
+    static const char *const galaxies[][2] = {
+        {"threat-actor", "threat-actor"},
+        {"intrusion-set", "threat-actor"},
+        {"malware", "malpedia"},
+        {"tool", "tool"},
+        {"campaign", "campaign"},
+        {"vulnerability", "vulnerability"},
+        {"attack-pattern", "mitre-attack-pattern"},
+    };
+    for (size_t i = 0; i < COUNT(galaxies); i++)
+        if (bytes_equal_text(type, galaxies[i][0])) return galaxies[i][1];
+    return NULL;
+}
+
+void subject_tag(struct buf *out, const struct subject *subject) {
+    const char *galaxy = subject_galaxy(subject->type);
+    const size_t start = out->size;
+    if (!galaxy || subject->title.size == 0) return;
+    buf_put_format(out, "misp-galaxy:%s=\"", galaxy);
+    buf_put(out, subject->title);
+    if (subject->class == SUBJECT_TECHNIQUE && subject->code.size > 0) {
+        buf_put_text(out, " - ");
+        buf_put(out, subject->code);
+    }
+    buf_put_u8(out, '"');
+    if (out->size - start > TAG_BYTES_MAX) out->size = start;
 }
 
 /* --- the index --- */

@@ -42,6 +42,10 @@ void subject_names(const struct subject *subject, const struct jsontree *tree, s
 
 /* Reads a tag of MISP's galaxies, such as misp-galaxy:mitre-attack-pattern="Phishing - T1566". SUBJECT_NONE: it names none. */
 enum subject_class subject_of_tag(struct bytes tag, struct bytes *name, struct bytes *code);
+/* The galaxy whose tags stand for objects of this STIX type in MISP; null: none. */
+const char *subject_galaxy(struct bytes type);
+/* Appends the subject's tag. Appends nothing if it has no galaxy, or no name that fits into MISP's 255 bytes. */
+void subject_tag(struct buf *out, const struct subject *subject);
 
 /* --- the index --- */
 

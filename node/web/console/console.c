@@ -5,6 +5,7 @@
 #include "node/formats/json/json_out.h"
 #include "node/web/console/console_act.h"
 #include "node/web/console/console_dossiers.h"
+#include "node/web/console/console_report.h"
 
 #include <stdlib.h>
 
@@ -113,6 +114,7 @@ static const struct {
     {"work", console_work, false},
     {"do", console_do, false},
     {"share", console_share, false},
+    {"objects", console_objects, false},
     {"records", console_records, false},
     {"evidence", console_evidence, false},
     /* clang-format on */

@@ -9,7 +9,7 @@
 
 #include "node/web/web_state.h"
 
-#define CONSOLE_FIELDS_MAX     16
+#define CONSOLE_FIELDS_MAX     24
 #define CONSOLE_BODY_BYTES_MAX (64 * 1024) /* without a valid session; with one, WEB_BODY_BYTES_MAX */
 
 struct console_file {

@@ -8,8 +8,9 @@
    tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format, accepted,
    known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not taken],
    aside_count, left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or
-   "refused". */
+   "refused", and its `kind` that of its first value. console_report.h has the further fields of the form for reports. */
 #include "node/web/console/console_act.h"
+#include "node/web/console/console_report.h"
 
 #include "node/base/clock.h"
 #include "node/control/audience_rows.h"
@@ -45,7 +46,7 @@ struct row {
     uint64_t line, values;
     struct bytes id, type, value, rule, reason;
     enum tlp tlp;
-    const char *state;
+    const char *state, *kind;
     bool sound; /* it is refused, but the account has it as left out */
 };
 
@@ -60,6 +61,7 @@ struct sharing {
     struct buf *out;
     struct link *link;
     bool submits; /* the objects go to the engine */
+    bool covers;  /* they are noted in `cover`, for a report */
     bool stopped; /* the request was refused, and `out` holds the response that says so */
     struct intake_options options;
     struct marks marks;
@@ -71,6 +73,7 @@ struct sharing {
     struct derived derived;
     struct cover_words words;
     struct cover cover;
+    struct console_report written;
     struct report report; /* of a running text */
     struct jsontree tree;
     struct arena arena;
@@ -99,6 +102,8 @@ static bool marks_take(struct sharing *sharing) {
     struct marks *marks = &sharing->marks;
     bool good = digits.size <= 2 * sizeof sharing->encoded && hex_decode(sharing->encoded, digits.size / 2, digits) &&
                 marks_decode(marks, bytes_of(sharing->encoded, digits.size / 2)) == OK;
+    sharing->stopped = good && !console_report_load(&sharing->written, sharing->ask, &sharing->options.tlp, marks, sharing->out);
+    if (sharing->stopped) return false;
     marks->group = bytes_of(NULL, 0); /* the engine sets the group mark from the recipients */
     good = good && (pap.size == 0 || pap_parse(&marks->pap, pap));
     for (struct bytes rest = console_text(ask, "purpose"); good && rest.size > 0;)
@@ -193,7 +198,7 @@ static bool publication_open(struct sharing *sharing, bool sends) {
     const struct bytes to = console_text(sharing->ask, "to");
     struct buf recipients = {0};
     if (sharing->submits && to.size > 0) pack_write_str(&recipients, to);
-    const struct ask_publish asked = {.tlp = sharing->options.tlp,
+    const struct ask_publish asked = {.tlp = console_report_laxest(&sharing->written, sharing->options.tlp),
                                       .to_all = !sharing->submits,
                                       .recipients = {recipients.size > 0, bytes_of_buf(&recipients)},
                                       .own_source = console_text(sharing->ask, "own_source"),
@@ -283,12 +288,13 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     row->type = kept(sharing, item->type, ITEM_TYPE_BYTES_MAX);
     row->value = shown_of(sharing, item);
     row->values = item->observable_count;
+    row->kind = item->observable_count > 0 ? observable_kind_name(item->observables[0].kind) : NULL;
     row->tlp = item->tlp;
     if (sharing->left[number / 8] >> number % 8 & 1) {
         row->state = "left";
     } else {
         kind_count(sharing, item, row);
-        if (sharing->words.title.size > 0) cover_add(&sharing->cover, item);
+        if (sharing->covers) cover_add(&sharing->cover, item);
         if (sharing->submits) item_submit(sharing, item, place, row);
     }
     buf_clear(&sharing->markings.used);
@@ -360,12 +366,25 @@ static enum err cover_read(struct sharing *sharing) {
     return err;
 }
 
+/* The context names every part, so it waits until none is refused. */
+static enum err context_read(struct sharing *sharing, struct bytes context) {
+    const enum err err = console_report_kept(&sharing->written, &sharing->options);
+    if (err != OK || !frame_send(sharing)) return err;
+    for (const struct row *row = sharing->rows; row < sharing->rows + sharing->count; row++)
+        if (row->type.size > 0 && strcmp(row->state, "refused") == 0) return OK;
+    sharing->covers = false;
+    return buf_result(&sharing->cover.parts) == OK ? console_report_context(context, &sharing->cover, &sharing->options)
+                                                   : ERR_MEMORY;
+}
+
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
     enum intake_format format = INTAKE_AUTO;
     sharing->account = (struct account){.left = sharing->report.left};
     buf_clear(&sharing->notes);
-    enum err err = intake_read(&sharing->options, intake_input_of(&input), &format);
-    if (err != ERR_MEMORY && sharing->words.title.size > 0) err = cover_read(sharing);
+    const struct bytes context = console_field(sharing->ask, "context");
+    sharing->covers = sharing->words.title.size > 0 || context.size > 0;
+    enum err err = input.size > 0 || context.size == 0 ? intake_read(&sharing->options, intake_input_of(&input), &format) : OK;
+    if (err != ERR_MEMORY && sharing->covers) err = context.size > 0 ? context_read(sharing, context) : cover_read(sharing);
     cover_free(&sharing->cover);
     sharing->cover = (struct cover){0};
     if (err == ERR_MEMORY) refuse(sharing, err, err_text(err));
@@ -381,6 +400,7 @@ static void rows_put(struct json_out *json, const struct sharing *sharing) {
     for (const struct row *row = sharing->rows; row < sharing->rows + sharing->count; row++) {
         json_out_map(json, KEY("number", (size_t)(row - sharing->rows)), KEY("line", row->line), KEY("id", row->id),
                      KEY("type", row->type), KEY("value", row->value), KEY("values", row->values),
+                     KEY_IF(row->kind, KEY("kind", row->kind ? row->kind : "")),
                      KEY_IF(row->tlp != TLP_NONE, KEY("tlp", tlp_name(row->tlp))), KEY("state", row->state),
                      KEY_IF(row->sound, KEY("left_out", row->sound)), KEY_IF(row->reason.size > 0, KEY("rule", row->rule)),
                      KEY_IF(row->reason.size > 0, KEY("reason", row->reason)));
@@ -481,6 +501,7 @@ void console_share(struct console_ask *ask, struct buf *out) {
         console_link_give(ask, sharing->link, out);
     }
     web_markings_close(&sharing->markings);
+    console_report_free(&sharing->written);
     derived_free(&sharing->derived);
     survey_free(&sharing->survey);
     buf_free(&sharing->notes);

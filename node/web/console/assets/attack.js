@@ -4,22 +4,21 @@ import { joined, link_to, long_table, sources } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 // ATT&CK's tactics for enterprises, mobile devices and industrial systems, in one order.
-const order = `reconnaissance resource-development initial-access execution persistence privilege-escalation defense-evasion evasion
+export const tactics = `reconnaissance resource-development initial-access execution persistence privilege-escalation defense-evasion evasion
   credential-access discovery lateral-movement collection command-and-control exfiltration inhibit-response-function
   impair-process-control impact`.split(/\s+/);
 const COLUMN_MOST = 40; // techniques of one tactic in the picture; the table has all
 
 const tactics_of = (technique) => (technique.tactics ? [...new Set(technique.tactics.split(" "))] : [""]);
-const tactic_name = (name) =>
+export const tactic_name = (name) =>
   name ? t_or("tactic." + name, plain(name[0].toUpperCase() + name.slice(1).replaceAll("-", " "), 40)) : t("tactic.none");
 
 /** @param {any[]} techniques parts of a dossier */
 export function attack(techniques) {
   if (techniques.length === 0) return null;
-  const tactics = new Map();
-  for (const each of techniques)
-    for (const name of tactics_of(each)) (tactics.get(name) || tactics.set(name, []).get(name)).push(each);
-  const place = (name) => (name === "" ? order.length + 1 : order.includes(name) ? order.indexOf(name) : order.length);
+  const under = new Map();
+  for (const each of techniques) for (const name of tactics_of(each)) (under.get(name) || under.set(name, []).get(name)).push(each);
+  const place = (name) => (name === "" ? tactics.length + 1 : tactics.includes(name) ? tactics.indexOf(name) : tactics.length);
   const several = new Set(techniques.flatMap((each) => each.sources)).size > 1;
   const tile = (each) =>
     el(
@@ -29,7 +28,7 @@ export function attack(techniques) {
       el("small", {}, joined([each.code && foreign(each.code), several && sources(each.sources)], " · ")),
     );
   const column = (name) => {
-    const all = tactics.get(name);
+    const all = under.get(name);
     return el(
       "div",
       { class: name ? "tactic" : "tactic none" },
@@ -41,7 +40,7 @@ export function attack(techniques) {
   const strip = el(
     "div",
     { class: "attack" },
-    [...tactics.keys()]
+    [...under.keys()]
       .sort((a, b) => place(a) - place(b))
       .slice(0, 40)
       .map(column),

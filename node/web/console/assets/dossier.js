@@ -1,5 +1,6 @@
 // Dossier: all that the agencies say about one report, event, actor, campaign, malware or other object, with the source of each
 // statement. node/dossier/dossier.h explains heads and parts.
+import { may } from "./act.js";
 import { ask } from "./ask.js";
 import { attack } from "./attack.js";
 import { csv, download } from "./files.js";
@@ -39,6 +40,9 @@ function folded(source) {
 const is_event = (each) => each.type === "x-misp-event";
 const acted_on = (each) => ({ ...each, id: each.stored.object.id, title: title_of(each) });
 
+const continuation = ({ own, type, id, revoked }) =>
+  own && type === "report" && !revoked && may("share") && button(t("report.continue"), () => (location.hash = address("report", { id })));
+
 function statement(each, dossier, page) {
   const line = [
     each.title !== dossier.title && each.type !== "relationship" && sentence("known.as", { name: foreign(each.title, 80) }),
@@ -55,8 +59,16 @@ function statement(each, dossier, page) {
     ),
     each.text && folded(each.text),
     stored_facts(each.stored, is_event(each)),
-    el("div", { class: "buttons" }, slots.object?.(acted_on(each), page)),
+    el("div", { class: "buttons" }, continuation(each), slots.object?.(acted_on(each), page)),
   );
+}
+
+// Each report has an object of its own for an actor that it names. Those that say no more than the name need no card each.
+function telling(heads) {
+  const said = ({ author, title, text, tlp: label, revoked, stored: { object } }) =>
+    JSON.stringify([author, title, text, label, revoked, { ...object, id: 0, created: 0, modified: 0 }]);
+  const seen = new Set();
+  return heads.filter((each) => !seen.has(said(each)) && seen.add(said(each)));
 }
 
 // --- the parts ---
@@ -223,6 +235,35 @@ function top(dossier) {
   );
 }
 
+function opening(dossier, statements) {
+  const beside = involved(dossier);
+  return beside.length > 0 ? el("div", { class: "columns" }, statements, el("div", { class: "column" }, beside)) : statements;
+}
+
+const contents = (dossier, room) => [
+  graph(dossier, room),
+  attack(of(dossier, "technique")),
+  values("value", of(dossier, "value")),
+  values("file", of(dossier, "file")),
+  relationships(dossier),
+  values("other", of(dossier, "other")),
+];
+
+/** A dossier that the node does not have yet, so its links lead nowhere. @param {any} dossier @param {number} room for the graph */
+export function preview(dossier, room) {
+  const [{ author, text, tlp: label }] = dossier.heads;
+  const byline = el("p", { class: "byline" }, el("strong", {}, foreign(author, 80)), tlp(label));
+  const node = el(
+    "div",
+    { class: "column", onclick: (event) => event.target.closest("a") && event.preventDefault() },
+    dossier.title && el("h3", {}, foreign(dossier.title, 200)),
+    opening(dossier, card(byline, text && folded(text))),
+    contents(dossier, room),
+  );
+  node.querySelector("#part-value .bar > .buttons")?.remove();
+  return node;
+}
+
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
@@ -237,25 +278,19 @@ export async function show(page) {
     const others = dossier.relationships.filter((each) => dossier.parts[each.from].section !== "file");
     return put(main, pages, relationships({ ...dossier, relationships: others }), remarks(of(dossier, "remark")));
   }
-  const beside = involved(dossier),
-    statements = el(
+  const statements = el(
       "div",
       { class: "statements" },
-      dossier.heads.map((each) => statement(each, dossier, page)),
+      telling(dossier.heads).map((each) => statement(each, dossier, page)),
     ),
     first = dossier.heads.find((each) => each.own) || dossier.heads[0];
   put(
     main,
     top(dossier),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
-    beside.length > 0 ? el("div", { class: "columns" }, statements, el("div", { class: "column" }, beside)) : statements,
+    opening(dossier, statements),
     slots.reach?.(acted_on(first), page),
-    graph(dossier, main.clientWidth - 84),
-    attack(of(dossier, "technique")),
-    values("value", of(dossier, "value")),
-    values("file", of(dossier, "file")),
-    relationships(dossier),
-    values("other", of(dossier, "other")),
+    contents(dossier, main.clientWidth - 84),
     remarks(of(dossier, "remark")),
     dossier.missing > 0 && el("p", { class: "quiet" }, t("dossier.missing", { count: dossier.missing })),
   );

@@ -57,9 +57,9 @@ function boxes_make({ parts, relationships }, opened) {
   return { box_of, columns: [...columns.values()].map((each) => [...each.values()]).filter((each) => each.length > 0) };
 }
 
-const verb_name = (verb) =>
+export const verb_name = (verb, count = 1) =>
   has("verb." + verb)
-    ? t("verb." + verb, { count: 1, from: "", to: "…" })
+    ? t("verb." + verb, { count, from: "", to: "…" })
         .replace(/…$/, "")
         .trim()
     : plain(verb, 30);
@@ -246,7 +246,7 @@ function drawn(dossier, room, opened, open) {
 
 /** @param {any} dossier @param {number} room pixels that the picture may fill; it scrolls if it needs more */
 export function graph(dossier, room) {
-  if (dossier.relationships.length < 2) return null;
+  if (dossier.relationships.length < (dossier.type === "report" ? 1 : 2)) return null;
   const node = el("div", { class: "long" }),
     opened = new Set();
   const change = (parts) => {

@@ -30,6 +30,7 @@ export const pages = {
 
   // Exchange with partners
   share: { section: "share", may: analyst },
+  report: { under: "share", beside: true, may: analyst },
   sent: { section: "share", may: analyst },
   requests: { section: "share", may: analyst, counts: ["request", "permission"] },
   alerts: { section: "share", may: analyst, counts: ["alert"] },

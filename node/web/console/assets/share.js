@@ -76,7 +76,7 @@ function about(changed) {
 const name_of = (row) => row.value || (row.type && type_name(row.type)) || t("share.line", { line: row.line });
 
 // `toggle` leaves an object out or takes it back in; without it the list is final.
-function review(rows, toggle = null, most = ROWS_SHOWN) {
+export function review(rows, toggle = null, most = ROWS_SHOWN) {
   // Rows that are refused for the same reason follow each other, and only the first one gives it.
   const refusals = new Map();
   for (const row of rows.filter((each) => each.state === "refused")) {
@@ -123,7 +123,7 @@ function review(rows, toggle = null, most = ROWS_SHOWN) {
 }
 
 // What the text says about itself, and what was left out of it.
-const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], notes }) =>
+export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], notes }) =>
   el(
     "div",
     {},
@@ -136,7 +136,7 @@ const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused 
   );
 
 // Gives each row the never-block `list` that has its value. Returns the warning, if there is one.
-async function never_block(rows, lists, leave, signal) {
+export async function never_block(rows, lists, leave, signal) {
   const valued = rows.filter((row) => row.values > 0);
   try {
     await never_block_note(

@@ -1,0 +1,228 @@
+#!/usr/bin/python3
+"""A report is written in Chromium: the demo's graph from the form, a name that the node knows, a new version, and what a partner's
+tools get of it."""
+import glob
+import json
+import os
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import web  # noqa: E402
+from browser import HOSTILE, Asker, Browser  # noqa: E402
+from lib import bundle, check, check_equal, main, must, note, settle, story  # noqa: E402
+from reading import oasis  # noqa: E402
+
+TITLE = "Nightfall: a second wave"
+DOMAINS = [name + "-login.example" for name in ("grid", "meter", "billing", "vpn", "mail")]
+ADDRESSES = ["198.51.100.%d" % number for number in (17, 18, 19)]
+# What deploy/demo/weeks.sh publishes as STIX.
+DEMO = sorted([("Nightfall", "attributed-to", "Grey Heron")]
+              + [("Nightfall", "uses", name) for name in ("Reedbed", "Mudflat", "Spearphishing Link", "Data Destruction")]
+              + [(value, "indicates", "Reedbed") for value in DOMAINS] + [(value, "indicates", "Mudflat") for value in ADDRESSES])
+STAMP = "2026-01-01T00:00:00.000Z"
+
+
+def thing(kind, number, **more):
+    return dict(type=kind, spec_version="2.1", id="%s--7d0e5c1a-3b44-4c6f-9a21-%012d" % (kind, number), created=STAMP, modified=STAMP,
+                **more)
+
+
+def add(page, kind, name, code=None, tactic=None):
+    page.fill("Kind", kind)
+    page.fill("Name", name)
+    if code:
+        page.fill("Number in", code)
+        page.fill("Tactic", tactic)
+    before = len(page.all(".written li"))
+    page.click("Add", "main")
+    must(lambda: len(page.all(".written li")) > before, 20, name[:30] + " is added", page.text)
+
+
+def relate(page, source, verb, target):
+    must(lambda: any(each.startswith(source) for each in page.texts("select[name=from] option")), 20, "it can be chosen", page.text)
+    for label, text in (("From", source), ("To", target), ("Relationship", verb)):
+        page.fill(label, text)
+    page.click("Add the relationship")
+
+
+def label(page, text):
+    """WebDriver's choice in a list lacks the event "input", which a person's has."""
+    page.fill("Label", text)
+    page.driver.execute_script("document.querySelector('[name=tlp]').dispatchEvent(new Event('input', {bubbles: true}))")
+
+
+def boxes(page):
+    return sorted(page.driver.execute_script("return [...document.querySelectorAll('.graph .box')].map((each) => each.textContent)"))
+
+
+def send(page):
+    must(lambda: page.all(".sending:not([data-checking]) button.main:enabled"), 30, "the dry run allows sending", page.text)
+    drawn = boxes(page)
+    page.click("Send the report")
+    page.sees("Continue the report", "Who has")
+    return drawn
+
+
+def dossier(node):
+    return node("show", TITLE, "--json").value
+
+
+def lines(shown):
+    return sorted((shown["parts"][each["from"]]["title"], each["verb"], shown["parts"][each["to"]]["title"])
+                  for each in shown["relationships"])
+
+
+def misp_events(place, node):
+    folder = place.path("feed-" + node.name)
+    check_equal(node("export", "misp-feed", "--out", folder).code, 0, "the MISP feed is written")
+    events = []
+    for name in glob.glob(folder + "/*-*.json"):
+        with open(name, encoding="utf-8") as file:
+            events.append(json.load(file)["Event"])
+    return [each for each in events if each["info"] == TITLE]
+
+
+def galaxies(event):
+    return sorted(each["name"].partition(":")[2] for each in event["Tag"] if each["name"].startswith("misp-galaxy:"))
+
+
+def write(page, police):
+    page.go("Write a report")
+    page.fill("Values", "\n".join(DOMAINS + ADDRESSES))
+    page.click(police.name, ".recipients")
+    page.sees("The report needs a title.")
+    check(not page.all(".sending button.main:enabled"), "values alone cannot be sent from here")
+    page.fill("Title", TITLE)
+    page.fill("Summary", "Since Monday, **Grey Heron** has sent links. " + HOSTILE)
+    page.fill("Kind", "Intrusion set")
+    page.fill("Name", "grey")
+    must(lambda: [each.get_attribute("value") for each in page.all("datalist option")] == ["Grey Heron"], 20,
+         "the name that the node knows is offered")
+    add(page, "Intrusion set", "Grey Heron")
+    add(page, "Campaign", "Nightfall")
+    for name in ("Reedbed", "Mudflat"):
+        add(page, "Malware", name)
+    add(page, "Technique", "Spearphishing Link", "T1566.002", "Initial access")
+    page.fill("Name", "destruction")
+    must(lambda: page.all("datalist option[value='Data Destruction (T1485)']"), 20, "so is a technique")
+    add(page, "Technique", "Data Destruction (T1485)")
+    relate(page, "Nightfall", "is attributed to", "Grey Heron")
+    for name in ("Reedbed", "Mudflat", "Spearphishing Link", "Data Destruction"):
+        relate(page, "Nightfall", "uses", name)
+    relate(page, "All of the kind Domain", "indicates", "Reedbed")
+    relate(page, "All of the kind IPv4", "indicates", "Mudflat")
+    label(page, "TLP:GREEN")
+    page.sees("“Grey Heron” from an object that is TLP:AMBER")
+    label(page, "TLP:AMBER ")
+    must(lambda: "from an object that is" not in page.text() and len(page.all(".draft .graph .box")) == 7, 20,
+         "the preview has the graph", page.text)
+    page.judge("report")
+    check_equal(send(page), boxes(page), "the dossier has the preview's graph")
+
+
+def go_on(page, energy):
+    page.click("Continue the report")
+    page.sees("8 values of the earlier version", "5 indicators indicate Reedbed")
+    page.fill("Further values", "\n".join("wave-%d.example" % number for number in range(20)))
+    add(page, "Vulnerability", "cve-2026-12345")
+    relate(page, "Reedbed", "exploits", "CVE-2026-12345")
+    page.click("8 values of the earlier")
+    page.click(ADDRESSES[2], ".kept")
+    page.sees("The new version leaves out 2 parts")
+    page.judge("report-continued")
+    send(page)
+    page.sees("27 indicators")
+    check(not energy.finds(DOMAINS[0]), "an agency that was never chosen has nothing")
+
+
+@story
+def written_and_continued(place):
+    """The form makes the demo's graph, and a new version of it."""
+    node, police, energy = nodes = place.mesh("cert.example", "police.example", "energy.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    place.start(*nodes)
+    must(lambda: web.listens(node), 20, "the web process listens")
+    phases = [{"kill_chain_name": "mitre-attack", "phase_name": "impact"}]
+    energy.publish_good([thing("intrusion-set", 1, name="Grey Heron", description="Only for the CERT."),
+                         thing("attack-pattern", 2, name="Data Destruction", kill_chain_phases=phases,
+                               external_references=[{"source_name": "mitre-attack", "external_id": "T1485"}])], "TLP:AMBER", [node])
+    settle(nodes)
+    page = Browser()
+    try:
+        page.enter(node, "anna", "analyst", "--may", "share")
+        write(page, police)
+        settle(nodes)
+        first = dossier(police)
+        check_equal(lines(first), DEMO, "the partner has the demo's graph")
+        check_equal(sorted((each["code"], each["tactics"]) for each in first["parts"] if "code" in each),
+                    [("T1485", "impact"), ("T1566.002", "initial-access")], "with the techniques under their tactics")
+        check("Only for the CERT" not in police("export", "stix").text, "of a known object only the name was taken")
+        [event] = misp_events(place, police)
+        check_equal(sorted(each["value"] for each in event["Attribute"]), sorted(DOMAINS + ADDRESSES), "MISP gets one event")
+        tags = ['campaign="Nightfall"', 'malpedia="Mudflat"', 'malpedia="Reedbed"', 'mitre-attack-pattern="Data Destruction - T1485"',
+                'mitre-attack-pattern="Spearphishing Link - T1566.002"', 'threat-actor="Grey Heron"']
+        check_equal(galaxies(event), tags, "with the context as galaxies")
+        go_on(page, energy)
+        check_equal(page.wrong(), [], "the browser has nothing to complain about")
+    finally:
+        page.close()
+    settle(nodes)
+    second = dossier(police)
+    check_equal((second["id"], second["heads"][0]["stored"]["object"]["created"]), (first["id"], first["heads"][0]["stored"]["object"]["created"]),
+                "it is a version of the same report")
+    check_equal(lines(second), sorted([each for each in DEMO if each[0] != ADDRESSES[2]] + [("Reedbed", "exploits", "CVE-2026-12345")]),
+                "which has the changes")
+    [later] = misp_events(place, police)
+    check_equal((later["uuid"], galaxies(later)), (event["uuid"], tags + ['vulnerability="CVE-2026-12345"']), "as has MISP's event")
+    if oasis.present():
+        check_equal(oasis.errors(json.loads(police("export", "stix").out)["objects"]), [], "all of it is valid STIX 2.1")
+    else:
+        note("the schemas of STIX are not here")
+    node("recall", next(each["id"] for each in second["parts"] if each["title"] == "Mudflat"), "--reason", "a mistake")
+    settle(nodes)
+    check('malpedia="Mudflat"' not in galaxies(misp_events(place, police)[0]), "a recalled part is no tag any more")
+    check_equal(node("publication", "recall", first["id"], "--reason", "a test").code, 0, "both versions are one publication")
+    must(lambda: json.loads(police("export", "stix").out)["objects"] == [], 30, "whose recall leaves nothing",
+         lambda: police("export", "jsonl"))
+
+
+@story
+def bound_by_its_parts(place):
+    """The context is as restricted as the values, a new version as the old one, and nobody overwrites a colleague's version."""
+    node, police, energy = nodes = place.mesh("cert.example", "police.example", "energy.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    place.start(*nodes)
+    must(lambda: web.listens(node), 20, "the web process listens")
+    anna, bert = (Asker(node).enter(name, "analyst", "--may", "share", "--groups", "*") for name in ("anna", "bert"))
+    check_equal((node("group", "create", "kestrel", "--tlp-max", "amber").code, node("group", "add", "kestrel", police.name).code), (0, 0),
+                "there is a group")
+    fields = {"text": "value,tlp\nopen.example,green\nquiet.example,amber\n", "tlp": "TLP:GREEN", "to": "group:kestrel", "pap": "PAP:AMBER"}
+    values = [row["id"] for row in anna("share", step="read", **fields)[1]["rows"]]
+    actor = thing("threat-actor", 1, name="Kite")
+    report = thing("report", 2, name=TITLE, published=STAMP, object_refs=values + [actor["id"]])
+    rows = anna("share", step="send", context=bundle([actor, report]), **fields)[1]["rows"]
+    check_equal([(row["state"], row["tlp"]) for row in rows], [("goes", "TLP:GREEN")] + [("goes", "TLP:AMBER")] * 3,
+                "the context has the strictest label of the values")
+    settle(nodes)
+    again = {"text": "new.example", "tlp": "TLP:CLEAR", "to": "group:kestrel", "continues": report["id"], "modified": STAMP,
+             "keep": ",".join(report["object_refs"]), "context": bundle([dict(report, modified="2026-01-02T00:00:00.000Z")])}
+    status, answer = bert("share", step="send", **again)
+    check_equal((status, sorted(row["state"] for row in answer["rows"])), (200, ["goes"] * 2 + ["known"] * 3), "a colleague continues",
+                answer)
+    settle(nodes)
+    new = police("search", "new.example", "--json").values[0]
+    check("TLP:AMBER" == new["tlp"] and "PAP:AMBER" in json.dumps(new), "a new value has the report's label and conditions", new)
+    check_equal(police("search", "open.example", "--json").values[0]["tlp"], "TLP:GREEN", "a kept one stays as it was")
+    check_equal(len(node("publication", "list", "--json").value["publications"]), 1, "in one publication")
+    status, answer = anna("share", step="send", **again)
+    check(status == 400 and "changed the report meanwhile" in answer["text"], "a version that was begun earlier is refused", answer)
+    node("recall", "new.example", "--reason", "a mistake")
+    other = thing("report", 3, name="Another", published=STAMP, object_refs=[new["object"]["id"]])
+    rows = anna("share", step="send", text="new.example", tlp="TLP:AMBER", to=energy.name, context=bundle([other]))[1]["rows"]
+    check_equal([row["state"] for row in rows], ["refused"], "no report names a value that did not go out")
+
+
+if __name__ == "__main__":
+    main()
