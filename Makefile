@@ -423,11 +423,13 @@ SHARE  = $(DESTDIR)$(PREFIX)/share
 LIB    = $(DESTDIR)$(PREFIX)/lib
 DOC    = $(SHARE)/doc/comity
 ZSHDIR = $(PREFIX)/share/zsh/site-functions
-# Pages that are installed beside the files that they explain.
+# Pages that are also installed beside the files that they explain. These copies name other pages, and do not link them.
 POLICY_PAGES = $(patsubst %,deploy/manual/%.md,POLICY)
 AUDIT_PAGES  = $(patsubst %,deploy/manual/%.md,LEDGER)
 # A text whose paths are those of the installation: from, to, more of sed.
 put = install -D -m 0644 /dev/null $(2) && sed $(3) -e 's,/usr/share/doc/comity,$(PREFIX)/share/doc/comity,g' $(1) >$(2)
+NAMED  = -f deploy/man/installed.sed -f deploy/man/paths.sed
+LINKED = -f deploy/man/linked.sed -f deploy/man/paths.sed
 SINK_PAGE = $(B)/man/comity-sink.8
 install: all
 	install -D -m 0755 $(B)/comity $(DESTDIR)$(PREFIX)/bin/comity
@@ -443,14 +445,14 @@ install: all
 	    chmod 0644 $(LIB)/systemd/system/$${unit##*/} || exit 1; done
 	install -D -m 0644 deploy/package/systemd/comity.sysusers $(LIB)/sysusers.d/comity.conf
 	install -D -m 0644 deploy/package/systemd/comity.tmpfiles $(LIB)/tmpfiles.d/comity.conf
-	for page in README.md $(wildcard gossip/*.md) $(filter-out $(POLICY_PAGES) $(AUDIT_PAGES),$(wildcard deploy/manual/*.md)); do \
-	    $(call put,$$page,$(DOC)/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	for page in README.md $(wildcard gossip/*.md) $(wildcard deploy/manual/*.md); do \
+	    $(call put,$$page,$(DOC)/$${page##*/},$(LINKED)) || exit 1; done
 	for page in $(wildcard deploy/manual/*/*.md); do \
-	    $(call put,$$page,$(DOC)/$${page#deploy/manual/},-f deploy/man/installed.sed) || exit 1; done
+	    $(call put,$$page,$(DOC)/$${page#deploy/manual/},$(LINKED)) || exit 1; done
 	for page in $(POLICY_PAGES) $(wildcard deploy/examples/policies/*); do \
-	    $(call put,$$page,$(DOC)/policies/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	    $(call put,$$page,$(DOC)/policies/$${page##*/},$(NAMED)) || exit 1; done
 	for page in $(AUDIT_PAGES) $(wildcard deploy/audit/*.py); do \
-	    $(call put,$$page,$(DOC)/audit/$${page##*/},-f deploy/man/installed.sed) || exit 1; done
+	    $(call put,$$page,$(DOC)/audit/$${page##*/},$(NAMED)) || exit 1; done
 	sh deploy/package/sbom.sh $(B)/comity $(VERSION) $(SOURCE_DATE_EPOCH) >$(DOC)/comity.cdx.json && chmod 0644 $(DOC)/comity.cdx.json
 	install -D -m 0644 -t $(DOC)/examples $(wildcard deploy/examples/*.example) deploy/demo/sample.json
 	for folder in deploy/examples/prometheus deploy/examples/clients deploy/examples/containers; do \

@@ -17,18 +17,18 @@ for page in "$here"/comity.1.in "$here"/*.[578].in; do
     awk -v date="$date" -v comity="$comity" -v deploy="$deploy" -v here="$here" '
         function run(command) { while ((command | getline line) > 0) print line; close(command) }
         /^@COMMANDS@$/ { run("\"" comity "\" --manual"); next }
-        /^@SETTINGS@$/ { run("sed -f \"" here "/installed.sed\" \"" deploy "/examples/comity.yaml.example\" | awk -f \"" here "/settings.awk\""); next }
+        /^@SETTINGS@$/ { run("sed -f \"" here "/installed.sed\" -f \"" here "/paths.sed\" \"" deploy "/examples/comity.yaml.example\" | awk -f \"" here "/settings.awk\""); next }
         /^@MARKDOWN .*@$/ {
             sub(/@$/, "")
             heading = $0
             sub(/^[^ ]* [^ ]* ?/, "", heading)
             section = "awk -v heading=\"" heading "\" -f \"" here "/section.awk\" \"" deploy "/../" $2 "\""
-            run(section " | sed -f \"" here "/installed.sed\" | awk -f \"" here "/markdown.awk\"")
+            run(section " | sed -f \"" here "/installed.sed\" -f \"" here "/paths.sed\" | awk -f \"" here "/markdown.awk\"")
             next
         }
         /^@PAGES .*@$/ {
             gsub(/^@PAGES |@$/, "")
-            run("(cd \"" deploy "/..\" && LC_ALL=C sh -c \"cat " $0 "\") | sed -f \"" here "/installed.sed\" | awk -f \"" here "/markdown.awk\"")
+            run("(cd \"" deploy "/..\" && LC_ALL=C sh -c \"cat " $0 "\") | sed -f \"" here "/installed.sed\" -f \"" here "/paths.sed\" | awk -f \"" here "/markdown.awk\"")
             next
         }
         { gsub(/@DATE@/, date); print }' "$here/$page.in" >"$folder/$page"

@@ -1,6 +1,12 @@
-# Names of this tree's files as they are called where Comity is installed: for manual pages and for what stands below /usr/share/doc/comity.
+# The names of this tree's pages as manual pages. A link keeps its text, and names its page unless that is a neighbour in one folder.
 /^!\[/d
+s/\[\([^]]*\.md\)\]([^)]*)/\1/g
+s/\[\([^]]*\)\](\(\.\.\/\)*\(README\|INDEX\|tests\/[^)]*\)\.md\(#[^)]*\)\{0,1\})/\1/g
+s/\[\([^]]*\)\](\(\.\.\/\)*\([A-Z]*\.md\|[a-z]*\/[A-Za-z0-9.-]*\.md\)\(#[^)]*\)\{0,1\})/\1 (\3)/g
 s/\[\([^]]*\)\]([^)]*\.md\(#[^)]*\)\{0,1\})/\1/g
+s,\([a-z./]*/\)\{0\,1\}PROMISES\.md,comity-promises(7),g
+s,\([a-z./]*/\)\{0\,1\}console/[a-z-]*\.md,comity-console(7),g
+s,\([a-z./]*/\)\{0\,1\}\(tutorials\|upgrades\)/\([a-z0-9.-]*\)\.md,the page \2/\3 in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}PROTOCOL\.md,comity-protocol(7),g
 s,\([a-z./]*/\)\{0\,1\}POLICY\.md,comity-policy(5),g
 s,\([a-z./]*/\)\{0\,1\}LEDGER\.md,comity-ledger(5),g
@@ -32,9 +38,3 @@ s,\([a-z./]*/\)\{0\,1\}LAW\.md,comity-law(7),g
 s,\([a-z./]*/\)\{0\,1\}law/[a-z-]*\.md,comity-law(7),g
 s,\([a-z./]*/\)\{0\,1\}UPGRADES\.md,the page UPGRADES in /usr/share/doc/comity,g
 s,\([a-z./]*/\)\{0\,1\}SECURITY\.md,the threat model in /usr/share/doc/comity,g
-s,deploy/manual/\([A-Z]*\.md\),/usr/share/doc/comity/\1,g
-s,deploy/examples/\([a-z-]*\.\(yaml\|txt\)\.example\),/usr/share/doc/comity/examples/\1,g
-s,deploy/examples/sink,/usr/share/doc/comity-sink/examples,g
-s,deploy/demo/sample\.json,/usr/share/doc/comity/examples/sample.json,g
-s,deploy/examples/\(clients\|prometheus\|containers\),/usr/share/doc/comity/examples/\1,g
-s,deploy/\(examples/\)\{0\,1\}\(policies\|audit\),/usr/share/doc/comity/\2,g

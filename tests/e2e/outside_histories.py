@@ -4,7 +4,7 @@ Its model is unchanged. Its driver is mended in two points. A restored node queu
 also waits for `showing`. The driver does not see the copies that an added node is owed, so settling gives them time.
 With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that earlier release, also after a restore. What its feed
 shows is judged like any node's. Where one of its exits differs from that feed, the earlier program disagrees with itself: this is
-the exemption `earlier-exit`, which is printed and counted. deploy/manual/upgrades/ lists these faults."""
+the exemption `earlier-exit`, which is printed and counted. deploy/manual/concepts/exceptions.md names it."""
 import importlib
 import os
 import sys

@@ -8,6 +8,7 @@ import re
 import shlex
 import shutil
 import subprocess
+import sys
 
 from clone import Clone
 from lib import BUILD, COMITY, NOT_RUNNING, PATIENCE, ROOT, check, check_equal, free_port, main, must, note, skip, story
@@ -117,6 +118,16 @@ def contents(place):
     check_equal([path for path in files if "comity-sink" in path], [], "and no file of the sink's package")
     bill_of_materials(os.path.join(place.path("files"), doc, "comity.cdx.json"), field("Depends"))
     cryptography(os.path.join(place.path("files"), doc, "SECURITY.md"))
+    links(os.path.join(place.path("files"), doc))
+
+
+def links(folder):
+    """The installed manual has its links, and each leads to an installed page."""
+    pages = [os.path.join(where, name) for where, _, names in os.walk(folder) for name in names if name.endswith(".md")]
+    done = subprocess.run([sys.executable, "-B", os.path.join(ROOT, "tests/rules/links.py"), *pages], stdout=subprocess.PIPE, check=True)
+    check_equal(done.stdout, b"", "no link of the installed manual is broken")
+    with open(os.path.join(folder, "INDEX.md"), encoding="utf-8") as index:
+        check("](keys/backup.md)" in index.read(), "its index has links")
 
 
 def built_in(folder, again):

@@ -88,6 +88,15 @@ def pages(place):
 
 
 @story
+def promises(place):
+    """The page on the promises stays one that a director reads."""
+    del place
+    with open(os.path.join(ROOT, "deploy/manual/PROMISES.md"), encoding="utf-8") as file:
+        words = len(file.read().split())
+    check(words <= 600, "at most 600 words", words)
+
+
+@story
 def taxii(place):
     """The token that the manual makes, and the requests that it shows, work as they are written."""
     if not shutil.which("curl"):

@@ -1,5 +1,5 @@
 """replays: tools that cannot run in the tests: their requests, and what they do with the answers, as their sources have it.
-deploy/manual/TOOLS.md names the version of each source."""
+README.md in this folder names the version of each source."""
 import ipaddress
 import json
 import os
