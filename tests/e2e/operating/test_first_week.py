@@ -36,8 +36,8 @@ def a_firewall(place):
     firewall = Web(cert, "fw", token(cert, "fw", "--rate", "500", "--until", "30d"))
     check_equal(line(cert, "tools"), "fw (token): no pull since this node started", "a new token")
     check_equal(pulled(firewall), ["amber.example", "green.example", "ours.example"], "the firewall pulls")
-    check(re.fullmatch(r"fw \(token\): pulled .* ago; its block lists have 3 values", line(cert, "tools")), "and the status says so",
-          line(cert, "tools"))
+    check(re.fullmatch(r"fw \(token\): pulled .* ago; its block lists have 3 values", line(cert, "tools")),
+          "and the status says so", line(cert, "tools"))
 
     added = cert("never-block", "add", "Ours[.]example", "--note", "our portal")
     check_equal((added.code, pulled(firewall)), (OK, ["amber.example", "green.example"]), "a protected value goes at once", added)
@@ -63,7 +63,8 @@ def a_firewall(place):
     for words in (["--write"], ["--tlp-max", "red"], ["--without", "read"], ["--without", "dir"], []):
         check_equal(cert("token", "change", "fw", *words).code, USAGE, "token change %s" % " ".join(words))
     check_equal(cert("token", "change", "nobody", "--read").code, NOT_FOUND, "an unknown token")
-    post = lambda: firewall(firewall.collection("all") + "objects/", method="POST", body=bundle([indicator("posted.example")])).status
+    objects = firewall.collection("all") + "objects/"
+    post = lambda: firewall(objects, method="POST", body=bundle([indicator("posted.example")])).status
     cert("token", "change", "fw", "--write", "--publish-to", "police.example")
     check_equal(post(), 202, "it may write")
     cert("token", "change", "fw", "--without", "write,until")
