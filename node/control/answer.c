@@ -14,6 +14,7 @@
 #include "node/formats/json/oneline.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/stix/particulars.h"
+#include "node/formats/stix/title.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -31,7 +32,7 @@ struct agreeing {
     struct blockable_reader *blockable;
     unsigned depth;
     int expect;
-    bool id_agrees, type_agrees;
+    bool id_agrees, type_agrees, named;
     struct markrefs_places *places;
 };
 
@@ -55,6 +56,7 @@ static void on_key(void *context, struct bytes key) {
     agreeing->expect = EXPECT_NONE;
     if (agreeing->depth == 1) markrefs_key(agreeing->places, agreeing->item->text, key);
     if (agreeing->depth != 1 || key.size < 2 || key.size > 4) return;
+    agreeing->named |= bytes_equal_text(key, "name");
     if (bytes_equal_text(key, "id")) agreeing->expect = EXPECT_ID;
     if (bytes_equal_text(key, "type")) agreeing->expect = EXPECT_TYPE;
 }
@@ -83,6 +85,7 @@ static const char *text_problem(struct answer_reader *reader, const struct item 
     blockable_begin(reader->blockable, item, blockable);
     enum err err = jsonwalk_run(reader->walk, item->text, &agreeing, &fault);
     blockable_end(reader->blockable);
+    reader->answer.named = agreeing.named;
     if (err != OK) return TEXT_NOT_JSON;
     if (!agreeing.id_agrees) return "its text has a different id than its author indexed";
     return agreeing.type_agrees ? NULL : "its text has a different type than its author indexed";
@@ -220,6 +223,7 @@ static void put_conditions_json(struct json_out *json, const struct answer *answ
 }
 
 void answer_json(struct buf *out, const struct answer *answer) {
+    struct title title;
     struct json_out json = json_out_of(out);
     json_out_object(&json);
     json_out_keys(&json, KEY("author", answer->author));
@@ -237,6 +241,7 @@ void answer_json(struct buf *out, const struct answer *answer) {
     if (answer->problem) {
         json_out_keys(&json, KEY("problem", answer->problem));
     }
+    json_out_keys(&json, KEY("title", (answer->named ? title_of : title_of_unnamed)(&title, &answer->item)));
     json_out_key(&json, "object");
     answer_object(out, answer);
     buf_put_text(out, "}\n");
@@ -352,6 +357,7 @@ void answer_block(struct buf *out, const struct answer *answer) {
     if (answer->via.size > 0) put_safe(out, "via", answer->via);
     put_safe(out, "label", bytes_of_text(tlp_name(answer->tlp)));
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, put_condition, out);
+    put_safe(out, "title", bytes_of_text(TITLE_OF(item)));
     put_safe(out, "type", item->type);
     put_safe(out, "id", item->id);
     if (bytes_equal_text(item->type, "identity"))

@@ -81,6 +81,7 @@ struct answer {
     bool conjunction;
     struct blockable blockable;    /* the values that the object asks its readers to block */
     struct markrefs_places places; /* where in the object's JSON text its TLP markings stand */
+    bool named;                    /* the text has a member `name` */
     const char *problem;           /* description of what is wrong with the object's JSON text; null: nothing */
 };
 
@@ -121,7 +122,7 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","object"}, plus "alerts", "conditions", "via", "sightings",
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via", "sightings",
    "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* Appends the object as several lines for a person to read. */

@@ -1,6 +1,7 @@
 #include "node/dossier/entries.h"
 
 #include "node/formats/values/observable.h"
+#include "node/formats/stix/title.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -117,9 +118,11 @@ struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_
     struct bytes text = STRING_OF(object, "description", "content", "explanation");
     entry->key = entry->id = arena_copy(&dossier->arena, item->id);
     entry->type = arena_copy(&dossier->arena, item->type);
-    entry->title = own == DOSSIER_VALUE || name.size == 0 ? values : name;
-    if (entry->title.size == 0)
-        entry->title = STRING_OF(object, "name", "relationship_type", "abstract", "opinion", "value", "pattern");
+    /* A dossier lists values by themselves, a relationship as the word between its ends, and a remark with its whole text. */
+    entry->title = own == DOSSIER_VALUE ? values : STRING_OF(object, "relationship_type", "abstract", "opinion");
+    struct title title;
+    if (entry->title.size == 0 && (own != DOSSIER_REMARK || section == DOSSIER_HEAD))
+        entry->title = bytes_of_text(title_of(&title, item));
     entry->title = kept(dossier, entry->title, TITLE_BYTES);
     if (text.size == 0 && own == DOSSIER_VALUE && values.size > 0) text = name;
     if (text.size == 0 && own == DOSSIER_FILE && name.size > 0) text = values;

@@ -4,6 +4,7 @@
 #include "node/control/verdict_told.h"
 #include "node/dossier/dossier.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/title.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -127,7 +128,7 @@ static void title_put(struct buf *out, const struct dossier_entry *entry) {
         safe_put(out, entry->code);
         buf_put_u8(out, ' ');
     }
-    safe_put(out, entry->title.size > 0 ? entry->title : entry->type);
+    safe_put(out, entry->title.size > 0 ? entry->title : bytes_of_text(title_of_type(&(struct title){""}, entry->type)));
 }
 
 static void lines_put(struct buf *out, struct bytes text, const char *indent) {

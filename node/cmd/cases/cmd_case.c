@@ -69,12 +69,11 @@ static enum err show_words(struct buf *out, struct bytes document) {
                 "case: name, state, label: tlp, text, purpose, legal basis: legal_basis, kept until (UTC): retain_until_ms, opened "
                 "(UTC): opened_ms, opened by: by");
     buf_put_format(out, "\nOwn records: %" PRIu64 "\n", records);
-    if (print_table(out, document, "records", "record: id, label: tlp, about: summary, role, ALERT: status", NULL) < records)
+    if (print_table(out, document, "records", "record: id, label: tlp, about: title, role, ALERT: status", NULL) < records)
         buf_put_text(out, "and more: `comity case export` writes all\n");
     buf_put_format(out, "\nPartners' objects with the same value or person: %" PRIu64 "\n", meetings);
     if (print_table(out, document, "meetings",
-                    "new, agency, object, about: object_summary, match, our record: record_summary, ALERT: status",
-                    NULL) < meetings)
+                    "new, agency, object, about: object_title, match, our record: record_title, ALERT: status", NULL) < meetings)
         buf_put_text(out, "and more: the next `comity case show` lists those that nobody has seen\n");
     if (document_flag(document, "comparing")) buf_put_text(out, "The node is still comparing: ask again shortly.\n");
     return buf_result(out);
@@ -85,7 +84,7 @@ static enum outcome show_run(const struct invocation *invocation) {
 }
 
 static enum err found_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "records", "case, record: id, label: tlp, match, about: summary, role, ALERT: status", NULL,
+    return print_list(out, document, "records", "case, record: id, label: tlp, match, about: title, role, ALERT: status", NULL,
                       "No own record mentions it.\n");
 }
 

@@ -163,8 +163,8 @@ static enum outcome records_ask(struct search_texts *search) {
         command_fail(search->client->invocation, outcome, "note: own records mention it, too: `comity case find VALUE --json`");
     } else if (rows.count > 0) {
         document_map(&found, KEY("records", &rows));
-        print_table(&search->out, bytes_of_buf(&found), "records",
-                    "own record: id, case, match, about: summary, role, ALERT: status", NULL);
+        print_table(&search->out, bytes_of_buf(&found), "records", "own record: id, case, match, about: title, role, ALERT: status",
+                    NULL);
         command_print_buf(&search->out);
     }
     buf_free(&rows.values);

@@ -154,9 +154,9 @@ static enum err one_words(struct buf *out, struct bytes document) {
         return buf_result(out);
     }
     buf_put_text(out, "\nWhat this agency holds on the subject (the requester does not see this):\n");
-    if (print_table(out, document, "own_records", "own record: id, case, match, about: summary, role, ALERT: status", NULL) == 0)
+    if (print_table(out, document, "own_records", "own record: id, case, match, about: title, role, ALERT: status", NULL) == 0)
         buf_put_text(out, "no own record\n");
-    if (print_table(out, document, "stored", "object: id, author, label: tlp, about: summary, ALERT: status", NULL) == 0)
+    if (print_table(out, document, "stored", "object: id, author, label: tlp, about: title, ALERT: status", NULL) == 0)
         buf_put_text(out, undated_name(about) ? "stored persons were NOT searched, because the name has no full date of birth\n"
                                               : "no stored object with this value\n");
     buf_put_text(out, "`comity search` also reads the texts of stored objects, for names.\n");

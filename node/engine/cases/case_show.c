@@ -13,6 +13,7 @@
 #include "node/formats/markings/conditions.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/roles.h"
+#include "node/formats/stix/title.h"
 
 #include <stdlib.h>
 
@@ -75,7 +76,7 @@ static void record_put(struct buf *out, const struct sight *sight, const struct 
                  KEY_IF(match != SUBJECT_ABSENT, KEY("match", match_name(match))),
                  KEY_IF(roles.size > 0, KEY("role", bytes_of_buf(&roles))), KEY("summary", bytes_of_buf(&summary)),
                  KEY_IF(whole && item->text.size <= TEXT_BYTES_MAX && pack_utf8_valid(item->text), KEY("text", item->text)),
-                 KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type));
+                 KEY("title", TITLE_OF(item)), KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type));
     out->failed |= summary.failed || conditions.failed;
     buf_free(&summary);
     buf_free(&conditions);
@@ -153,7 +154,8 @@ static void meeting_put(const struct sight *sight, struct document_rows *rows, c
     document_row(rows, STATUS_KEYS(&status), KEY("agency", engine_agency_name(engine, meeting->author)),
                  KEY("arrived_ms", meeting->arrived_ms), KEY("match", comparison_grade_name(meeting->grade)),
                  KEY("new", (bool)!seen), KEY("object", view.item.id), KEY("object_summary", bytes_of_buf(&theirs)),
-                 KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)));
+                 KEY("object_title", TITLE_OF(&view.item)), KEY("record", item.id), KEY("record_summary", bytes_of_buf(&ours)),
+                 KEY("record_title", TITLE_OF(&item)));
     buf_free(&theirs);
     buf_free(&ours);
     status_shown_free(&status);
@@ -296,8 +298,8 @@ static void stored_put(struct engine *engine, struct client *client, struct docu
             item_summary(&summary, &view.item);
             status_show(&status, &sight, &view.item, view.author);
             document_row(rows, STATUS_KEYS(&status), KEY("author", engine_agency_name(engine, view.author)),
-                         KEY("id", view.item.id), KEY("summary", bytes_of_buf(&summary)), KEY("tlp", tlp_name(view.item.tlp)),
-                         KEY("type", view.item.type));
+                         KEY("id", view.item.id), KEY("summary", bytes_of_buf(&summary)), KEY("title", TITLE_OF(&view.item)),
+                         KEY("tlp", tlp_name(view.item.tlp)), KEY("type", view.item.type));
             buf_put_u64(listed, cursors[i]);
         }
         walk_leave(&walk);

@@ -26,7 +26,7 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
 enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked,
                             uint64_t *count) MUST_USE;
 
-/* Appends what an object is called: its name, value or pattern, shortened. */
+/* Appends the released JSON key `summary`: the object's name, value or pattern, shortened. People are shown title_of instead. */
 void item_summary(struct buf *out, const struct item *item);
 
 #endif

@@ -14,8 +14,8 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/exchange/topic.h"
 #include "node/formats/json/document_map.h"
-#include "node/formats/text/excerpt.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/stix/title.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -48,15 +48,12 @@ static bool is_own(const struct counting *counting, const uint8_t *agency_id) {
 static void object_list(struct counting *counting, const char *agency, uint64_t at_ms) {
     struct reading *reading = counting->reading;
     const struct item *item = &reading->view.item;
-    char title[EXCERPT_BYTES(READING_TITLE_BYTES)];
     buf_clear(&counting->text);
-    if (item->observable_count > 0)
-        observable_text(&counting->text, item->observables[0]);
-    else if (reading_parse(reading))
-        buf_put(&counting->text, reading->subject.title);
-    document_row(&counting->listed, KEY("agency", agency), KEY("at_ms", at_ms), KEY("id", item->id),
-                 KEY("title", excerpt(title, READING_TITLE_BYTES, bytes_of_buf(&counting->text))), KEY("tlp", tlp_name(item->tlp)),
-                 KEY("type", item->type), KEY("valued", (bool)(item->observable_count > 0)));
+    if (item->observable_count > 0) observable_text(&counting->text, item->observables[0]);
+    const char *title = TITLE_OF(item);
+    const bool valued = bytes_equal_text(bytes_of_buf(&counting->text), title);
+    document_row(&counting->listed, KEY("agency", agency), KEY("at_ms", at_ms), KEY("id", item->id), KEY("title", title),
+                 KEY("tlp", tlp_name(item->tlp)), KEY("type", item->type), KEY("valued", valued));
 }
 
 /* The object in reading->view counts for this figure. */

@@ -22,6 +22,7 @@
 #include "node/engine/query/why.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/query/arrival.h"
+#include "node/formats/stix/title.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -72,19 +73,16 @@ static void shown_record(struct engine *engine, struct client *client, uint64_t 
 
 /* --- a row --- */
 
-/* The object's name or an alert's text, or else its first value. With `cover`, the title of its MISP event comes first, and
-   *cover gets the id of the event or report. */
+/* The title of the object's report or MISP event, whose id *cover gets; or else its own. */
 static void name_put(struct buf *out, const struct item *item, struct buf *cover) {
     struct jsontree tree;
     struct subject subject;
     out->failed |= jsontree_init(&tree) != OK;
-    if (!out->failed && subject_read(&subject, &tree, item)) {
-        buf_put(out, cover && subject.title.size > 0 ? subject.title : jsontree_string(&tree, subject.root, "name"));
-        if (bytes_equal_text(item->type, ALERT_TYPE) && out->size == 0)
-            buf_put(out, jsontree_string(&tree, subject.root, "description"));
-        if (cover && subject.class == SUBJECT_REPORT) buf_put(cover, subject.id);
+    if (!out->failed && subject_read(&subject, &tree, item) && subject.class == SUBJECT_REPORT) {
+        buf_put(cover, subject.id);
+        if (subject.event) buf_put(out, subject.title);
     }
-    if (out->size == 0 && item->observable_count > 0) observable_text(out, item->observables[0]);
+    if (out->size == 0) buf_put_text(out, TITLE_OF(item));
     if (out->size > TITLE_BYTES) out->size = TITLE_BYTES;
     while (!pack_utf8_valid(bytes_of_buf(out))) out->size--;
     jsontree_free(&tree);
@@ -400,15 +398,11 @@ static void objects_put(struct engine *engine, const struct sorting *sorting, co
                         struct document_rows *out) {
     const struct member *members = (const void *)sorting->members.data;
     struct object_view view;
-    struct buf name = {0};
     for (uint64_t i = ask->offset; i < sorting->members.size / sizeof *members && out->count < limit_of(ask->limit); i++) {
         if (object_view_at(engine, &view, members[i].cursor) != OK) continue;
-        buf_clear(&name);
-        name_put(&name, &view.item, NULL);
-        document_row(out, KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)), KEY("name", bytes_of_buf(&name)),
+        document_row(out, KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)), KEY("name", TITLE_OF(&view.item)),
                      KEY("type", view.item.type));
     }
-    buf_free(&name);
 }
 
 static enum err show_answer(struct engine *engine, struct client *client, const struct ask_publication *ask) {

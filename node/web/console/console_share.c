@@ -20,7 +20,6 @@
 #include "node/formats/cover.h"
 #include "node/formats/derived.h"
 #include "node/formats/json/document_map.h"
-#include "node/formats/json/jsontree.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/stix/references.h"
 #include "node/formats/account.h"
@@ -28,6 +27,7 @@
 #include "node/formats/table/survey.h"
 #include "node/formats/values/observable.h"
 #include "node/web/web_markings.h"
+#include "node/formats/stix/title.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -38,8 +38,7 @@
 #define NOTES_BYTES     4096
 #define FRAME_BYTES     (256 * 1024)
 #define FRAME_ITEMS_MAX 1024
-#define SHOWN_BYTES     300         /* of a value or name in a row */
-#define NAMED_BYTES_MAX (64 * 1024) /* a larger object is not read again for its name */
+#define SHOWN_BYTES     300 /* of a value or name in a row */
 
 /* One object of the input, or one error in it. The texts are in the arena. */
 struct row {
@@ -75,7 +74,6 @@ struct sharing {
     struct cover cover;
     struct console_report written;
     struct report report; /* of a running text */
-    struct jsontree tree;
     struct arena arena;
     struct buf table, audience, frame, scratch;
     struct row *rows;
@@ -257,17 +255,14 @@ static struct row *row_add(struct sharing *sharing, const struct intake_place *p
     return &grown[sharing->count++];
 }
 
-/* What a person knows the object by: its first value, or else its name. */
+/* The preview lists values by themselves, so that the user sees what partners would block. */
 static struct bytes shown_of(struct sharing *sharing, const struct item *item) {
-    struct jsonwalk_fault fault;
-    uint32_t root;
     buf_clear(&sharing->scratch);
-    if (item->observable_count > 0) observable_text(&sharing->scratch, item->observables[0]);
-    if (item->observable_count > 0) return kept(sharing, bytes_of_buf(&sharing->scratch), SHOWN_BYTES);
-    jsontree_clear(&sharing->tree);
-    if (item->text.size > NAMED_BYTES_MAX || jsontree_add(&sharing->tree, item->text, &root, &fault) != OK)
-        return bytes_of(NULL, 0);
-    return kept(sharing, jsontree_string(&sharing->tree, root, "name"), SHOWN_BYTES);
+    if (item->observable_count > 0)
+        observable_text(&sharing->scratch, item->observables[0]);
+    else
+        buf_put_text(&sharing->scratch, TITLE_OF(item));
+    return kept(sharing, bytes_of_buf(&sharing->scratch), SHOWN_BYTES);
 }
 
 static void kind_count(struct sharing *sharing, const struct item *item, const struct row *row) {
@@ -475,7 +470,7 @@ static void share(struct sharing *sharing, bool sends) {
 void console_share(struct console_ask *ask, struct buf *out) {
     const bool sends = bytes_equal_text(console_field(ask, "step"), "send");
     struct sharing *sharing = calloc(1, sizeof *sharing);
-    if (!sharing || jsontree_init(&sharing->tree) != OK) {
+    if (!sharing) {
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
         free(sharing);
         return;
@@ -506,7 +501,6 @@ void console_share(struct console_ask *ask, struct buf *out) {
     survey_free(&sharing->survey);
     buf_free(&sharing->notes);
     report_free(&sharing->report);
-    jsontree_free(&sharing->tree);
     arena_free(&sharing->arena);
     buf_free(&sharing->table);
     buf_free(&sharing->audience);

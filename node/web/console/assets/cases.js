@@ -2,9 +2,9 @@
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
-import { record_title, status_badges } from "./object.js";
+import { status_badges } from "./object.js";
 import { address, badge, card, el, empty, facts, foreign, head, person, put, section, table, tlp, when } from "./show.js";
-import { cut, joined, link_to, long_table, type_name } from "./terms.js";
+import { cut, joined, link_to, long_table, title_of, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 const NOT_LISTED = 0, // enum listing_mode
@@ -129,16 +129,16 @@ function part(title, columns, rows, count, none) {
 }
 
 function dossier(file, offers, page) {
-  const theirs = (row) => link_to({ id: row.object, title: row.object_summary, type: row.object.split("--")[0] });
+  const theirs = (row) => link_to({ id: row.object, title: row.object_title, type: row.object.split("--")[0] });
   const meetings = [
     { head: t("case.theirs"), cell: (row) => [theirs(row), status_badges(row), row.new && [" ", badge(t("new"), "info")]] },
-    { head: t("case.ours"), cell: (row) => record_title(row.record_summary) },
+    { head: t("case.ours"), cell: (row) => foreign(title_of({ title: row.record_title })) },
     { head: t("case.match"), cell: (row) => t_or("case.match." + row.match, row.match) },
     { head: t("source"), cell: (row) => foreign(row.agency, 60), class: "name" },
     { head: t("time"), cell: (row) => when(row.arrived), class: "tight" },
   ];
   const records = [
-    { head: t("case.ours"), cell: (row) => [record_title(row.summary || type_name(row.type)), status_badges(row)] },
+    { head: t("case.ours"), cell: (row) => [foreign(title_of(row)), status_badges(row)] },
     { head: t("kind"), cell: (row) => type_name(row.type), class: "tight" },
     { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
   ];

@@ -1,8 +1,8 @@
 // Feed: what comes, the newest first, with the filter language of `comity feed`. Only the rows in sight are in the page.
 import { ask } from "./ask.js";
-import { object, title } from "./object.js";
+import { object } from "./object.js";
 import { el, empty, line, problem, style, tlp, when } from "./show.js";
-import { type_name } from "./terms.js";
+import { title_of, type_name } from "./terms.js";
 import { t } from "./words.js";
 
 await style("feed.css");
@@ -12,14 +12,14 @@ const HIGHEST = 30000000; // pixels of the list: browsers draw nothing beyond 33
 const MANY = 50; // new ones that are told one by one
 
 // What a row needs.
-const slim = ({ cursor, author, tlp: label, arrived, object: said }) => ({
+const slim = ({ cursor, author, tlp: label, arrived, title, object: said }) => ({
   cursor,
   author,
   label,
   arrived,
   type: String(said.type),
   id: said.id,
-  title: String(title(said)).slice(0, 200),
+  title: title_of({ title, object: said }),
 });
 
 const headings = () =>

@@ -1,7 +1,7 @@
 // matter: something that waits for a person, with its text and its buttons.
 import { cause } from "./causes.js";
 import { markdown } from "./markdown.js";
-import { badge, distance, el, foreign, icon, person, tlp, when } from "./show.js";
+import { badge, deadline, el, foreign, icon, person, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
@@ -17,7 +17,7 @@ export function matter(each, page) {
     seen = each.acknowledged_by;
   const notes = [
     t_or("matter." + each.kind, each.kind),
-    each.deadline ? el("strong", {}, t("due", { when: distance(each.deadline) })) : each.since && when(each.since),
+    each.deadline ? el("strong", {}, sentence("due", { when: deadline(each.deadline) })) : each.since && when(each.since),
     seen && [sentence("matter.acknowledged", { name: person(seen) }), each.note && [": ", foreign(each.note, 200)]],
   ];
   return el(

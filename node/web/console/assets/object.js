@@ -3,8 +3,8 @@ import { ask } from "./ask.js";
 import { markdown } from "./markdown.js";
 import { address, badge, el, facts, foreign, put, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { conditions, cut, headline, joined, title_of, type_name } from "./terms.js";
-import { has, number, t, t_or } from "./words.js";
+import { conditions, cut, joined, title_of, type_name } from "./terms.js";
+import { number, t, t_or } from "./words.js";
 
 // A partner may put anything into any property.
 const string = (value) => (typeof value === "string" ? value : "");
@@ -18,16 +18,6 @@ export const quoted = (pattern) =>
     .map((match) => match[2].replace(/\\(.)/g, "$1"));
 
 const misp = (object) => Object.values(object.extensions || {}).find((each) => each?.event?.uuid);
-
-/** @param {any} object in STIX */
-export const title = (object) =>
-  title_of({
-    type: string(object.type),
-    title: [object.name, object.value, misp(object)?.attribute?.value, [...new Set(quoted(object.pattern))].join(", ")]
-      .concat(object.pattern, object.abstract, Object.values(object.hashes || {})[0])
-      .concat(["x-comity-alert", "x-comity-note"].includes(object.type) && headline(string(object.description)))
-      .find(string),
-  });
 
 /** The names and dates of birth of the person whom an answer of the node describes, or null. @param {any} answer */
 export function person_of({ object, particulars = [] }) {
@@ -49,20 +39,11 @@ export const status_badges = ({ alerts = [] }) =>
     ),
   ]);
 
-/** An own record without a name is summed up by its pattern or identifier. @param {string} summary */
-export function record_title(summary) {
-  const value = /^\[[\w-]+:value = '([^'\\]+)'\]$/.exec(summary)?.[1],
-    [, kind, identifier] = /^([a-z]+):(\S+)$/.exec(summary) ?? [];
-  if (has("person.field." + kind))
-    return [t("person.field." + kind), " ", el("span", { class: "value" }, foreign(identifier, 160))];
-  return value ? el("span", { class: "value" }, foreign(value, 160)) : foreign(summary, 160);
-}
-
 /** An answer of the node as the slots want it. @param {any} answer @param {any} user */
 export const shown = (answer, user) => ({
   id: answer.object.id,
   type: answer.object.type,
-  title: title(answer.object),
+  title: title_of(answer),
   author: answer.author,
   own: answer.author === user.agency,
   tlp: answer.tlp,
@@ -81,7 +62,7 @@ export function object_link(id, titled, signal) {
   const link = el("a", { href: address("search", { value: id }) }, type_name(id.split("--")[0]));
   const name = ({ objects }) => {
     const found = objects.find((each) => each.object.id === id);
-    if (found) put(link, cut(person_of(found)?.names[0] ?? title(found.object), 120));
+    if (found) put(link, cut(title_of(found), 120));
   };
   if (titled) ask("search", { value: id }, signal).then(name, () => {});
   return link;
@@ -157,7 +138,7 @@ export function object(answer, page) {
       el(
         "h3",
         {},
-        el("a", { href: address("dossier", { id: said.id }) }, cut(who?.names[0] ?? title(said), 240)),
+        el("a", { href: address("dossier", { id: said.id }) }, cut(title_of(answer), 240)),
         status_badges(answer),
       ),
       el(

@@ -1,10 +1,10 @@
 // person: the dossier of a person's record: who it is, what is in force about them, and where this agency has met them.
 import { may, request, told } from "./act.js";
-import { person_of, record_title, shown, status_badges, stored_facts } from "./object.js";
+import { person_of, shown, status_badges, stored_facts } from "./object.js";
 import { photographs } from "./photograph.js";
 import { address, badge, card, el, empty, facts, foreign, head, section, table, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
-import { joined, type_name } from "./terms.js";
+import { joined, title_of } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 function notice(row) {
@@ -42,7 +42,7 @@ async function own_records(values, signal) {
     }
   const columns = [
     { head: t("case"), cell: (row) => el("a", { href: address("cases", { name: row.case }) }, foreign(row.case, 80)) },
-    { head: t("case.ours"), cell: (row) => record_title(row.summary || type_name(row.type)) },
+    { head: t("case.ours"), cell: (row) => foreign(title_of(row)) },
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
   ];
   return found.size > 0 ? table(t("page.cases"), columns, [...found.values()]) : empty(t("person.no.case"));

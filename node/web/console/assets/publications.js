@@ -5,7 +5,7 @@ import { correct, recall, whole_recall } from "./deeds.js";
 import { button } from "./forms.js";
 import { publication_reach } from "./reach.js";
 import { address, badge, el, empty, foreign, head, person, put, section, table, tlp, when } from "./show.js";
-import { cut, headline, joined, title_of, type_name } from "./terms.js";
+import { cut, joined, title_of, type_name } from "./terms.js";
 import { number, t } from "./words.js";
 
 /** @typedef {import("./app.js").Page} Page */
@@ -13,12 +13,11 @@ import { number, t } from "./words.js";
 const ROWS = 20,
   PARTS = 100;
 
-const is_alert = (row) => row.parts === 1 && row.types[0].type === "x-comity-alert";
 const is_file = ({ types }) =>
   types.some((each) => each.type === "file" && each.count === 1) &&
   types.every((each) => ["file", "artifact", "relationship"].includes(each.type));
 const name_of = (row) =>
-  (is_alert(row) ? headline(row.title) : row.title) || (row.parts > 0 ? type_name(row.types[0].type) : t("sent.gone"));
+  row.parts > 0 ? title_of({ title: row.title, type: row.types[0].type }) : t("sent.gone");
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
 function contents({ parts, types, cover }) {

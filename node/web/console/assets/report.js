@@ -5,12 +5,12 @@ import { ask } from "./ask.js";
 import { catalogued, context, sections, sources_of } from "./context.js";
 import { preview } from "./dossier.js";
 import { area, button, check, field } from "./forms.js";
-import { quoted, title } from "./object.js";
+import { quoted } from "./object.js";
 import { new_object, sending } from "./sending.js";
 import { never_block, review, text_notes } from "./share.js";
 import { address, el, empty, head, plain, put, section } from "./show.js";
 import { strictest } from "./subjects.js";
-import { searched } from "./terms.js";
+import { searched, title_of } from "./terms.js";
 import { t } from "./words.js";
 
 /** @typedef {import("./context.js").Thing} Thing */
@@ -45,7 +45,8 @@ function earlier_take(report, objects) {
       if (!links.has(key)) links.set(key, { from, verb, to, kept: [] });
       links.get(key).kept.push(object);
     } else {
-      const thing = { id, type, title: title(object), text: object.description, ...catalogued(object), kept: true };
+      const title = title_of({ title: String(object.name ?? object.value ?? ""), type });
+      const thing = { id, type, title, text: object.description, ...catalogued(object), kept: true };
       if (type === "indicator") report.values.push({ ...thing, title: quoted(object.pattern).join(", ") || thing.title });
       else report.things.push(thing);
     }

@@ -154,12 +154,17 @@ export const tlp = (label) =>
     label,
   );
 
-const clock = new Intl.DateTimeFormat(locale, { hour: "2-digit", minute: "2-digit" });
-const day = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", hour: "2-digit", minute: "2-digit" });
+// Agencies work in different zones, so every time of day names its own.
+/** @type {Intl.DateTimeFormatOptions} */
+const hours = { hour: "2-digit", minute: "2-digit", timeZoneName: "short" };
+const clock = new Intl.DateTimeFormat(locale, hours);
+const day = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", ...hours });
 const year = new Intl.DateTimeFormat(locale, { day: "numeric", month: "short", year: "numeric" });
+const whole = new Intl.DateTimeFormat(locale, { weekday: "short", day: "numeric", month: "short", year: "numeric", ...hours });
 const full = new Intl.DateTimeFormat(locale, { dateStyle: "full", timeStyle: "long" });
 const relative = new Intl.RelativeTimeFormat(locale, { numeric: "auto" });
 
+/** A moment, as short as its age allows: "14:05 CET", "3 Jan, 14:05 CET", "3 Jan 2024". */
 export function when(moment) {
   const date = new Date(moment);
   if (!moment || Number.isNaN(date.getTime())) return el("span", { class: "quiet" }, "–");
@@ -168,6 +173,16 @@ export function when(moment) {
   const text = same ? clock.format(date) : Math.abs(+now - +date) < 300 * 86400e3 ? day.format(date) : year.format(date);
   return el("time", { datetime: date.toISOString(), title: full.format(date) }, text);
 }
+
+/** A moment that people agree on, such as a time of action: "Tue, 5 Jan 2027, 06:00 CET". */
+export const exact = (moment) =>
+  el("time", { datetime: new Date(moment).toISOString(), class: "exact" }, whole.format(new Date(moment)));
+
+/** A deadline: the exact moment, and how far it is. */
+export const deadline = (moment) => el("span", {}, exact(moment), " (", distance(moment), ")");
+
+/** The zone in which the user's entries of a time are read: "Europe/Vienna". */
+export const zone = clock.resolvedOptions().timeZone;
 
 export const date = (moment) =>
   moment ? new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" }) : "–"; // of a whole day

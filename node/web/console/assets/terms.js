@@ -1,24 +1,28 @@
 // terms: STIX's and Comity's terms in the user's language, and the small pieces that the pages for reading share.
 import { address, badge, el, foreign, plain, put, table } from "./show.js";
-import { t, t_or } from "./words.js";
+import { has, t, t_or } from "./words.js";
 
+// As title_of_type in node/formats/stix/title.c.
+const type_words = (type) =>
+  plain(type, 64)
+    .replace(/^(x-)?(comity-)?(misp-)?(mitre-)?(opencti-)?/, "")
+    .replaceAll("-", " ")
+    .replace(/^[a-z]/, (letter) => letter.toUpperCase());
 /** @param {string} type of an object */
-export const type_name = (type) => t_or("type." + type, plain(type, 40));
+export const type_name = (type) => t_or("type." + type, type_words(type));
 /** @param {string} kind of a value */
 export const kind_name = (kind) => t_or("kind." + kind, type_name(kind));
 
-/** An id is no title: what has no name is called by its type. @param {{title?: string, type: string}} thing */
-export const title_of = (thing) => thing.title || t("untitled", { type: type_name(thing.type) });
-
-/** The first line of a text in Markdown, as a title. @param {string} text */
-export const headline = (text) =>
-  plain(
-    text
-      .trim()
-      .split("\n", 1)[0]
-      .replace(/^#+ |\*\*|`/g, ""),
-    80,
-  );
+/**
+ * What a thing is called. The node makes each title (node/formats/stix/title.h), and this translates its English parts: a type
+ * that stands for an object without words, and the kind before an identifier.
+ * @param {{title?: string, type?: string, object?: any}} thing a row, or an answer with its `object`
+ */
+export function title_of({ title = "", object, type = String(object?.type ?? "") }) {
+  const [, kind, identifier] = /^([a-z]+):(\S+)$/.exec(title) ?? [];
+  if (has("person.field." + kind)) return t("person.field." + kind) + " " + identifier;
+  return title && title !== type_words(type) ? title : type_name(type);
+}
 
 export const verdict_tones = { block: "bad", detect: "warn", harmless: "good", context: "" };
 

@@ -323,8 +323,8 @@ static void test_answers(void **state) {
     assert_true(bytes_equal_text(
         bytes_of_buf(&out),
         "{\"author\":\"B\",\"agency\":\"aa00000000000000000000000000000000000000000000000000000000000000\",\"tlp\":\"TLP:AMBER\","
-        "\"cursor\":9,\"arrived\":\"2026-09-21T14:13:20.123Z\",\"object\":{\"type\":\"indicator\",\"id\":\"indicator--1\"" AMBER
-        "}}\n"));
+        "\"cursor\":9,\"arrived\":\"2026-09-21T14:13:20.123Z\",\"title\":\"Indicator\","
+        "\"object\":{\"type\":\"indicator\",\"id\":\"indicator--1\"" AMBER "}}\n"));
     for (size_t size = 0; size < body.size; size++) assert_int_equal(answer_read(reader, bytes_of(body.data, size)), ERR_FORMAT);
     /* One that another agency passed on says so, and how often it was seen. */
     object_make(&body, cases[0].text, "C");
