@@ -73,7 +73,8 @@ static void node_judge(struct page *page) {
     safe(why, document_string(page->document, "publishing_reason"));
     if (!document_flag(page->document, "publishing")) wrong(page, "publications are refused: %s", why);
     if (document_flag(page->document, "publishing") && !writes)
-        wrong(page, "each publication waits in the outbox (%llu objects now): %s", (unsigned long long)number(page, "outbox"), why);
+        wrong(page, "each publication waits in the outbox (%llu objects now): %s. The node sends them by itself afterwards",
+              (unsigned long long)number(page, "outbox"), why);
     if (document_flag(page->document, "policy_changed"))
         wrong(page, "policy.yaml has changed, and this node still uses the previous contents: `comity reload`");
     if (document_flag(page->document, "revoked")) wrong(page, "this node was revoked by its agency: `comity node add`");
@@ -333,7 +334,7 @@ static void backup_show(struct page *page) {
     const bool made = document_uint(&age_s, page->document, "backup_age_s");
     if (!document_uint(&(uint64_t){0}, page->document, "backup_kept")) return; /* a node of an earlier release */
     human_span(age, made ? age_s * 1000 : 0);
-    buf_put_format(page->out, "%-12s %s%s", "backup", made ? age : "none", made ? " ago" : "");
+    buf_put_format(page->out, "%-12s %s%s", "backup", !made ? "none" : age_s > 0 ? age : "a moment", made ? " ago" : "");
     if (safe(folder, document_string(page->document, "backup_folder"))[0])
         buf_put_format(page->out, "; every hour to %s%s%s\n", folder,
                        document_flag(page->document, "backup_same_disk") ? ", on the node's own disk" : "",

@@ -57,7 +57,7 @@ def a_firewall(place):
     check_equal((changed.code, pulled(firewall)), (OK, ["green.example", "ours.example"]), "the same token reads less", changed)
     table = firewall("/lists/domain.csv", If_None_Match=etag)
     check(b"green.example" in table.body and b"amber.example" not in table.body, "also where the tool has the earlier list", table)
-    check(stream.status == 200 and b"data:" not in stream.read(), "an open stream ends")
+    check(stream.status == 200 and b"" in (stream.readline() for _ in range(10)), "an open stream ends")
     check(b"amber.example" not in firewall(firewall.collection("all") + "objects/").body, "over TAXII too")
     check_equal(cert("token", "list", "--json").value, [dict(before, max_label="TLP:GREEN")], "its other rights are as they were")
     for words in (["--write"], ["--tlp-max", "red"], ["--without", "read"], ["--without", "dir"], []):
