@@ -105,6 +105,14 @@ static void notes_write(const struct invocation *invocation, const struct report
     for (size_t i = 0; i < report->left.count; i++)
         command_fail(invocation, OUTCOME_SUCCESS, "note: left out %" PRIu64 ": %s", report->left.list[i].count,
                      report->left.list[i].reason);
+    for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++) {
+        const struct untaken_values *values = &report->untaken.kinds[kind];
+        char safe[256];
+        if (values->count == 0) continue;
+        log_escape(safe, sizeof safe, bytes_of_text(values->list[0]));
+        command_fail(invocation, OUTCOME_SUCCESS, "note: %s are not taken from a text: %s%s", untaken_kind_words(kind), safe,
+                     values->count > 1 ? " and others" : "");
+    }
     for (size_t i = 0, told = 0; i < report->count && told < LINKS_TOLD_MAX; i++) {
         char safe[256];
         if (report_takes(report, &report->rows[i]) || report->rows[i].aside != EXTRACT_LINKED) continue;

@@ -48,6 +48,7 @@ enum err report_read(struct report *report, struct bytes text) {
     (void)textlabel_read(&report->label, text);
     const bool good = !windows.failed && !page.failed && extract_text(text, on_found, report) == OK && !report->texts.failed;
     links_settle(report);
+    untaken_find(&report->untaken, text);
     buf_free(&windows);
     buf_free(&page);
     return good ? OK : ERR_MEMORY;

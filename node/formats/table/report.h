@@ -4,6 +4,7 @@
 #define NODE_REPORT_H
 
 #include "node/formats/markings/textlabel.h"
+#include "node/formats/table/untaken.h"
 #include "node/formats/text/left_out.h"
 #include "node/formats/values/extract.h"
 
@@ -28,6 +29,7 @@ struct report {
     struct buf texts;
     uint64_t taken, harmless_count, aside[EXTRACT_ASIDE_COUNT]; /* every value is counted in one of these */
     struct left_out left;                                       /* what could not be read of a page */
+    struct untaken untaken;
 };
 
 /* `text` is UTF-8 or Windows-1252. Fails only with ERR_MEMORY. */

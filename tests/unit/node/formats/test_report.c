@@ -77,8 +77,36 @@ static void test_account(void **state) {
     report_free(&report);
 }
 
+/* Each kind that is not taken is named, and ordinary words and numbers are none. */
+static void test_untaken(void **state) {
+    (void)state;
+    static const struct {
+        const char *text, *value;
+        enum untaken_kind kind;
+    } rows[] = {
+        {"Pay to bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4.", "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4", UNTAKEN_WALLET},
+        {"Pay to GB82 WEST 1234 5698 7654 32 today.", "GB82 WEST 1234 5698 7654 32", UNTAKEN_IBAN},
+        {"They called from +43 660 5550123 twice.", "+43 660 5550123", UNTAKEN_PHONE},
+        {"It used a flaw (cve-2024-21762), and again cve-2024-21762.", "cve-2024-21762", UNTAKEN_VULNERABILITY},
+        {"Technique:T1566.001.", "T1566.001", UNTAKEN_TECHNIQUE},
+        {"It is hosted in AS64500.", "AS64500", UNTAKEN_NETWORK_NUMBER},
+        {"Write to \u201c@harbour_help\u201d.", "@harbour_help", UNTAKEN_HANDLE},
+        {"It sets HKCU\\Software\\Run.", "HKCU\\Software\\Run", UNTAKEN_REGISTRY_KEY},
+        {"It drops C:\\Temp\\a.exe, then ends.", "C:\\Temp\\a.exe", UNTAKEN_PATH},
+        {"As of 2026-01-04, 14 clinics and 12345678901 files; see hxxp://a[.]example/tmp/x and b@c.example", NULL, UNTAKEN_KINDS},
+    };
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct report report = {0};
+        assert_int_equal(report_read(&report, bytes_of_text(rows[i].text)), OK);
+        for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++)
+            assert_int_equal(report.untaken.kinds[kind].count, kind == rows[i].kind);
+        if (rows[i].value) assert_string_equal(report.untaken.kinds[rows[i].kind].list[0], rows[i].value);
+        report_free(&report);
+    }
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_label_covers_all), cmocka_unit_test(test_other_markings),
-                                       cmocka_unit_test(test_account)};
+                                       cmocka_unit_test(test_account), cmocka_unit_test(test_untaken)};
     return cmocka_run_group_tests_name("report", tests, NULL, NULL);
 }

@@ -1,0 +1,114 @@
+#include "node/formats/table/untaken.h"
+
+#include "gossip/codec/pack.h"
+#include "node/formats/text/identifier_scan.h"
+
+#include <string.h>
+#include <strings.h>
+
+static const char *const names[UNTAKEN_KINDS][2] = {
+    [UNTAKEN_WALLET] = {"wallet", "wallets"},
+    [UNTAKEN_IBAN] = {"iban", "bank accounts"},
+    [UNTAKEN_PHONE] = {"phone", "telephone numbers"},
+    [UNTAKEN_VULNERABILITY] = {"vulnerability", "vulnerabilities"},
+    [UNTAKEN_TECHNIQUE] = {"technique", "ATT&CK techniques"},
+    [UNTAKEN_NETWORK_NUMBER] = {"autonomous-system", "autonomous systems"},
+    [UNTAKEN_HANDLE] = {"handle", "chat handles"},
+    [UNTAKEN_REGISTRY_KEY] = {"registry-key", "registry keys"},
+    [UNTAKEN_PATH] = {"path", "file paths"},
+};
+
+const char *untaken_kind_name(enum untaken_kind kind) { return names[kind][0]; }
+const char *untaken_kind_words(enum untaken_kind kind) { return names[kind][1]; }
+
+static void add(struct untaken *untaken, enum untaken_kind kind, struct bytes text) {
+    struct untaken_values *values = &untaken->kinds[kind];
+    if (text.size >= UNTAKEN_VALUE_BYTES) text.size = UNTAKEN_VALUE_BYTES - 1;
+    while (text.size > 0 && !pack_utf8_valid(text)) text.size--;
+    for (size_t i = 0; i < values->count; i++)
+        if (bytes_equal_text(text, values->list[i])) return;
+    values->more |= values->count == UNTAKEN_NAMED_MAX;
+    if (!values->more) memcpy(values->list[values->count++], text.data, text.size);
+}
+
+static void identifier_add(void *untaken, const struct identifier_found *found) {
+    const enum identifier_kind kind = found->identifier.kind;
+    /* Any long number can be read as a telephone number without its "+". */
+    if (kind == IDENTIFIER_PHONE && (found->guessed || identifier_national(&found->identifier))) return;
+    add(untaken, kind == IDENTIFIER_WALLET ? UNTAKEN_WALLET : kind == IDENTIFIER_IBAN ? UNTAKEN_IBAN : UNTAKEN_PHONE, found->text);
+}
+
+/* --- single words --- */
+
+static bool is_digit(uint8_t byte) { return byte >= '0' && byte <= '9'; }
+static bool is_letter(uint8_t byte) { return (byte | 32) >= 'a' && (byte | 32) <= 'z'; }
+
+static bool begins(struct bytes word, const char *start) {
+    return word.size >= strlen(start) && strncasecmp((const char *)word.data, start, strlen(start)) == 0;
+}
+
+/* Has the word this form? In `form`, '9' is a digit, '*' any further digits, and a letter itself in either case. */
+static bool has_form(struct bytes word, const char *form) {
+    size_t at = 0;
+    for (; *form; form++) {
+        while (*form == '*' && at < word.size && is_digit(word.data[at])) at++;
+        if (*form == '*') continue;
+        if (at == word.size) return false;
+        const uint8_t byte = word.data[at++];
+        if (*form == '9' ? !is_digit(byte) : (is_letter(byte) ? byte & ~32 : byte) != *form) return false;
+    }
+    return at == word.size;
+}
+
+/* "@name", or the 76 digits of a Tox id, or the 66 of a Session id. */
+static bool is_handle(struct bytes word) {
+    size_t plain = 0, hex = 0;
+    for (size_t i = 0; i < word.size; i++) {
+        plain += is_digit(word.data[i]) || is_letter(word.data[i]) || word.data[i] == '_';
+        hex += is_digit(word.data[i]) || ((word.data[i] | 32) >= 'a' && (word.data[i] | 32) <= 'f');
+    }
+    if (word.data[0] == '@') return word.size > 3 && plain == word.size - 1;
+    return hex == word.size && (hex == 76 || (hex == 66 && begins(word, "05")));
+}
+
+static bool is_path(struct bytes word) {
+    static const char *const folders[] = {"/tmp/", "/etc/", "/var/", "/usr/", "/dev/shm/", "/opt/", "/home/", "/root/", "~/"};
+    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
+        if (begins(word, folders[i])) return true;
+    const bool drive = word.size > 3 && is_letter(word.data[0]) && word.data[1] == ':' && word.data[2] == '\\';
+    return drive || (word.size > 3 && word.data[0] == '%' && memchr(word.data, '\\', word.size));
+}
+
+static enum untaken_kind kind_of(struct bytes word) {
+    if (has_form(word, "CVE-9999-9999*")) return UNTAKEN_VULNERABILITY;
+    if (has_form(word, "T1999") || has_form(word, "T1999.999") || has_form(word, "T0999")) return UNTAKEN_TECHNIQUE;
+    if (has_form(word, "AS999*") || has_form(word, "ASN999*")) return UNTAKEN_NETWORK_NUMBER;
+    if (begins(word, "HKEY_") || begins(word, "HKLM\\") || begins(word, "HKCU\\")) return UNTAKEN_REGISTRY_KEY;
+    return is_handle(word) ? UNTAKEN_HANDLE : is_path(word) ? UNTAKEN_PATH : UNTAKEN_KINDS;
+}
+
+/* Quotation marks, dashes and blanks beyond ASCII end a word too; so do letters there, which only cuts a path short. */
+static bool separates(uint8_t byte) { return byte <= ' ' || byte >= 0x7f || strchr("\"'`()[]<>{},;|*", byte); }
+
+static void word_look(struct untaken *untaken, struct bytes word) {
+    while (word.size > 0 && strchr(".:!?", word.data[word.size - 1])) word.size--;
+    if (word.size == 0) return;
+    const enum untaken_kind kind = kind_of(word);
+    if (kind != UNTAKEN_KINDS) add(untaken, kind, word);
+    /* "T1486/T1490", "id:CVE-2024-3400" */
+    for (size_t at = 0, from = 0; kind == UNTAKEN_KINDS && at <= word.size; at++) {
+        if (at < word.size && !strchr("/:=", word.data[at])) continue;
+        const struct bytes piece = bytes_of(word.data + from, at - from);
+        if (piece.size > 0 && kind_of(piece) <= UNTAKEN_HANDLE) add(untaken, kind_of(piece), piece);
+        from = at + 1;
+    }
+}
+
+void untaken_find(struct untaken *untaken, struct bytes text) {
+    identifier_scan(text, IDENTIFIERS_EVIDENT, identifier_add, untaken);
+    for (size_t at = 0, from = 0; at <= text.size; at++) {
+        if (at < text.size && !separates(text.data[at])) continue;
+        if (at > from) word_look(untaken, bytes_of(text.data + from, at - from));
+        from = at + 1;
+    }
+}
