@@ -108,17 +108,19 @@ def claim_lines(told):
                                                                           for each in told["consents"]]
     return ["claimed by the exporter, not signed:"] + ["  %s: %s" % (words, shown(value)) for words, value in claims if value]
 
-def content_line(version, parts, signers):
+def content_lines(version, parts, signers):
     """For a file: checks its parts, and their content against the hash in the file object."""
     signed_part = lambda each: json.loads(bytes.fromhex(proven(bytes.fromhex(each["evidence"]["proof"]), signers)[0][6]))
     file, own = signed_part(version), [each for each in parts if each["evidence"]["agency"] == version["evidence"]["agency"]]
+    if "x_comity_parts" not in file:
+        return []
     payloads = {part["id"]: base64.b64decode(part["payload_bin"]) for part in map(signed_part, own)}
     if any(name not in payloads for name in file["x_comity_parts"]):
         raise Fault("a part of the file's content is missing")
     content = b"".join(payloads[name] for name in file["x_comity_parts"])
     if hashlib.sha256(content).hexdigest() != file["hashes"]["SHA-256"]:
         raise Fault("the file's content does not have the hash that its author signed")
-    return "  content: %d bytes in this export, with the SHA-256 above" % len(content)
+    return ["  content: %d bytes in this export, with the SHA-256 above" % len(content)]
 
 def main():
     if len(sys.argv) not in (2, 3):
@@ -138,7 +140,7 @@ def main():
                 raise Fault("its author is agency %s" % signers.agency.hex())
             lines = signed_lines(version, signers)
             if "parts" in evidence:
-                lines.append(content_line(version, evidence["parts"], signers))
+                lines += content_lines(version, evidence["parts"], signers)
             lines += claim_lines(version["evidence"])
             print("proven: version %d%s: %s" % (at, "" if signers.by_card else ", if the file's own list of nodes is true",
                                                 "\n".join(lines)))

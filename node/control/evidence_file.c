@@ -54,6 +54,12 @@ enum err evidence_file_take(void *context, const struct frame *frame) {
     struct bytes chain = document_bin(frame->body, "chain");
     char agency[2 * AGENCY_ID_BYTES + 1];
     if (frame->type != FRAME_ANSWER_DOCUMENT) return ERR_FORMAT;
+    if (document_flag(frame->body, "content")) {
+        if (!file->parts_open) json_out_array(&file->parts_json);
+        file->parts_open = true;
+        file->json = &file->parts_json;
+        return OK;
+    }
     if (chain.size > 0) {
         struct bytes id = document_bin(frame->body, "agency");
         if (id.size != AGENCY_ID_BYTES) return ERR_FORMAT;
@@ -75,14 +81,22 @@ enum err evidence_file_take(void *context, const struct frame *frame) {
     return err;
 }
 
+bool evidence_file_step(struct evidence_file *file, struct bytes done) {
+    const uint64_t before = file->whole.count;
+    return told_whole_export_read(&file->whole, done) && (before == 0 || before == file->whole.count);
+}
+
 void evidence_file_write(struct buf *out, struct evidence_file *file, struct bytes id, const char *agency_name,
                          const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t now_ms) {
     struct json_out json = json_out_of(out);
     json_out_object_end(&file->chains_json);
     json_out_array_end(&file->versions_json);
+    if (file->parts_open) json_out_array_end(&file->parts_json);
     json_out_object(&json);
     json_out_keys(&json, KEY("comity_evidence", 1u), KEY("object", id), KEY_MOMENT("exported", now_ms),
                   KEY("exported_by", agency_name), KEY_HEX("agency", agency_id, AGENCY_ID_BYTES));
+    if (file->whole.objects + file->whole.missing > 1)
+        json_out_keys(&json, KEY("objects", file->whole.objects), KEY("missing", file->whole.missing));
     json_out_key(&json, "chains");
     json_out_raw(&json, bytes_of_buf(&file->chains));
     json_out_key(&json, "versions");

@@ -42,3 +42,4 @@
 #include "node/control/requests_reach.h"
 #include "node/control/requests_rules.h"
 #include "node/control/requests_sharing.h"
+#include "node/control/requests_wholes.h"

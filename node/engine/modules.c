@@ -29,6 +29,7 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/inquiries/inquiry_row.h"
 #include "node/engine/inquiries/lapses.h"
+#include "node/engine/inquiries/police_hidden.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/ranks.h"
@@ -511,6 +512,11 @@ static const struct module list[] = {
      .arrived = lapses_arrived,
      .withdrawn = lapses_withdrawn,
      .matters = lapses_matters},
+    {.name = "hidden police data",
+     STATE(police_seen),
+     .load = police_seen_load,
+     .arrived = police_seen_arrived,
+     .matters = police_hidden_matters},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},
     {.name = "words about requests", .work = inquiry_words_pump},

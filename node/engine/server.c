@@ -8,6 +8,7 @@
 #include "node/engine/restoring/recovery.h"
 #include "node/engine/admin/second_person.h"
 #include "node/engine/cases/cases.h"
+#include "node/engine/exchange/whole.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/siblings/descent.h"
 #include "node/engine/siblings/two_persons.h"
@@ -174,7 +175,8 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
     if ((request->flags & REQUEST_CHANGES) || (acts && !(request->flags & REQUEST_OWN_ROW))) {
         char about[REQUEST_ABOUT_BYTES];
         request_about(about, request, frame->body);
-        ledger_act_of(engine, NULL, client, request->name, about, cases_request_secrecy(engine, request, frame->body));
+        ledger_act_of(engine, NULL, client, whole_act_name(request->name, frame), about,
+                      cases_request_secrecy(engine, request, frame->body));
     }
     if ((acts || (request->flags & REQUEST_CHANGES)) && client->process != ROLE_FETCH) backups_act(engine);
     if (request->flags & REQUEST_SHOWS) withdraw_retry(engine);

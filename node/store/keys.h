@@ -211,6 +211,8 @@
 /* followed by NODE/BLOCK; stores how many of its items a repair has lost, until they are back */
 #define META_LOST_PAGES        "lost-pages/"
 #define META_RETENTION         "retention"                /* the policy's retention limits at the last start */
+/* the labels of the police data that came or went while the policy did not declare this agency to be police */
+#define META_POLICE_SEEN       "secret/police-seen"
 /* followed by a serial number; stores an evidence hold, which keeps objects for a court */
 #define META_HOLD              "secret/hold/"
 /* per number of an evidence hold and an object's arrival number (cursor): the hold's copy of that object */

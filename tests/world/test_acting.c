@@ -45,19 +45,20 @@ static const struct {
     enum user_right right;
     const char *names;
 } opened[] = {
-    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,"},
+    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,known cases,"},
     {RIGHT_SHARE, ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
-    {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"},
-    {RIGHT_EVIDENCE, ",evidence export,ledger sign,ledger part,"},
+    {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
+                   "whole grant,whole deny,whole withdraw,"},
+    {RIGHT_EVIDENCE, ",evidence export,whole export,ledger sign,ledger part,"},
     {RIGHT_GROUPS, ",group create,group add,group remove,group join,group leave,group close,group confirm,"},
     {RIGHT_PIN, ",invite,invite show,invite accept,invite end,introduced,trust accept,"},
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
                      "token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
     {RIGHT_CASES, ",case open,case close,case add,hit list,"},
-    {RIGHT_HOLD, ",evidence hold,"},
-    {RIGHT_PASS_ON, ",permission ask,share,"},
+    {RIGHT_HOLD, ",evidence hold,whole hold,"},
+    {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
     {RIGHT_JOIN, ",join,join show,join accept,join end,"},
 };
 

@@ -429,8 +429,9 @@ static bool administers(const struct request *request) {
 /* True for requests that always fail here, because they need data that only the web or hook process creates. Every other request
    must succeed at least once, or the test would only compare refusals. */
 static bool refused_here(const struct request *request) {
-    /* The one request for a permission is granted before it can be denied. */
-    if (is(request, "permission deny") || (request->type == FRAME_ASK_QUARANTINE && request_acts(request))) return true;
+    /* A request for a permission is granted before it can be denied. */
+    if (is(request, "permission deny") || is(request, "whole deny")) return true;
+    if (request->type == FRAME_ASK_QUARANTINE && request_acts(request)) return true;
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
     /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
     if (is(request, "hit ask") || is(request, "hit show")) return true;
@@ -453,6 +454,9 @@ static void everything_ask(const struct story *story, struct buf *out) {
         if (request->roles & ~roles) fail_msg("'%s' is open to a role that this test does not have", request->name);
         /* a name that `words` has; "token remove" would have removed it if it were added earlier */
         if (is(request, "token reach")) world_must(story->world, A, "token add b --max-label %s --collections all", story->ceiling);
+        /* The first request for a permission is answered by now. */
+        if (is(request, "whole show")) world_must(story->world, B, "permission ask " ID(2) " --to d");
+        if (is(request, "whole show")) world_run(story->world, 5 * SECOND);
         for (struct asker *asker = askers; asker < askers + count; asker++) {
             if (excepted(request, &asker->principal)) continue;
             askers_permitted += (request->roles & asker->principal.role) != 0;

@@ -8,6 +8,7 @@
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/cli/recall_notice.h"
 #include "node/cmd/cli/setup.h"
+#include "node/cmd/cli/wholes.h"
 #include "node/cmd/ledger/standing_hold.h"
 #include "node/control/evidence_file.h"
 #include "node/control/requests_objects.h"
@@ -45,13 +46,30 @@ static enum outcome parts_ask(struct client *client, struct evidence_file *expor
     return outcome;
 }
 
+static enum outcome whole_steps(struct client *client, struct evidence_file *exporting, const char *id) {
+    struct ask_whole ask = {.verb = asked_text("export"), .id = asked_text(id)};
+    struct bytes done;
+    do {
+        ask.after = exporting->whole.after;
+        const enum outcome outcome =
+            client_exchange(client, QUESTION_OF(WHOLE, ask_whole, &ask), evidence_file_take, exporting, &done);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        if (!evidence_file_step(exporting, done)) return command_fail(client->invocation, OUTCOME_REFUSED, EVIDENCE_FILE_CHANGED);
+    } while (exporting->whole.after != 0);
+    wholes_missing_note(client->invocation, exporting->whole.missing);
+    return OUTCOME_SUCCESS;
+}
+
 static enum outcome versions_ask(const struct invocation *invocation, struct evidence_file *exporting, const char *id) {
     struct client client = {.link.channel.fd = -1};
     enum outcome outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS)
+    const bool whole = command_has(invocation, "whole");
+    if (outcome == OUTCOME_SUCCESS && whole) outcome = whole_steps(&client, exporting, id);
+    if (outcome == OUTCOME_SUCCESS && !whole)
         outcome = client_exchange(&client, QUESTION(EVIDENCE, ask_named, asked_text("export"), asked_text(id)), evidence_file_take,
                                   exporting, NULL);
-    if (outcome == OUTCOME_SUCCESS) outcome = parts_ask(&client, exporting, id);
+    if (outcome == OUTCOME_SUCCESS && !whole) outcome = parts_ask(&client, exporting, id);
+    if (outcome == OUTCOME_SUCCESS && exporting->count > 0) wholes_alone_note(invocation, id);
     client_close(&client);
     if (outcome != OUTCOME_SUCCESS || exporting->count > 0) return outcome;
     struct buf notice = {0};
@@ -89,8 +107,8 @@ static enum outcome export_object(const struct invocation *invocation) {
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "the file's content is incomplete: %" PRIu64 " of its parts are not here", exporting.missing);
     if (outcome == OUTCOME_SUCCESS && strcmp(path, "-") != 0) {
-        buf_put_format(&out, "%" PRIu64 " version%s of %s, with the author's signature, in %s\n", exporting.count,
-                       exporting.count == 1 ? "" : "s", id, path);
+        buf_put_format(&out, "%" PRIu64 " version%s of %s%s, with the author's signature, in %s\n", exporting.count,
+                       exporting.count == 1 ? "" : "s", id, exporting.whole.objects > 1 ? " and its parts" : "", path);
         command_print_buf(&out);
     }
     card_file_free(&own);
@@ -120,6 +138,18 @@ static enum outcome tell(const struct invocation *invocation, struct client *cli
         buf_free(&out);
     }
     return outcome;
+}
+
+static enum outcome wholes_change(const struct invocation *invocation, const char *verb, const char *text) {
+    enum outcome worst = OUTCOME_SUCCESS;
+    if (invocation->argument_count < 2) return command_usage(invocation, "--whole belongs to an OBJECT-ID");
+    for (size_t i = 1; i < invocation->argument_count; i++) {
+        const struct ask_whole ask = {
+            .verb = asked_text(verb), .id = asked_text(invocation->arguments[i]), .note = asked_text(text)};
+        const enum outcome outcome = wholes_act(invocation, &ask);
+        if (outcome > worst) worst = outcome;
+    }
+    return worst;
 }
 
 /* Collects the ids of the objects that match a filter, as MessagePack strings. */
@@ -195,6 +225,7 @@ static enum outcome holds_change(const struct invocation *invocation) {
     if (!text || !*text)
         return command_usage(invocation, hold ? "name the court's order: --order TEXT; the ledger records it"
                                               : "give a reason: --reason TEXT; the ledger records it");
+    if (command_has(invocation, "whole")) return wholes_change(invocation, verb, text);
     worst = client_open(&client, invocation);
     if (worst == OUTCOME_SUCCESS && standing.what.size > 0) worst = standing_change(&client, &standing, hold, &done);
     if (worst == OUTCOME_SUCCESS && filter && !done) worst = ids_find(invocation, &client, filter, &finding);
@@ -207,6 +238,8 @@ static enum outcome holds_change(const struct invocation *invocation) {
         enum outcome outcome = tell(invocation, &client, verb, pack_read_str(&ids), text);
         if (outcome > worst) worst = outcome;
     }
+    for (size_t i = 1; hold && worst == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
+        wholes_alone_note(invocation, invocation->arguments[i]);
     client_close(&client);
     buf_free(&finding.ids);
     return worst;
@@ -239,6 +272,7 @@ static const struct command_verb verbs[] = {{"export", "OBJECT-ID [FILE]", expor
 
 static const struct command_option options[] = {
     {"out", "FILE", "export: of a photograph or another file, write the content itself to FILE"},
+    {"whole", NULL, "export, hold, release: " WHOLE_HELP},
     {"order", "TEXT", "hold: the court order, such as its file number"},
     {"reason", "TEXT", "export, release: the reason for the export, or why the hold ends"},
     {"filter", "FILTER", "hold, release: all objects that match, such as 'group = nightfall'; see comity-filter(7)"},

@@ -6,6 +6,7 @@
 #include "node/client/link.h"
 #include "node/control/requests_node.h"
 #include "node/formats/json/document.h"
+#include "node/engine/inquiries/police_hidden.h"
 #include "node/engine/policy/hit_terms.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/yaml/yaml_table.h"
@@ -105,14 +106,29 @@ static size_t strangers_list(const struct invocation *invocation, const struct p
     return count;
 }
 
+/* Without a partner that is police, only the running node knows whether such data has come. */
+static bool police_hidden(const struct invocation *invocation, const struct policy_settings *settings, bool node) {
+    struct buf document = {0};
+    struct link_end end;
+    if (settings->own.police || policy_names_police(settings) || !node)
+        return !settings->own.police && policy_names_police(settings);
+    const struct link_question question = {ASK(MATTER, ask_named, asked_text("show"), asked_text(POLICE_HIDDEN_MATTER)),
+                                           .timeout_ms = ANSWER_MS, .part = link_document, .context = &document};
+    const bool open = link_once(invocation->dir, &question, &end) == OK && end.err == OK;
+    buf_free(&document);
+    return open;
+}
+
 static void check_print(const struct invocation *invocation, const char *path, const struct policy_settings *settings) {
     struct buf out = {0}, strangers = {0};
     bool node = dir_state(invocation->dir) == DIR_NODE;
     const struct still_two still = node ? still_two_ask(invocation, settings) : (struct still_two){0};
+    const bool hidden = police_hidden(invocation, settings, node);
     if (invocation->json) {
         struct json_out json = json_out_of(&out);
         json_out_object(&json);
-        json_out_keys(&json, KEY("good", (bool)true), KEY("agencies", settings->agency_count));
+        json_out_keys(&json, KEY("good", (bool)true), KEY("agencies", settings->agency_count),
+                      KEY_IF(hidden, KEY("police_hidden", hidden)));
         json_out_key(&json, "not_pinned");
         json_out_array(&json);
         if (node) strangers_list(invocation, settings, &json, NULL);
@@ -125,6 +141,10 @@ static void check_print(const struct invocation *invocation, const char *path, c
         if (node && strangers_list(invocation, settings, NULL, &strangers) > 0)
             buf_put_format(&out, "Not pinned in %s:%.*s\n", invocation->dir, (int)strangers.size, (const char *)strangers.data);
         if (node) still_two_text(&out, "", &still);
+        if (hidden)
+            buf_put_text(&out,
+                         "Warning: this agency exchanges police data, but is not declared to be police. So the console hides\n"
+                         "such requests and objects from all users. If it is police, add `own: {police: yes}`.\n");
         hit_yields_text(&out, settings);
     }
     command_print_buf(&out);

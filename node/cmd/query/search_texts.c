@@ -2,13 +2,12 @@
 
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/print.h"
-#include "node/control/requests_sharing.h"
+#include "node/control/requests_wholes.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
-#include "node/formats/json/document_put.h"
 #include "node/formats/json/jsonpick.h"
 
 #include <strings.h>
@@ -111,42 +110,36 @@ static enum outcome objects_ask(struct search_texts *search) {
 
 /* --- requests --- */
 
-struct asking {
-    struct person_wanted wanted;
-    struct buf rows;
-    uint32_t count;
-};
-
 static void request_take(void *context, struct bytes row) {
-    static const char *const keys[] = {"about", "text", "reason", "delay", "case"};
-    struct asking *asking = context;
-    bool told = false;
-    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
-        told |= person_mentioned(&asking->wanted, document_string(row, keys[i]));
-    if (!told) return;
-    buf_put(&asking->rows, row);
-    asking->count++;
+    struct document_rows *rows = context;
+    buf_put(&rows->values, row);
+    rows->count++;
 }
 
 static enum outcome requests_ask(struct search_texts *search) {
-    struct asking asking = {0};
-    struct buf document = {0}, found = {0};
-    person_wanted_of(&asking.wanted, bytes_of_text(search->value));
-    enum outcome outcome = client_document(search->client, QUESTION(REQUEST, ask_number, VERB_REQUEST_LIST), &document);
-    if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "requests", request_take, &asking);
-    search->requests = asking.count;
-    if (full_name(&asking.wanted)) search->persons += asking.count;
-    if (asking.count > 0 && !search->client->invocation->json) {
-        pack_write_map(&found, 1);
-        document_put_list(&found, "requests", asking.count, bytes_of_buf(&asking.rows));
-        print_table(&search->out, bytes_of_buf(&found), "requests",
+    struct document_rows rows = {0};
+    struct buf document = {0}, texts = {0};
+    enum outcome outcome;
+    pack_write_str(&texts, asked_text(search->value));
+    struct ask_known ask = {asked_text("requests"), {1, bytes_of_buf(&texts)}, 0};
+    do {
+        outcome = client_document(search->client, QUESTION_OF(KNOWN, ask_known, &ask), &document);
+        if (outcome == OUTCOME_SUCCESS) (void)document_each(bytes_of_buf(&document), "rows", request_take, &rows);
+        ask.after = document_number(bytes_of_buf(&document), "after");
+        buf_clear(&document);
+    } while (outcome == OUTCOME_SUCCESS && ask.after != 0);
+    search->requests = rows.count;
+    if (full_name(&search->wanted)) search->persons += rows.count;
+    if (rows.count > 0 && !search->client->invocation->json) {
+        document_map(&document, KEY("requests", &rows));
+        print_table(&search->out, bytes_of_buf(&document), "requests",
                     "request: id 16, agency, asked: direction, kind, conditions, state, about, question: text", NULL);
         buf_put_text(&search->out, "details: comity request show ID\n");
         command_print_buf(&search->out);
     }
-    buf_free(&asking.rows);
+    buf_free(&rows.values);
     buf_free(&document);
-    buf_free(&found);
+    buf_free(&texts);
     return outcome;
 }
 

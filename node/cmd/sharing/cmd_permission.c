@@ -2,6 +2,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/wholes.h"
 #include "node/control/requests_sharing.h"
 
 #include <string.h>
@@ -44,15 +45,7 @@ static enum err list_words(struct buf *out, struct bytes document) {
                     "agency, asked: direction, state, object, for: reader, until (UTC): until_ms 16, consents to, why: reason",
                     cells) == 0)
         buf_put_text(out, "No permission was asked for or given.\n");
-    const struct bytes codes = document_string(document, "codes_in_force");
-    if (codes.size > 0)
-        buf_put_format(
-            out,
-            "\nThe object's handling code %.*s stays in force: under H2 nobody can pass it on, and under H1 not to a court.\n"
-            "To consent, grant again with --for NAME --to NAME --codes %.*s.\n",
-            (int)codes.size, (const char *)codes.data, (int)codes.size, (const char *)codes.data);
-    const struct bytes warning = document_string(document, "warning");
-    if (warning.size > 0) buf_put_format(out, "\nNote: %.*s.\n", (int)warning.size, (const char *)warning.data);
+    wholes_grant_notes(out, document);
     document_each(document, "permissions", open_count, &open);
     if (open > 0)
         buf_put_format(out, "\n%zu wait%s for an answer of this agency: `comity permission grant OBJECT-ID`, or deny.\n", open,
@@ -76,11 +69,21 @@ static enum outcome say(const struct invocation *invocation, uint64_t verb) {
     enum outcome outcome = grants ? dealing_moment(invocation, "until", true, &ask.until_ms) : OUTCOME_SUCCESS;
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
-    if (outcome == OUTCOME_SUCCESS)
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "whole")) {
+        const struct ask_whole whole = {.verb = asked_text(invocation->arguments[0]),
+                                        .id = ask.object,
+                                        .note = ask.reason,
+                                        .readers = ask.readers,
+                                        .other = ask.other,
+                                        .until_ms = ask.until_ms,
+                                        .codes = ask.codes};
+        outcome = wholes_act(invocation, &whole);
+    } else if (outcome == OUTCOME_SUCCESS)
         outcome = client_print(invocation,
                                grants ? QUESTION_OF(PERMISSION, ask_permission_grant, &ask)
                                       : QUESTION_OF(PERMISSION, ask_permission, &ask),
                                list_words);
+    if (outcome == OUTCOME_SUCCESS && (asks || grants)) wholes_alone_note(invocation, invocation->arguments[1]);
     buf_free(&names);
     return outcome;
 }
@@ -100,6 +103,7 @@ static const struct command_verb verbs[] = {{"ask", "OBJECT-ID", ask_run},   {"g
 
 static const struct command_option permission_options[] = {
     {"to", "NAME[,NAME...]", "the intended recipients: names, or the 64 digits of an agency's id"},
+    {"whole", NULL, "ask, grant, deny, withdraw: " WHOLE_HELP},
     {"from", "NAME", "ask: the object's author, if several agencies have an object with that id"},
     {"for", "NAME", "grant, deny, withdraw: the agency that you answer, if several asked or none did"},
     {"reason", "TEXT", "ask, deny, withdraw: the reason, for the other agency"},
@@ -110,7 +114,7 @@ static const struct command_option permission_options[] = {
 
 const struct command cmd_permission = {
     .name = "permission",
-    .synopsis = "ask|grant|deny|withdraw OBJECT-ID [--to NAME[,NAME...]] | list",
+    .synopsis = "ask|grant|deny|withdraw OBJECT-ID [--to NAME[,NAME...]] [--whole] | list",
     .summary = "ask an author for permission to pass its object on; answer such requests",
     .details =
         "A permission is signed by the author. It names one version of the object, the agency that may pass it on, and the\n"
@@ -128,7 +132,11 @@ static enum outcome share_run(const struct invocation *invocation) {
     if (!to) return command_usage(invocation, "name the recipients: --to NAME[,NAME...]");
     enum outcome outcome = dealing_names(invocation, "to", to, &names);
     ask.readers = dealing_list(&names);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);
+    const struct ask_whole whole = {.verb = asked_text("share"), .id = ask.object, .readers = ask.readers, .other = ask.author};
+    if (outcome == OUTCOME_SUCCESS)
+        outcome = command_has(invocation, "whole") ? wholes_act(invocation, &whole)
+                                                   : client_print(invocation, QUESTION_OF(SHARE, ask_share, &ask), NULL);
+    if (outcome == OUTCOME_SUCCESS) wholes_alone_note(invocation, invocation->arguments[0]);
     buf_free(&names);
     return outcome;
 }
@@ -136,13 +144,14 @@ static enum outcome share_run(const struct invocation *invocation) {
 static const struct command_option share_options[] = {
     {"to", "NAME[,NAME...]", "the pinned agencies that receive the object"},
     {"from", "NAME", "the object's author, if several agencies have an object with that id"},
+    {"whole", NULL, WHOLE_HELP "; exit 3 if a part is left out"},
     EXCEPTION_OPTION,
     {0},
 };
 
 const struct command cmd_share = {
     .name = "share",
-    .synopsis = "OBJECT-ID --to NAME[,NAME...] [--from NAME]",
+    .synopsis = "OBJECT-ID --to NAME[,NAME...] [--from NAME] [--whole]",
     .summary = "pass another agency's object on, with its author's proof and permission",
     .details = "The author must have given permission for each recipient (`comity permission`), unless the object is TLP:CLEAR or\n"
                "TLP:GREEN and not marked H2. Recipients see the verified author, and that this agency passed the object on.",

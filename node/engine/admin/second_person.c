@@ -194,8 +194,8 @@ static enum err other_person_check(struct engine *engine, struct client *client,
 static struct secrecy act_secrecy(const struct waiting_act *act) {
     struct secrecy secrecy = secrecy_of_agency();
     /* The value to erase may occur in objects of any label, and any object may be on hold. */
-    if (act->type == FRAME_ASK_EVIDENCE || act->type == FRAME_ASK_ERASE || act->type == FRAME_ASK_ERASE_FOR_NODE ||
-        act->type == FRAME_ASK_NODES)
+    if (act->type == FRAME_ASK_EVIDENCE || act->type == FRAME_ASK_WHOLE || act->type == FRAME_ASK_ERASE ||
+        act->type == FRAME_ASK_ERASE_FOR_NODE || act->type == FRAME_ASK_NODES)
         return secrecy_unknown();
     /* So may a case's records, and its name may be a person's. */
     if (act->type == FRAME_ASK_CASE) {
@@ -322,10 +322,12 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
 
 /* Does the request show data for which the policy may require the user to give a reason? Listing requests for information does,
    since they can name persons. */
-static bool shows(const struct request *request) {
-    return (request->flags & REQUEST_SHOWS) || strcmp(request->name, "request list") == 0 ||
-           strcmp(request->name, "request show") == 0;
+static bool reads_requests(const struct request *request) {
+    return strcmp(request->name, "request list") == 0 || strcmp(request->name, "request show") == 0 ||
+           strcmp(request->name, "known requests") == 0;
 }
+
+static bool shows(const struct request *request) { return (request->flags & REQUEST_SHOWS) || reads_requests(request); }
 
 enum err second_person_reason(struct client *client, const struct policy_settings *policy, const struct request *request) {
     const struct principal *principal = &client->principal;
@@ -336,7 +338,7 @@ enum err second_person_reason(struct client *client, const struct policy_setting
     client->reason_session = gives ? principal->session : 0;
     if (!policy->reason_for_looking || given || !shows(request)) return OK;
     /* Reading objects in the console needs no reason; acting on them, and reading requests for information, does. */
-    const bool plain = request_right(request) == 0 && (request->flags & REQUEST_SHOWS) != 0;
+    const bool plain = request_right(request) == 0 && !reads_requests(request);
     if (!login && ((principal->role & BY_USERS) == 0 || plain)) return OK;
     if (!login) return server_refuse(client, ERR_DENIED, "the policy file (reason_for_looking: yes) requires a reason");
     return server_refuse(

@@ -5,7 +5,7 @@
 
 #include "node/engine/blocking/sight.h"
 #include "node/engine/objects/walk.h"
-#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/exchange/whole.h"
 #include "node/engine/policy/permission_row.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/notices.h"
@@ -128,16 +128,6 @@ static void version_answer(struct exporting *exporting, const struct evidence_co
 
 /* --- export --- */
 
-/* May the client see a version that only a hold keeps? */
-static bool kept_shown(const struct exporting *exporting, const struct evidence_copy *copy) {
-    struct proof proof = {.item = copy->item};
-    struct item item;
-    if (exporting->client->principal.role == BY_LOGIN) return true;
-    if ((copy->proof.size > 0 && proof_decode(&proof, copy->proof) != OK) || item_decode(&item, proof.item) != OK) return false;
-    const struct secrecy secrecy = secrecy_of_item(exporting->engine, &item, copy->agency_id, NULL);
-    return secrecy_shown(exporting->engine, &exporting->client->principal, &secrecy);
-}
-
 static enum err live_answer(struct exporting *exporting, struct bytes id) {
     struct object_view view;
     struct engine *engine = exporting->engine;
@@ -164,15 +154,16 @@ static enum err live_answer(struct exporting *exporting, struct bytes id) {
 static void kept_answer(void *context, uint64_t cursor, const struct evidence_copy *copy, uint64_t gone_ms,
                         enum tombstone_cause cause) {
     struct exporting *exporting = context;
+    const struct principal *principal = &exporting->client->principal;
+    struct item item;
     for (size_t at = 0; at < exporting->live.size; at += 8)
         if (get_be64(exporting->live.data + at) == cursor) return;
-    if ((cursor & CASE_CURSOR) && exporting->client->principal.role != BY_LOGIN) return;
-    if (kept_shown(exporting, copy)) version_answer(exporting, copy, gone_ms, cause);
+    if (principal->role == BY_LOGIN || (!(cursor & CASE_CURSOR) && whole_copy_shown(exporting->engine, principal, copy, &item)))
+        version_answer(exporting, copy, gone_ms, cause);
 }
 
-enum err evidence_export_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct exporting exporting = {.engine = engine, .client = client, .tag = frame->tag};
-    const struct bytes id = ((const struct ask_named *)frame->record)->name;
+enum err evidence_versions_answer(struct engine *engine, struct client *client, uint64_t tag, struct bytes id, uint64_t *count) {
+    struct exporting exporting = {.engine = engine, .client = client, .tag = tag};
     struct hold hold;
     uint64_t number;
     ledger_access(engine, client, "evidence");
@@ -182,8 +173,15 @@ enum err evidence_export_ask(struct engine *engine, struct client *client, const
     if (err == OK && hold_find(engine, id, &hold, &number)) err = hold_copies(engine, number, kept_answer, &exporting);
     buf_free(&exporting.live);
     ledger_client_of(client)->look.shown += exporting.count;
-    if (err == OK) return server_counts(client, frame->tag, &exporting.count, 1);
-    return server_refuse(client, err, "the versions of the object cannot be read: %s", err_text(err));
+    *count = exporting.count;
+    return err == OK ? OK : server_refuse(client, err, "the versions of the object cannot be read: %s", err_text(err));
+}
+
+enum err evidence_export_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    uint64_t count;
+    const enum err err =
+        evidence_versions_answer(engine, client, frame->tag, ((const struct ask_named *)frame->record)->name, &count);
+    return err == OK ? server_counts(client, frame->tag, &count, 1) : err;
 }
 
 /* --- holds --- */
@@ -226,7 +224,7 @@ enum err evidence_lift_ask(struct engine *engine, struct client *client, const s
     /* The other nodes hear of the end of a hold only if they were told of it. */
     if (hold_find(engine, id, &hold, &number) && hold.derived) hold_told(engine, &hold);
     if (hold_find(engine, id, &hold, &number)) hold_lift_told(engine, id);
-    enum err err = hold_lift_here(engine, id);
+    enum err err = holds_lift_here(engine, &id, 1);
     if (err == OK) return server_counts(client, frame->tag, (uint64_t[]){!hold_find(engine, id, &hold, &number)}, 1);
     return server_refuse(client, err, "%.*s %s", (int)id.size, (const char *)id.data,
                          err == ERR_NOT_FOUND ? "is not on hold" : "cannot be released now: ask again");

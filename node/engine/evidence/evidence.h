@@ -13,6 +13,10 @@ struct client;
 struct engine;
 struct frame;
 
+/* Sends the client the documents of "evidence export" for one object, and sets *count to the number of its versions. */
+enum err evidence_versions_answer(struct engine *engine, struct client *client, uint64_t tag, struct bytes id,
+                                  uint64_t *count) MUST_USE;
+
 /* --- standing_ask.c, hold_matters.c: standing holds --- */
 
 struct ask_standing_hold;
@@ -32,10 +36,10 @@ struct hold;
    is about to be lifted here. */
 void hold_told(struct engine *engine, const struct hold *hold);
 void hold_lift_told(struct engine *engine, struct bytes id);
-/* These two functions set or lift an evidence hold at this node and on its disk, as hold_set and hold_lift do. ERR_BUSY: another
+/* These two functions set or lift an evidence hold at this node and on its disk, as hold_set and holds_lift do. ERR_BUSY: another
    change of the store's pages is in progress. */
 enum err hold_set_here(struct engine *engine, const struct hold *hold) MUST_USE;
-enum err hold_lift_here(struct engine *engine, struct bytes id) MUST_USE;
+enum err holds_lift_here(struct engine *engine, const struct bytes *ids, size_t count) MUST_USE;
 /* Applies the evidence holds that were set or lifted at the agency's other nodes. False: retry later, because the store's pages are
    being changed. */
 bool holds_share(struct engine *engine);

@@ -25,9 +25,9 @@ static bool settled(struct engine *engine) {
     return !recalls_of(engine)->writing;
 }
 
-enum err hold_lift_here(struct engine *engine, struct bytes id) {
+enum err holds_lift_here(struct engine *engine, const struct bytes *ids, size_t count) {
     struct store_batch *batch = settled(engine) ? store_batch_new(engine->store) : NULL;
-    enum err err = batch ? hold_lift(engine, batch, id) : ERR_BUSY;
+    enum err err = batch ? holds_lift(engine, batch, ids, count) : ERR_BUSY;
     if (err == OK) {
         withdraw_commit(engine, batch);
         engine_settle(engine);
@@ -51,7 +51,7 @@ static void heard(struct engine *engine, const struct access_line *line) {
     struct hold hold;
     enum err err = ERR_FORMAT;
     if (line->text.size == 0)
-        err = hold_lift_here(engine, line->key);
+        err = holds_lift_here(engine, &line->key, 1);
     else if (hold_read(&hold, line->text) && bytes_equal(hold.id, line->key))
         err = hold_set_here(engine, &hold);
     if (err != OK && err != ERR_EXISTS && err != ERR_NOT_FOUND)
@@ -68,7 +68,7 @@ static void unfinished_do(struct engine *engine) {
         if (!hold_read(&hold, records_at(records, i)) || hold.derived) continue;
         if (!access_said(engine, ACCESS_HOLD, hold.id, &line))
             hold_told(engine, &hold);
-        else if (line.text.size == 0 && hold_lift_here(engine, line.key) != OK)
+        else if (line.text.size == 0 && holds_lift_here(engine, &line.key, 1) != OK)
             return;
     }
 }

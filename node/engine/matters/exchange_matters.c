@@ -10,6 +10,7 @@
 #include "node/engine/exchange/sharing_matters.h"
 #include "node/engine/inquiries/unsent.h"
 #include "node/engine/passing/permission_use.h"
+#include "node/engine/passing/permission_wholes.h"
 
 #include <string.h>
 #include <sys/param.h>
@@ -27,13 +28,16 @@ static bool others_wait(const struct engine *engine, const struct permission_row
 }
 
 /* Writes the command that grants this request and no other, with the handling codes without which it would permit nothing. */
-static void grant_command(const struct engine *engine, struct matter *matter, const struct permission_row *row, unsigned codes) {
-    const struct bytes id = row->permit.object_id;
+static void grant_command(const struct engine *engine, struct matter *matter, const struct permission_whole *whole,
+                          unsigned codes) {
+    const struct permission_row *row = whole->row;
+    const struct bytes id = whole->id;
     char hex[2][2 * AGENCY_ID_BYTES + 1];
     const char *asker = reply_agency(engine, row->head.other, hex[0]), *reader = reply_agency(engine, row->permit.reader, hex[1]);
     struct buf command = {0};
     buf_put_format(&command, "comity permission grant %.*s", (int)id.size, (const char *)id.data);
-    if (others_wait(engine, row)) buf_put_format(&command, " --for %s --to %s", asker, reader);
+    if (whole->objects.count > 1) buf_put_text(&command, " --whole");
+    if (whole->objects.count > 1 || others_wait(engine, row)) buf_put_format(&command, " --for %s --to %s", asker, reader);
     if (codes) buf_put_format(&command, " --codes %s", permission_codes_text(codes));
     if (matter_word_good(id) && !command.failed && command.size < MATTER_COMMAND_BYTES)
         matter_command(matter, "%.*s", (int)command.size, (const char *)command.data);
@@ -42,21 +46,43 @@ static void grant_command(const struct engine *engine, struct matter *matter, co
     buf_free(&command);
 }
 
-static void permission_tell(struct engine *engine, const struct matter_visitor *visitor, uint64_t number,
-                            const struct permission_row *row) {
-    struct matter matter = {.source = topic_permissions.secrecy(engine, row), .since_ms = row->head.at_ms};
-    const unsigned codes = permission_codes_needed(engine, row->permit.object_id);
+struct telling {
+    struct engine *engine;
+    const struct matter_visitor *visitor;
+};
+
+static bool permission_waits(void *context, const struct permission_row *row) {
+    const struct telling *telling = context;
+    return row->head.of_us && topic_open(&topic_permissions, row, telling->visitor->now_ms) &&
+           matter_sees(telling->visitor, topic_permissions.secrecy(telling->engine, row)) &&
+           !permission_request_useless(telling->engine, row);
+}
+
+static void permission_tell(void *context, const struct permission_whole *whole) {
+    const struct telling *telling = context;
+    struct engine *engine = telling->engine;
+    const struct permission_row *row = whole->row;
+    struct matter matter = {.source = whole->secrecy, .since_ms = row->head.at_ms};
+    struct pack_reader ids = pack_reader_of(whole->objects.values);
+    unsigned codes = 0;
+    for (uint32_t i = 0; i < whole->objects.count; i++) codes |= permission_codes_needed(engine, pack_read_str(&ids));
     memcpy(matter.agency_id, row->head.other, AGENCY_ID_BYTES);
-    matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)number);
+    matter_id(&matter, MATTER_PERMISSION, "%llu", (unsigned long long)whole->number);
     const char *reader = engine_agency(engine, row->permit.reader) ? engine_agency_name(engine, row->permit.reader)
                                                                    : "an agency that is not pinned here";
-    matter_cause(&matter, codes ? "permission.coded" : "permission.asked",
-                 "%s asks whether it may pass an object of this agency%s%s on to %s%s%.*s",
-                 engine_agency_name(engine, row->head.other), codes ? " with the handling code " : "", permission_codes_text(codes),
-                 reader, row->permit.reason.size > 0 ? ": " : "", (int)row->permit.reason.size,
-                 row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "");
-    grant_command(engine, &matter, row, codes);
-    visitor->visit(visitor->context, &matter);
+    const char *asker = engine_agency_name(engine, row->head.other), *colon = row->permit.reason.size > 0 ? ": " : "";
+    const char *reason = row->permit.reason.size > 0 ? (const char *)row->permit.reason.data : "";
+    if (whole->count > 1)
+        matter_cause(&matter, "permission.whole",
+                     "%s asks whether it may pass a report of this agency, %llu objects in all, on to %s%s%.*s", asker,
+                     (unsigned long long)whole->count, reader, colon, (int)row->permit.reason.size, reason);
+    else
+        matter_cause(&matter, codes ? "permission.coded" : "permission.asked",
+                     "%s asks whether it may pass an object of this agency%s%s on to %s%s%.*s", asker,
+                     codes ? " with the handling code " : "", permission_codes_text(codes), reader, colon,
+                     (int)row->permit.reason.size, reason);
+    grant_command(engine, &matter, whole, codes);
+    telling->visitor->visit(telling->visitor->context, &matter);
 }
 
 /* --- requests --- */
@@ -142,13 +168,12 @@ static void cut_short_tell(struct engine *engine, const struct matter_visitor *v
 }
 
 void exchange_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct topic *permissions = &topic_permissions, *inquiries = &topic_inquiries;
-    struct permission_row asked;
+    const struct topic *inquiries = &topic_inquiries;
+    struct telling telling = {engine, visitor};
     struct inquiry_row row;
     ended_agreements_matters(engine, visitor);
-    for (size_t i = 0; (i = topic_next(engine, permissions, i, NULL, 0, &asked)) != SIZE_MAX; i++)
-        if (asked.head.of_us && topic_open(permissions, &asked, visitor->now_ms) && !permission_request_useless(engine, &asked))
-            permission_tell(engine, visitor, topic_records(engine, permissions)->rows[i].number, &asked);
+    if (permission_wholes_each(engine, &(struct permission_wholes){permission_waits, permission_tell, &telling}) != OK)
+        engine_fail(engine, "out of memory for the requests for permission");
     for (size_t i = 0; (i = topic_next(engine, inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
         unsent_apply(engine, &row);
         if (!topic_open(inquiries, &row, visitor->now_ms)) continue;

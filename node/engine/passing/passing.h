@@ -10,11 +10,21 @@
 
 #include "node/engine/exchange/exchange.h"
 
+/* A node keeps RECORDS_EACH_MAX permissions and requests of one agency. Of more, it would skip requests and drop permissions. */
+#define PERMISSIONS_AT_ONCE_MAX 1000
+
 /* The following functions, about an author's permission to pass an object on, are in permission.c and permission_ask.c. */
 /* Appends the proof of the author's permission to pass this version of its object on to `reader`. ERR_NOT_FOUND: no permission was
    given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+struct permission_row;
+struct sharing;
+/* Asks the author of an opened object for permission to pass it on to `reader`. */
+enum err permission_ask_say(struct engine *engine, struct store_batch *batch, const struct sharing *sharing,
+                            const uint8_t reader[static AGENCY_ID_BYTES], struct bytes reason) MUST_USE;
+/* Why an open request needs no answer any more; null: it does. Reads pages. */
+const char *permission_lapse(struct engine *engine, const struct permission_row *row);
 /* Returns the handling codes of this agency's object that keep it from being passed on, or used in court, unless a permission names
    them: MARKS_H1 and MARKS_H2. Reads pages. */
 unsigned permission_codes_needed(struct engine *engine, struct bytes object_id);

@@ -68,8 +68,7 @@ static void kept(struct engine *engine, struct store_batch *batch, size_t index,
 #define AT(member) TOPIC_KEY(permission_row, member)
 static const struct topic_key keys[] = {AT(permit.leaf), AT(head.other), AT(permit.reader), AT(head.of_us), {0}};
 
-/* Why an open request needs no answer any more; null: it does. */
-static const char *lapse_of(struct engine *engine, const struct permission_row *row) {
+const char *permission_lapse(struct engine *engine, const struct permission_row *row) {
     struct object_view view;
     if (row->head.state != PERMISSION_ASKED) return NULL;
     if (row->head.of_us) return permission_request_useless(engine, row);
@@ -82,7 +81,7 @@ static const char *lapse_of(struct engine *engine, const struct permission_row *
 static void put(struct engine *engine, struct buf *out, const void *from) {
     const struct permission_row *row = from;
     const struct permit *permit = &row->permit;
-    const char *lapsed = lapse_of(engine, row);
+    const char *lapsed = permission_lapse(engine, row);
     document_map(out, KEY("agency", AGENCY(engine, row->head.other)), KEY("at_ms", row->head.at_ms), KEY("codes", permit->codes),
                  KEY("direction", row->head.of_us ? "asked of us" : "asked by us"), KEY_IF(lapsed, KEY("lapsed", lapsed)),
                  KEY("object", permit->object_id), KEY("reader", AGENCY(engine, permit->reader)), KEY("reason", permit->reason),

@@ -1,4 +1,6 @@
 #include "node/control/requests_sharing.h"
+#include "node/control/requests_wholes.h"
+#include "node/engine/exchange/whole.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/prove.h"
@@ -18,7 +20,8 @@
 
 /* Requests of local clients about permissions to pass an object on: ask the author, or grant or deny another agency's request. */
 
-#define READERS_MAX 64
+#define READERS_MAX     64
+#define MEMBERS_UNKNOWN "the object is a hidden group's, whose members are not known here: it can be passed on only to a member"
 
 struct asking {
     struct engine *engine;
@@ -44,6 +47,11 @@ static enum err begin(struct asking *asking, struct engine *engine, struct clien
                              &asking->reader_count);
 }
 
+static void row_note(struct asking *asking, const uint8_t *reader, enum permission_state state) {
+    document_row(&asking->rows, KEY("agency", AGENCY(asking->engine, asking->other)), KEY("reader", AGENCY(asking->engine, reader)),
+                 KEY("state", topic_permissions.states[state].name));
+}
+
 /* Sends the message that changes a permission's state to `state` at both agencies. `index` is the permission's row; with SIZE_MAX,
    the row is created later, when the message is read back from the log. */
 static enum err say(struct asking *asking, size_t index, enum permission_state state, const struct permit *permit, enum tlp tlp) {
@@ -51,8 +59,7 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
     while (message->state != state) message++;
     struct topic_said said = {.type = message->type, .message = permit, .to = asking->other, .tlp = tlp};
     if (!asking->batch) asking->batch = store_batch_new(asking->engine->store);
-    document_row(&asking->rows, KEY("agency", AGENCY(asking->engine, asking->other)),
-                 KEY("reader", AGENCY(asking->engine, permit->reader)), KEY("state", topic_permissions.states[state].name));
+    row_note(asking, permit->reader, state);
     return index == SIZE_MAX ? topic_say(asking->engine, asking->batch, &said)
                              : topic_answer(asking->engine, asking->batch, &topic_permissions, index, &said);
 }
@@ -62,13 +69,10 @@ static enum err say(struct asking *asking, size_t index, enum permission_state s
 static enum err finish(struct asking *asking, enum err err, const char *why) {
     err = topic_commit(asking->engine, asking->batch, err);
     if (err == OK)
-        reply(
-            asking->client, asking->frame,
-            KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
-            KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
-            KEY_IF(asking->members_unknown,
-                   KEY("warning",
-                       "the object is a hidden group's, whose members are not known here: it can be passed on only to a member")));
+        reply(asking->client, asking->frame,
+              KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+              KEY("object", asking->ask->object), KEY("permissions", &asking->rows),
+              KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
     buf_free(&asking->rows.values);
     if (err != OK && why) return server_refuse(asking->client, err, "%s", why);
     return err == OK ? OK : server_refuse(asking->client, err, "nothing was sent to anybody: %s", err_text(err));
@@ -81,9 +85,19 @@ static bool is_in_vain(struct engine *engine, struct sharing *sharing, const uin
     return (err == ERR_DENIED || err == ERR_TOO_BIG) && !sharing->askable && !leaving_may_pass(&sharing->verdict);
 }
 
-static enum err readers_ask(struct asking *asking, struct sharing *sharing) {
+enum err permission_ask_say(struct engine *engine, struct store_batch *batch, const struct sharing *sharing,
+                            const uint8_t reader[static AGENCY_ID_BYTES], struct bytes reason) {
     struct permit permit = {
-        .object_id = asking->ask->object, .reason = asking->ask->reason, .seq = sharing->facts.entry.seq, .index = sharing->index};
+        .object_id = sharing->item.id, .reason = reason, .seq = sharing->facts.entry.seq, .index = sharing->index};
+    memcpy(permit.node_id, sharing->facts.entry.node_id, NODE_ID_BYTES);
+    memcpy(permit.leaf, sharing->facts.leaf, HASH_BYTES);
+    memcpy(permit.reader, reader, AGENCY_ID_BYTES);
+    return topic_say(
+        engine, batch,
+        &(struct topic_said){.type = PERMIT_ASK_TYPE, .message = &permit, .to = sharing->author, .tlp = sharing->item.tlp});
+}
+
+static enum err readers_ask(struct asking *asking, struct sharing *sharing) {
     enum err err = OK;
     for (size_t i = 0; i < asking->reader_count; i++)
         if (is_in_vain(asking->engine, sharing, asking->readers[i]))
@@ -92,12 +106,11 @@ static enum err readers_ask(struct asking *asking, struct sharing *sharing) {
                                  sharing->verdict.rule);
     if (sharing->proof.size == 0)
         return server_refuse(asking->client, ERR_DENIED, "the object is kept here, and has no author to ask");
-    memcpy(permit.node_id, sharing->facts.entry.node_id, NODE_ID_BYTES);
-    memcpy(permit.leaf, sharing->facts.leaf, HASH_BYTES);
     memcpy(asking->other, sharing->author, AGENCY_ID_BYTES);
+    asking->batch = store_batch_new(asking->engine->store);
     for (size_t i = 0; i < asking->reader_count && err == OK; i++) {
-        memcpy(permit.reader, asking->readers[i], AGENCY_ID_BYTES);
-        err = say(asking, SIZE_MAX, PERMISSION_ASKED, &permit, sharing->item.tlp);
+        row_note(asking, asking->readers[i], PERMISSION_ASKED);
+        err = permission_ask_say(asking->engine, asking->batch, sharing, asking->readers[i], asking->ask->reason);
     }
     return finish(asking, err, NULL);
 }
@@ -296,4 +309,147 @@ enum err permission_refuse(struct engine *engine, struct client *client, const s
     }
     bool none = err == OK && asking.rows.count == 0;
     return finish(&asking, none ? ERR_NOT_FOUND : err, none ? "there is no such open request or granted permission" : NULL);
+}
+
+/* --- one answer for a report with its parts --- */
+
+struct whole_answer {
+    struct asking asking;
+    struct ask_permission one; /* what `asking` takes for the client's request: that for the part in hand */
+    const struct ask_whole *ask;
+    enum permission_state to;
+    struct whole whole;
+    struct whole_ids ids, content;
+    struct whole_account account;
+};
+
+/* The objects are those of the rows that the client has seen, or else those of the whole. */
+static enum err objects_find(struct whole_answer *answer) {
+    struct engine *engine = answer->asking.engine;
+    const struct whole *whole = &answer->whole;
+    enum err err = OK;
+    if (answer->ask->objects.count > 0) {
+        whole_ids_read(&answer->ids, answer->ask->objects);
+        err = whole_find(&answer->whole, engine, &answer->asking.client->principal, answer->ask->id, engine->agency_id);
+        if (err == ERR_NOT_FOUND || err == ERR_LIMIT) err = OK;
+    } else {
+        err = whole_asked(&answer->whole, engine, answer->asking.client, answer->ask, bytes_of_text(engine->own_name));
+    }
+    for (const struct whole_part *part = whole->parts; part < whole->parts + whole->count; part++) {
+        if (answer->ask->objects.count == 0) whole_ids_add(&answer->ids, bytes_of_text(part->id));
+        if (part->content) whole_ids_add(&answer->content, bytes_of_text(part->id));
+    }
+    if (err == OK) err = whole_ids_sort(&answer->ids);
+    return err == OK ? whole_ids_sort(&answer->content) : err;
+}
+
+static enum err part_grant(struct whole_answer *answer, struct bytes id, const uint8_t *reader) {
+    struct asking *asking = &answer->asking;
+    struct whole_part part = {0};
+    memcpy(part.id, id.data, id.size);
+    answer->one.object = bytes_of_text(part.id);
+    struct permit grant = {.object_id = answer->one.object, .until_ms = answer->ask->until_ms, .codes = answer->ask->codes};
+    memcpy(grant.grantee, asking->other, AGENCY_ID_BYTES);
+    memcpy(grant.reader, reader, AGENCY_ID_BYTES);
+    enum err err = reader_grant(asking, &grant);
+    if (err == OK) asking->codes_lacking |= permission_codes_needed(asking->engine, grant.object_id) & ~(unsigned)grant.codes;
+    answer->account.count += err == OK && !whole_ids_has(&answer->content, grant.object_id);
+    answer->one.object = answer->ask->id;
+    if (err != ERR_NOT_FOUND) return err;
+    for (size_t i = 0; i < answer->whole.count; i++)
+        if (strcmp(answer->whole.parts[i].id, part.id) == 0) part = answer->whole.parts[i];
+    if (!asking->useless) asking->useless = "this agency holds no version of the object that it published to that agency";
+    whole_leave(&answer->account, asking->engine, &part, grant.reader, asking->useless);
+    return OK;
+}
+
+/* Finds the next row from *at on that the answer is for, of `grantee` (null: any agency). */
+static bool answered_next(const struct whole_answer *answer, const uint8_t *grantee, size_t *at, struct permission_row *row) {
+    const struct asking *asking = &answer->asking;
+    const enum permission_state from = answer->to == PERMISSION_WITHDRAWAL_SENT ? PERMISSION_GRANTED : PERMISSION_ASKED;
+    for (; (*at = topic_next(asking->engine, &topic_permissions, *at, NULL, 0, row)) != SIZE_MAX; ++*at) {
+        if (!row->head.of_us || row->head.state != from || !whole_ids_has(&answer->ids, row->permit.object_id)) continue;
+        if (grantee && memcmp(row->head.other, grantee, AGENCY_ID_BYTES) != 0) continue;
+        if (asking->reader_count > 0 && !exchange_among(asking->readers, asking->reader_count, row->permit.reader)) continue;
+        if (topic_shown(asking->engine, asking->client, &topic_permissions, row)) return true;
+    }
+    return false;
+}
+
+static enum err asker_find(struct whole_answer *answer) {
+    struct permission_row row;
+    bool found = false;
+    for (size_t i = 0; answered_next(answer, NULL, &i, &row); i++, found = true) {
+        if (found && memcmp(row.head.other, answer->asking.other, AGENCY_ID_BYTES) != 0)
+            return server_refuse(answer->asking.client, ERR_DENIED,
+                                 "several agencies asked about this: choose one with --for NAME");
+        memcpy(answer->asking.other, row.head.other, AGENCY_ID_BYTES);
+    }
+    return OK;
+}
+
+/* Sets *found if there is a row to answer. */
+static enum err rows_answer(struct whole_answer *answer, bool *found) {
+    struct asking *asking = &answer->asking;
+    struct permission_row row;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && answered_next(answer, asking->other, &i, &row); i++) {
+        *found = true;
+        if (answer->to == PERMISSION_GRANTED) {
+            err = part_grant(answer, row.permit.object_id, row.permit.reader);
+            continue;
+        }
+        answer->account.count += !whole_ids_has(&answer->content, row.permit.object_id);
+        memcpy(row.permit.grantee, asking->other, AGENCY_ID_BYTES);
+        row.permit.reason = answer->ask->note;
+        err = say(asking, i, answer->to, &row.permit, TLP_RED);
+    }
+    return err;
+}
+
+static enum err unrequested_grant(struct whole_answer *answer) {
+    struct asking *asking = &answer->asking;
+    const struct whole *whole = &answer->whole;
+    enum err err = OK;
+    if (answer->to != PERMISSION_GRANTED || answer->ask->objects.count > 0)
+        return server_refuse(asking->client, ERR_NOT_FOUND, "there is no such open request or granted permission");
+    if (answer->ask->other.size == 0 || asking->reader_count == 0)
+        return server_refuse(asking->client, ERR_NOT_FOUND,
+                             "nobody asked for that; for an unrequested permission, name its holder: --for NAME --to NAME");
+    if (whole->count * asking->reader_count > PERMISSIONS_AT_ONCE_MAX)
+        return server_refuse(asking->client, ERR_DENIED, "an agency keeps at most %d permissions of one author; none was given",
+                             PERMISSIONS_AT_ONCE_MAX);
+    for (size_t i = 0; err == OK && i < whole->count * asking->reader_count; i++)
+        err = part_grant(answer, bytes_of_text(whole->parts[i % whole->count].id), asking->readers[i / whole->count]);
+    return err;
+}
+
+enum err permission_whole_answer(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_whole *ask = frame->record;
+    struct whole_answer answer = {.asking = {engine, client, frame, &answer.one}, .ask = ask, .to = PERMISSION_WITHDRAWAL_SENT};
+    struct asking *asking = &answer.asking;
+    bool found = false;
+    if (bytes_equal_text(ask->verb, "grant")) answer.to = PERMISSION_GRANTED;
+    if (bytes_equal_text(ask->verb, "deny")) answer.to = PERMISSION_DENIED;
+    if (ask->note.size > PERMIT_REASON_BYTES_MAX)
+        return server_refuse(client, ERR_RANGE, "the reason may have %d bytes", PERMIT_REASON_BYTES_MAX);
+    enum err err =
+        exchange_agencies(engine, client, &ask->readers, ERR_DENIED, asking->readers, READERS_MAX, &asking->reader_count);
+    if (err == OK && ask->other.size > 0) err = exchange_named(engine, client, ask->other, ERR_DENIED, asking->other);
+    if (err == OK) err = objects_find(&answer);
+    if (err == OK && ask->other.size == 0) err = asker_find(&answer);
+    if (err == OK) err = rows_answer(&answer, &found);
+    if (err == OK && !found) err = unrequested_grant(&answer);
+    if (err == OK && asking->rows.count == 0) err = refuse_useless(asking);
+    err = topic_commit(engine, asking->batch, err);
+    if (err == OK)
+        reply(client, frame, KEY_IF(asking->codes_lacking, KEY("codes_in_force", permission_codes_text(asking->codes_lacking))),
+              WHOLE_ACCOUNT_KEYS(&answer.account, &answer.whole, ask->id),
+              KEY_IF(asking->members_unknown, KEY("warning", MEMBERS_UNKNOWN)));
+    buf_free(&asking->rows.values);
+    buf_free(&answer.account.left.values);
+    buf_free(&answer.ids.list);
+    buf_free(&answer.content.list);
+    whole_free(&answer.whole);
+    return err;
 }

@@ -21,6 +21,13 @@ const struct yaml_table *policy_table(void); /* node/formats/yaml/yaml_table.h *
 /* Names a setting of the file that a node with these features (gossip/records/features.h) would refuse; null: there is none. */
 const char *policy_file_beyond(const struct policy_settings *settings, uint32_t features);
 
+/* Does the policy declare a partner to be police? */
+static inline bool policy_names_police(const struct policy_settings *settings) {
+    for (size_t i = 0; i < settings->agency_count; i++)
+        if (settings->agencies[i].police) return true;
+    return false;
+}
+
 /* The limits for sources with false reports: from the file, or the defaults. */
 const struct policy_errors *policy_errors_of(const struct policy_settings *settings);
 const struct policy_preservation *policy_preservation_of(const struct policy_settings *settings);

@@ -137,6 +137,11 @@ bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, u
     return at != SIZE_MAX;
 }
 
+bool hold_ordered(const struct engine *engine, struct bytes id) {
+    struct hold hold;
+    return hold_index(engine, id, &hold) != SIZE_MAX && !hold.derived;
+}
+
 /* Returns the item's id or, if the item is a share, the id of the object that the share passes on. */
 static struct bytes id_of(const struct item *item) {
     struct share_facts facts;
@@ -391,16 +396,29 @@ static enum err numbers_lift(struct lifting *lifting) {
     return err == OK && hold_index_of(engine)->numbers.count > 2 * records->count ? rows_index(engine) : err;
 }
 
-enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) {
+enum err holds_lift(struct engine *engine, struct store_batch *batch, const struct bytes *ids, size_t count) {
+    struct buf numbers = {0};
     struct hold hold;
-    const size_t at = hold_index(engine, id, &hold);
-    if (at == SIZE_MAX) return ERR_NOT_FOUND;
-    if (!hold.derived && hold.under.size > 0) {
+    enum err err = OK;
+    for (size_t i = 0; i < count; i++)
+        if (hold_index(engine, ids[i], &hold) == SIZE_MAX) return ERR_NOT_FOUND;
+    for (size_t i = 0; err == OK && i < count; i++) {
+        const size_t at = hold_index(engine, ids[i], &hold);
+        const bool stays = !hold.derived && hold.under.size > 0;
         hold.derived = true;
-        return row_keep(engine, batch, at, &hold);
+        if (stays)
+            err = row_keep(engine, batch, at, &hold);
+        else
+            buf_put_raw(&numbers, &holds(engine)->rows[at].number, sizeof(uint64_t));
     }
-    const uint64_t number = holds(engine)->rows[at].number;
-    return numbers_lift(&(struct lifting){engine, batch, &number, 1});
+    const size_t lifted = numbers.size / sizeof(uint64_t);
+    if (err == OK) err = buf_result(&numbers);
+    if (err == OK && lifted > 0) {
+        qsort(numbers.data, lifted, sizeof(uint64_t), number_compare);
+        err = numbers_lift(&(struct lifting){engine, batch, (const uint64_t *)(void *)numbers.data, lifted});
+    }
+    buf_free(&numbers);
+    return err;
 }
 
 enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) {

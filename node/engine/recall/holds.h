@@ -62,6 +62,7 @@ enum err holds_load(struct engine *engine) MUST_USE;
 
 /* Finds the legal hold on this object; false: there is none. The pointers in `out` are valid until a hold is set or lifted. */
 bool hold_find(const struct engine *engine, struct bytes id, struct hold *out, uint64_t *number);
+bool hold_ordered(const struct engine *engine, struct bytes id); /* has somebody put this object on hold by itself? */
 /* Sets a legal hold, which keeps every stored and future version of the object. ERR_EXISTS: it is already on hold. ERR_FULL,
    ERR_MEMORY. */
 enum err hold_set(struct engine *engine, struct store_batch *batch, const struct hold *hold) MUST_USE;
@@ -74,10 +75,10 @@ enum err hold_copy_put(struct engine *engine, struct store_batch *batch, uint64_
 /* Takes the standing holds that have ended off all objects, and lifts the holds that rested on them alone. Commit as below. */
 typedef bool hold_ended(const struct engine *engine, const uint8_t standing[static STANDING_ID_BYTES]);
 enum err holds_uncover(struct engine *engine, struct store_batch *batch, hold_ended *ended, bool *changed) MUST_USE;
-/* Lifts a legal hold and deletes the copies kept for it; authors of recalled objects then get an "erased" receipt. An object that
+/* Lifts legal holds and deletes the copies kept for them; authors of recalled objects then get an "erased" receipt. An object that
    was put on hold by itself, and that a standing hold covers too, stays under that. Commit the batch with withdraw_commit.
-   ERR_NOT_FOUND. */
-enum err hold_lift(struct engine *engine, struct store_batch *batch, struct bytes id) MUST_USE;
+   ERR_NOT_FOUND: one of the objects is not on hold, and nothing has changed. */
+enum err holds_lift(struct engine *engine, struct store_batch *batch, const struct bytes *ids, size_t count) MUST_USE;
 
 /* Called for each copy kept under a legal hold. `gone_ms`: when the object itself was removed from the store; 0: it is still
    there. */

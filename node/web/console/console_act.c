@@ -80,6 +80,8 @@ void console_do(struct console_ask *ask, struct buf *out) {
 
 /* --- evidence --- */
 
+#define EVIDENCE_BYTES_MAX (24u << 20) /* of the versions, and again of the content of files */
+
 /* A version that cannot be read fails this export, and not the shared connection. */
 static enum err version_take(void *file, const struct frame *frame) {
     return evidence_file_take(file, frame) == OK ? OK : ERR_CORRUPT;
@@ -94,22 +96,44 @@ static void evidence_put(struct console_ask *ask, struct evidence_file *file, st
         return;
     }
     evidence_file_write(&text, file, id, settings->agency_name, settings->agency_id, clock_wall_ms());
-    json_out_map(&json, KEY("file", bytes_of_buf(&text)), KEY("versions", file->count), KEY("unproved", file->unproved));
+    json_out_map(&json, KEY("file", bytes_of_buf(&text)), KEY("versions", file->count), KEY("unproved", file->unproved),
+                 KEY("objects", file->whole.objects), KEY("missing", file->whole.missing),
+                 KEY("cut", (bool)(file->whole.after != 0)));
     out->failed |= text.failed;
     buf_free(&text);
 }
 
-void console_evidence(struct console_ask *ask, struct buf *out) {
-    const struct ask_named asked = {asked_text("export"), console_text(ask, "id")};
-    struct evidence_file file;
+/* Ends early, with `whole.after` set, if the content of files would make the export too large for a browser. */
+static bool steps_ask(struct console_ask *ask, struct link *link, struct ask_whole *asked, struct evidence_file *file,
+                      struct buf *out) {
     struct link_end end;
+    do {
+        asked->after = file->whole.after;
+        if (!reasoned_ask(ask, link, QUESTION_OF(WHOLE, ask_whole, asked, .part = version_take, .context = file), &end, out))
+            return false;
+        const bool large = file->versions.size > EVIDENCE_BYTES_MAX;
+        if (large || !evidence_file_step(file, end.done)) {
+            console_refuse(ask, out, MHD_HTTP_CONFLICT, large ? ERR_TOO_BIG : ERR_EXISTS,
+                           large ? "this evidence is too large for the console: ask the node's operator to export it"
+                                 : EVIDENCE_FILE_CHANGED);
+            return false;
+        }
+    } while (file->whole.after != 0 && file->parts.size <= EVIDENCE_BYTES_MAX);
+    if (file->whole.after == 0) return true;
+    buf_clear(&file->parts);
+    file->parts_open = false;
+    return true;
+}
+
+void console_evidence(struct console_ask *ask, struct buf *out) {
+    struct ask_whole asked = {.verb = asked_text("export"), .id = console_text(ask, "id"), .other = console_text(ask, "author")};
+    struct evidence_file file;
     if (evidence_file_init(&file) != OK) {
         console_refuse(ask, out, MHD_HTTP_SERVICE_UNAVAILABLE, ERR_MEMORY, err_text(ERR_MEMORY));
         return;
     }
     struct link *link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
-    if (reasoned_ask(ask, link, QUESTION_OF(EVIDENCE, ask_named, &asked, .part = version_take, .context = &file), &end, out))
-        evidence_put(ask, &file, asked.name, out);
+    if (steps_ask(ask, link, &asked, &file, out)) evidence_put(ask, &file, asked.id, out);
     console_link_give(ask, link, out);
     evidence_file_free(&file);
 }

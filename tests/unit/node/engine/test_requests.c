@@ -56,11 +56,11 @@ static int teardown(void **state) {
 /* What console users may ask without any right besides their role. tests/world/test_acting.c lists the requests for each right. */
 #define FOR_READERS                                                                                                                \
     ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct "        \
-    "show,person status,"                                                                                                          \
+    "show,person status,whole holds,known limits,known corrections,"                                                               \
     "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
-    "partners,reach object,backup show,reach probe,group directory,who,"
+    "partners,reach object,backup show,reach probe,group directory,who,whole show,whole permissions,known requests,"
 #define FOR_OFFICERS "fetch list,ledger newest,nodes verify,"
 
 /* The requests that the network-facing processes may make, for themselves and for their users. */
