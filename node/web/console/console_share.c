@@ -7,7 +7,7 @@
    hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value, values,
    tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format, accepted,
    known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not taken],
-   aside_count, left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or
+   aside_count, untaken: [{kind, more, values}...], left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or
    "refused", and its `kind` that of its first value. console_report.h has the further fields of the form for reports. */
 #include "node/web/console/console_act.h"
 #include "node/web/console/console_report.h"
@@ -407,12 +407,30 @@ static void rows_put(struct json_out *json, const struct sharing *sharing) {
     json_out_keys(json, KEY("accepted", accepted), KEY("known", known), KEY("refused", refused));
 }
 
+static void untaken_put(struct json_out *json, const struct untaken *untaken) {
+    json_out_key(json, "untaken");
+    json_out_array(json);
+    for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++) {
+        const struct untaken_values *values = &untaken->kinds[kind];
+        if (values->count == 0) continue;
+        json_out_object(json);
+        json_out_keys(json, KEY("kind", untaken_kind_name(kind)), KEY("more", values->more));
+        json_out_key(json, "values");
+        json_out_array(json);
+        for (size_t i = 0; i < values->count; i++) json_out_text(json, values->list[i]);
+        json_out_array_end(json);
+        json_out_object_end(json);
+    }
+    json_out_array_end(json);
+}
+
 static void report_put(struct json_out *json, struct sharing *sharing) {
     const struct report *report = &sharing->report;
     buf_clear(&sharing->scratch);
     textlabel_put(&sharing->scratch, textlabel_said(&report->label) ? &report->label : &sharing->survey.label);
     json_out_keys(json, KEY("label", bytes_of_buf(&sharing->scratch)), KEY("aside_count", report->count - report->taken));
     account_json(json, &sharing->account);
+    untaken_put(json, &report->untaken);
     json_out_key(json, "notes");
     json_out_array(json);
     for (size_t at = 0; at < sharing->notes.size; at += strlen((const char *)sharing->notes.data + at) + 1)

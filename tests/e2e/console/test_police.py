@@ -100,7 +100,7 @@ def person(page, place, node, police, ministry):
     page.click("Place a legal hold")
     must(lambda: record in node("evidence", "list").text, 20, "the hold is in force", page.text)
     page.click("Pass on")
-    page.sees("may not have it now")
+    page.sees("needs its author's permission", "Under a legal hold")
     page.click("Send")
     must(lambda: police("permission", "grant", record).code == 0, 20, "the author is asked, and agrees", page.text)
     must(lambda: "granted" in node("permission", "list").text, 20, "which is known here")

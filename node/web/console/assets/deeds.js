@@ -1,11 +1,12 @@
-// deeds: what a user does to one object or value: correct, recall, report a sighting, export evidence.
-import { may, reasoned, request, told } from "./act.js";
+// deeds: what a user does to one object or value: correct, recall, report a sighting; and all its buttons.
+import { may, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
 import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
-import { address, badge, el, foreign, plain, put, table, tlp } from "./show.js";
+import { address, el, foreign, plain, put, table } from "./show.js";
 import { text_address } from "./terms.js";
+import { evidence, hold, hold_mark, pass_on } from "./wholes.js";
 import { t, t_or } from "./words.js";
 
 /** @typedef {import("./slots.js").Shown} Shown */
@@ -137,7 +138,7 @@ export async function correct(object, page) {
   await go(page, address("sent", { id: object.id }));
 }
 
-// --- sightings and evidence ---
+// --- sightings ---
 
 /** @param {Shown[]} objects that report the same thing @param {Page} page */
 export async function sight(objects, page) {
@@ -169,70 +170,6 @@ export async function sight(objects, page) {
   await page.reload();
 }
 
-/** @param {Shown} object */
-export async function evidence(object) {
-  const { file, versions, unproved } = await reasoned("evidence", { id: object.id });
-  const href = URL.createObjectURL(new Blob([file], { type: "application/json" }));
-  el("a", { href, download: object.id + ".evidence.json" }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60000);
-  toast(
-    unproved > 0
-      ? new Error(t("evidence.unproved", { count: unproved }))
-      : [t("evidence.done", { count: versions }), " ", object.type === "file" && t("evidence.parts")],
-  );
-}
-
-/** @param {Shown} object */
-async function hold(object) {
-  const fields = [el("p", {}, t("hold.note")), field(t("hold.order"), { name: "note", required: true, maxlength: 200 })];
-  const submit = ({ note }) => request("evidence hold", { name: object.id, note });
-  if (await dialog(t("deed.hold"), fields, t("deed.hold"), submit)) toast(t("hold.done"));
-}
-
-// A partner's object goes on if its label or its author allows that. Otherwise the same dialog asks the author.
-/** @param {Shown} object @param {Page} page */
-async function pass_on(object, page) {
-  const { agencies } = await reach_told(object, page),
-    others = agencies.filter((each) => each.agency !== object.author).map((each) => [each.agency, plain(each.agency, 80)]);
-  if (others.length === 0) throw new Error(t("pass.nobody"));
-  const author = plain(object.author, 60),
-    how = [
-      ["share", t("pass.now")],
-      ["ask", t("pass.ask", { author })],
-    ];
-  const whom = choice(t("pass.to"), "reader", others),
-    what = choice(t("pass.how"), "how", how, "share", t("pass.note")),
-    status = el("p", { role: "status" });
-  // What the node would decide now chooses the action.
-  const judge = () => {
-    const row = agencies.find((each) => each.agency === whom.querySelector("select").value);
-    what.querySelector("select").value = row.may ? "share" : "ask";
-    put(
-      status,
-      badge(t(row.may ? "pass.may" : "pass.may.not"), row.may ? "good" : "warn"),
-      " ",
-      el("small", { lang: "en" }, foreign(row.reason, 200)),
-    );
-  };
-  whom.addEventListener("change", judge);
-  judge();
-  const fields = [
-    el("p", {}, el("strong", {}, foreign(object.title, 160)), " ", tlp(object.tlp)),
-    whom,
-    status,
-    what,
-    field(t("pass.reason"), { name: "reason", maxlength: 200 }),
-  ];
-  const submit = async ({ reader, how, reason }) => {
-    const body = { object: object.id, readers: [reader] };
-    if (how === "share") await request("share", { ...body, author: object.author });
-    else await request("permission ask", { ...body, other: object.author, reason });
-    return t(how === "share" ? "pass.done" : "pass.asked", { reader: plain(reader, 60), author });
-  };
-  const done = await dialog(t("deed.pass"), fields, t("pass.send"), submit);
-  if (done) toast(done);
-}
-
 // --- buttons ---
 
 /** A report or a MISP event stands for its whole publication. @param {Shown} object @param {Page} page */
@@ -242,15 +179,16 @@ export function object_buttons(object, page) {
   const take_back = async () =>
     covers ? whole_recall(await told("publication show", { id: object.id, limit: 1 }, page.signal), page) : recall(object, page);
   return [
+    hold_mark(object, page),
     may("share") &&
       object.own && [
         stored && button(t("deed.correct"), () => correct(object, page)),
         button(t("deed.recall"), take_back, "danger"),
       ],
     may("share") && !object.own && object.type === "indicator" && button(t("deed.sight"), () => sight([object], page)),
-    may("pass-on") && stored && !object.own && button(t("deed.pass"), () => pass_on(object, page)),
-    may("hold") && stored && button(t("deed.hold"), () => hold(object)),
-    may("evidence") && stored && button(t("deed.evidence"), () => evidence(object)),
+    may("pass-on") && !object.own && button(t("deed.pass"), () => pass_on(object, page)),
+    may("hold") && button(t("deed.hold"), () => hold(object, page)),
+    may("evidence") && button(t("deed.evidence"), () => evidence(object, page)),
     el("a", { href: address("publications", { id: object.id, author: object.own ? "" : object.author }) }, t("publication.open")),
   ];
 }

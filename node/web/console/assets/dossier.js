@@ -38,7 +38,7 @@ function folded(source) {
 }
 
 const is_event = (each) => each.type === "x-misp-event";
-const acted_on = (each) => ({ ...each, id: each.stored.object.id, title: title_of(each) });
+const acted_on = (each) => ({ ...each, whole: each.id, id: each.stored.object.id, title: title_of(each) });
 
 const continuation = ({ own, type, id, revoked }) =>
   own && type === "report" && !revoked && may("share") && button(t("report.continue"), () => (location.hash = address("report", { id })));

@@ -2,6 +2,7 @@
 import { ask } from "./ask.js";
 import { csv, download } from "./files.js";
 import { button, progress } from "./forms.js";
+import { known as own_search, known_sections } from "./known.js";
 import { status_badges } from "./object.js";
 import { address, badge, el, empty, head, put } from "./show.js";
 import { slots } from "./slots.js";
@@ -98,7 +99,16 @@ function lines_sort(rows, values, lines) {
   });
 }
 
-const known = (row) => row.found > 0 || row.inside > 0 || row.matched.length > 0;
+// Notes in each row where else than in an object the agency has its text. Returns the sections that show it.
+async function own_note(texts, rows, page) {
+  const found = await own_search(texts.slice(0, rows.length), page.signal);
+  for (const kind of ["cases", "requests", "corrections"])
+    for (const at of found[kind].flatMap((each) => each.sought)) (rows[at].own ??= new Set()).add(kind);
+  return known_sections(found, texts, page);
+}
+
+const stored = (row) => row.found > 0 || row.inside > 0 || row.matched.length > 0;
+const known = (row) => stored(row) || row.own?.size > 0;
 function group_of(row) {
   if (row.never_block) return "never";
   if (known(row)) return "known";
@@ -125,11 +135,12 @@ export const match_badge = (each) =>
   each.record && each.verdict === "context" ? badge(t("pasted.record"), "info") : verdict_badge(each);
 
 function state(row) {
-  if (row.alerts?.length > 0 && !row.never_block && strongest(row).verdict !== "block") return status_badges(row);
-  const said = row.never_block ? verdict_badge(row) : known(row) && match_badge(strongest(row));
+  const own = [...(row.own ?? [])].map((kind) => badge(t("known.in." + kind), "info"));
+  if (row.alerts?.length > 0 && !row.never_block && strongest(row).verdict !== "block") return [own, status_badges(row)];
+  const said = row.never_block ? verdict_badge(row) : stored(row) && match_badge(strongest(row));
   const inner =
     row.inside > 0 && badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
-  return said || inner ? joined([said, inner], " ") : el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
+  return said || inner || row.own ? joined([said, inner, ...own], " ") : el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
 }
 
 const named = (row) => [
@@ -146,7 +157,7 @@ function results(rows, page) {
     { head: t("kind"), cell: (row) => !row.line && kind_name(row.kind), class: "tight wide" },
     { head: t("verdict"), cell: state, class: "tight" },
     { head: t("pasted.score"), cell: (row) => strongest(row).score > 0 && number(strongest(row).score), class: "number" },
-    { head: t("source"), cell: (row) => known(row) && sources(agencies(row)), class: "name" },
+    { head: t("source"), cell: (row) => stored(row) && sources(agencies(row)), class: "name" },
     { head: t("page.dossiers"), cell: (row) => joined(row.dossiers.map((each) => link_to(each, 40))) },
   ];
   const of = (name) => rows.filter((row) => name === "all" || (name === "known" ? known(row) : group_of(row) === name)),
@@ -197,6 +208,7 @@ export async function lookup({ values, lines, words }, more, page) {
   await look(texts, answers, bar).catch((error) => {
     if (error.name !== "AbortError" || page.signal.aborted) throw error;
   });
+  const own = await own_note(texts, answers, page);
   bar.end();
   const rows = lines_sort(answers, values, lines),
     others = rows.filter((row) => group_of(row) === "other").length;
@@ -206,5 +218,5 @@ export async function lookup({ values, lines, words }, more, page) {
   const cancelled =
     bar.signal.aborted && el("p", { class: "notice" }, t("pasted.cancelled", { count: answers.length, all: texts.length }));
   const left = el("p", { class: "quiet" }, t("pasted.left"));
-  put(page.main, page.main.firstChild, cancelled, results(rows, page), left, words && more);
+  put(page.main, page.main.firstChild, cancelled, results(rows, page), own, left, words && more);
 }

@@ -1,5 +1,6 @@
 // object: one stored object, as it stands in a list of results, and the facts that a dossier shows of it.
 import { ask } from "./ask.js";
+import { correction_words } from "./known.js";
 import { markdown } from "./markdown.js";
 import { address, badge, el, facts, foreign, put, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
@@ -87,6 +88,12 @@ function references(object) {
   return el("details", { class: "references" }, summary, el("ul", { class: "quiet" }, all.slice(0, 200).map(row)));
 }
 
+// A later version that only repeats these members is no correction (node/formats/stix/correction.h).
+function correction({ object: said, author }) {
+  const is = string(said.x_comity_correction) && string(said.modified) && said.x_comity_corrected === said.modified;
+  return is && el("p", { class: "notice correction" }, correction_words(author, said.modified, said.x_comity_correction));
+}
+
 /** @param {any} answer of the node @param {boolean} of_event tell of the object's MISP event instead */
 export function stored_facts(answer, of_event = false) {
   const said = answer.object,
@@ -119,6 +126,7 @@ export function stored_facts(answer, of_event = false) {
   rows.push([t("passed.on"), answer.via && foreign(answer.via)]);
   return [
     answer.problem && el("p", { class: "problem" }, foreign(answer.problem)),
+    !of_event && correction(answer),
     rows.some((row) => row[1]) && facts(rows),
     !of_event && references(said),
   ];

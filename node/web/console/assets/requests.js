@@ -2,10 +2,12 @@
 // conversation, and `about` begins a new request.
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
-import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { area, button, choice, dialog, field, toast } from "./forms.js";
+import { holdings, no_record, police_notice } from "./holdings.js";
 import { object_link } from "./object.js";
+import { permissions } from "./permissions.js";
 import { new_object, one_sent } from "./sending.js";
-import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, table, tlp, when } from "./show.js";
+import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, tlp, when } from "./show.js";
 import { t, t_or } from "./words.js";
 
 await style("act.css");
@@ -27,7 +29,6 @@ const WORDS_BYTES_MAX = 512; // INQUIRY_WORD_BYTES_MAX
 const ANSWER_BYTES_MAX = 8192; // INQUIRY_TEXT_BYTES_MAX
 const NOTE = "x-comity-note";
 const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
-const CODES = { H1: 2, H2: 4 }; // MARKS_H1, MARKS_H2
 const TITLES_MAX = 10;
 const DAY_MS = 24 * 3600 * 1000;
 
@@ -111,8 +112,7 @@ function request_buttons(row, page) {
   if (!of_us(row)) return does(t("requests.cancel"), with_words("requests.cancel", "act.reason", CANCEL));
   const days = field(t("requests.days"), { name: "days", type: "number", min: 1, max: 366, value: 3, required: true });
   const extend = (reason, values) => request("request extend", { id, by_ms: values.days * DAY_MS, reason });
-  const none = () =>
-    dialog(t("requests.no.record"), el("p", {}, t("requests.no.record.note")), t("requests.send"), () => tell(ANSWERED, NO_RECORD));
+  const none = () => no_record(row, page, () => tell(ANSWERED, NO_RECORD));
   return [
     does(t("requests.answer"), () => answer_dialog(row, page), "main"),
     may("share") && button(t("requests.answer.file"), () => (location.hash = address("share", { answer: id }))),
@@ -197,57 +197,9 @@ function conversation(row, page) {
     question(row, page),
     row.delay ? message(of_us(row), asked, null, el("p", { class: "words" }, t("requests.delay"), " ", foreign(row.delay))) : null,
     reply.length > 0 ? message(of_us(row) !== cancelled, cancelled ? asker : asked, row.changed, reply) : null,
+    is_open(row) && of_us(row) && holdings(row, page),
     is_open(row) && may("requests") ? el("div", { class: "buttons" }, request_buttons(row, page)) : null,
   );
-}
-
-// --- permissions ---
-
-function permission_buttons(row, page) {
-  const body = { object: row.object, other: row.agency, readers: [row.reader] };
-  const names = { agency: plain(row.agency, 60), reader: plain(row.reader, 60) };
-  const decides = (key, fields, submit, kind = undefined) =>
-    button(t(key), async () => (await dialog(t(key + ".title"), fields(), t(key), submit)) && page.reload(), kind);
-  const reason = () => field(t("act.reason"), { name: "reason", maxlength: 200 });
-  const until = () => [
-    el("p", {}, t("permission.note", names)),
-    field(t("permission.until"), { name: "until", type: "date" }),
-    Object.keys(CODES).map((code) => check(t("permission.code." + code), { name: code })),
-  ];
-  const grant = async (values) => {
-    const codes = Object.keys(CODES).reduce((bits, code) => bits | (values[code] ? CODES[code] : 0), 0),
-      until_ms = values.until ? Date.parse(values.until + "T23:59:59Z") : 0;
-    const { codes_in_force } = await told("permission grant", { ...body, until_ms, codes });
-    if (codes_in_force) toast(new Error(t("permission.codes.stay", { codes: codes_in_force })));
-  };
-  const ends = (verb) => (values) => request("permission " + verb, { ...body, reason: values.reason });
-  if (row.state === "granted") return decides("permission.withdraw", reason, ends("withdraw"));
-  const grants = !row.lapsed && decides("permission.grant", until, grant, "main");
-  return row.state === "asked" && [grants, decides("permission.deny", reason, ends("deny"))];
-}
-
-function permissions(rows, page) {
-  let titles = 0;
-  const buttons = (row) => of_us(row) && el("div", { class: "buttons" }, permission_buttons(row, page));
-  const columns = [
-    { head: t("permission.who"), cell: (row) => foreign(of_us(row) ? row.agency : page.user.agency, 80), class: "party" },
-    {
-      head: t("permission.what"),
-      cell: (row) => object_link(row.object, row.state === "asked" && titles++ < TITLES_MAX, page.signal),
-      class: "name",
-    },
-    { head: t("permission.whom"), cell: (row) => foreign(row.reader, 40), class: "party" },
-    { head: t("act.reason"), cell: (row) => row.reason && foreign(row.reason, 160) },
-    {
-      head: t("state"),
-      cell: (row) => badge(t_or("permission.state." + row.state, row.state), row.state === "asked" ? "info" : ""),
-    },
-    may("decide") && { head: el("span", { class: "unseen" }, t("act.actions")), cell: buttons, class: "tight" },
-  ];
-  const ordered = [...rows].sort(
-    (one, other) => +(other.state === "asked") - +(one.state === "asked") || other.at.localeCompare(one.at),
-  );
-  return section(t("permission.title"), table(t("permission.title"), columns.filter(Boolean), ordered.slice(0, 200)));
 }
 
 // --- the page ---
@@ -273,7 +225,7 @@ async function begin(page, given) {
 /** @param {Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
-  const [listed, permitted] = [await told("request list", {}, signal), await told("permission list", {}, signal)];
+  const [listed, permitted] = [await told("request list", {}, signal), !fields.id && (await permissions(page))];
   const rows = listed.requests.filter((row) => !fields.id || row.id === fields.id);
   const open = rows.filter(is_open).sort((one, other) => one.deadline.localeCompare(other.deadline));
   /** @type {[string, any[]][]} */
@@ -283,19 +235,19 @@ export async function show(page) {
     [t("requests.closed"), rows.filter((row) => !is_open(row)).sort((one, other) => other.changed.localeCompare(one.changed))],
   ];
   const fresh = may("requests") && button(t("requests.new"), () => begin(page, {}), fields.id ? "" : "main");
-  const asking = fields.id ? [] : permitted.permissions;
   put(
     main,
     head(
       t("page.requests"),
       el("div", { class: "buttons" }, fields.id && el("a", { href: "#requests" }, t("requests.all")), fresh),
     ),
-    asking.some((row) => row.state === "asked" && of_us(row)) && permissions(asking.splice(0), page),
+    await police_notice(signal),
+    permitted && permitted.pressing && permitted.node,
     rows.length === 0 && empty(t("requests.none"), may("requests") ? t("requests.none.next") : t("act.lacking")),
     parts.map(([title, some]) => some.length > 0 && conversations(title, some, page)),
     listed.count > listed.requests.length &&
       el("p", { class: "problem" }, t("requests.cut", { count: listed.count - listed.requests.length })),
-    asking.length > 0 && permissions(asking, page),
+    permitted && !permitted.pressing && permitted.node,
   );
   if (fields.about && may("requests")) begin(page, { about: fields.about }).catch(toast);
 }

@@ -1,7 +1,8 @@
 // Look up: decides what a text is, and shows the page for it: an id's dossier, a value's page, a table of many values, or the
-// dossiers with this name.
+// dossiers with this name. Each page also has what known.js finds in the agency's cases and requests.
 import { ask } from "./ask.js";
 import { area, button, form, progress } from "./forms.js";
+import { known, known_sections } from "./known.js";
 import { lookup, match_badge, match_link } from "./lookup.js";
 import { object, person_of } from "./object.js";
 import { address, card, el, empty, foreign, head, problem, put, section, table } from "./show.js";
@@ -14,6 +15,9 @@ import { t } from "./words.js";
 const VALUE_LONGEST = 2000;
 const NAME_LONGEST = 250;
 const SCANNED_MOST = 200; // objects that a scan shows
+
+// Beside a hit in a case, "nothing" must not stand out.
+const none_shared = () => el("p", { class: "quiet" }, t("search.unshared"));
 
 // What the index does not know takes a pass over all objects: what is found is shown at once, and the pass can be cancelled.
 async function scan(title, fields, place, page) {
@@ -42,6 +46,7 @@ async function scan(title, fields, place, page) {
   }
   bar.end();
   if (before !== 0) list.append(empty(t("scan.cut")));
+  else if (found === 0 && page.main.querySelector(".known section")) list.append(none_shared());
   else if (found === 0) list.append(empty(t("nothing.found"), fields.words && t("search.unnamed.next")));
 }
 
@@ -81,16 +86,19 @@ function matches({ matched }) {
 }
 
 // No object has the text as a value. A text that is plainly no name gets no scan unless the user asks.
-function unknown(told, named, page) {
+function unknown(told, named, own, page) {
   const valued = told.kind !== "text" && told.kind !== "",
     buttons = valued && slots.value?.({ value: told.value, verdict: "none", objects: [] }, page);
   return [
     head(el("span", { class: valued ? "value" : null }, foreign(told.value, 200)), el("div", { class: "buttons" }, buttons)),
     told.never_block && verdict(told, null),
+    own,
     told.matched.length > 0 && el("p", { class: "notice" }, t("search.matched.note")),
     named.subjects.length + told.matched.length === 0 &&
       told.kind !== "text" && // then the scan below tells
-      empty(t(valued ? "search.unknown" : "search.unnamed"), t(valued ? "search.unknown.next" : "search.unnamed.next")),
+      (own.querySelector("section")
+        ? none_shared()
+        : empty(t(valued ? "search.unknown" : "search.unnamed"), t(valued ? "search.unknown.next" : "search.unnamed.next"))),
   ];
 }
 
@@ -112,20 +120,21 @@ export async function show(page) {
   if (!one || (told.found === 0 && named.subjects.length === 0 && search.parts > 0)) {
     return lookup(await ask("pasted", { text: value }, signal), one && texts(false), page);
   }
-  const network = search.outer === "network",
+  const own = known_sections(await known([value], signal), [value], page),
+    network = search.outer === "network",
     host = told.kind === "url" && /^\w+:\/\/(?:[^/@]*@)?([^/:?#]*[a-z])(?:[/:?#]|$)/i.exec(value)?.[1];
   put(
     main,
     told.found > 0
-      ? value_page(told, search, matches(told), page)
-      : [unknown(told, named, page), claimants(value, page), matches(told)],
+      ? value_page(told, search, [own, matches(told)], page)
+      : [unknown(told, named, own, page), claimants(value, page), matches(told)],
     named.subjects.length > 0 && section(t("search.dossiers"), subject_list(named, { words: value }, signal)),
     el(
       "div",
       { class: "scans" },
       search.outer && offer(network, t("search.below"), t(network ? "in.network" : "in.domain"), { within: value }, page),
       host && offer(false, t("search.host"), t("in.domain"), { within: host }, page),
-      texts(told.found + told.matched.length + named.subjects.length === 0 && told.kind === "text"),
+      texts(named.subjects.length === 0 && told.kind === "text"),
     ),
   );
 }

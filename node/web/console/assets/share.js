@@ -7,7 +7,7 @@ import { publication_reach, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
 import { searched, type_name } from "./terms.js";
-import { t } from "./words.js";
+import { t, t_or } from "./words.js";
 
 const FILE_BYTES_MAX = 4 * 1024 * 1024;
 const ROWS_SHOWN = 100;
@@ -122,12 +122,16 @@ export function review(rows, toggle = null, most = ROWS_SHOWN) {
   return node;
 }
 
+const untaken_kind = ({ kind, values, more }) =>
+  el("li", {}, t_or("share.untaken." + kind, kind), ": ", el("span", { class: "value" }, foreign(values.join(", "), 400)), more && " …");
+
 // What the text says about itself, and what was left out of it.
-export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], notes }) =>
+export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], untaken, notes }) =>
   el(
     "div",
     {},
     label ? el("p", { class: "notice", role: "status" }, t("share.label", { label: plain(label, 200) })) : null,
+    untaken.length > 0 && el("div", { class: "notice untaken" }, el("p", {}, t("share.untaken")), el("ul", {}, untaken.map(untaken_kind))),
     aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
     [...left_out, ...left_out_and_refused].map(({ count, reason }) =>
       el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300)),

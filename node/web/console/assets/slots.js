@@ -5,7 +5,10 @@ import { object_reach } from "./reach.js";
 
 /** @typedef {import("./app.js").Page} Page */
 /** @typedef {import("./show.js").Content} Content */
-/** @typedef {{id: string, type: string, title: string, author: string, own: boolean, tlp: string}} Shown an object */
+/**
+ * An object. Of a MISP event, `id` is an attribute's and `whole` the event's.
+ * @typedef {{id: string, whole?: string, type: string, title: string, author: string, own: boolean, tlp: string}} Shown
+ */
 
 /**
  * @typedef {object} Slots

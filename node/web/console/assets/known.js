@@ -1,0 +1,118 @@
+// known: what the agency knows of a text beside the objects that have it: cases, requests with their answers, and corrections.
+// It also says what was not searched, in the same words whether or not there is a hit.
+import { request } from "./act.js";
+import { ask } from "./ask.js";
+import { button } from "./forms.js";
+import { address, badge, el, foreign, plain, section, table, tlp, when } from "./show.js";
+import { cut, joined, patiently, title_of } from "./terms.js";
+import { sentence, t, t_or } from "./words.js";
+
+/** @typedef {import("./app.js").Page} Page */
+/**
+ * @typedef {object} Known
+ * @property {any[]} cases each row's `sought` lists the places of its texts
+ * @property {any[]} requests
+ * @property {any[]} corrections
+ * @property {string[]} gaps what was not searched: the ends of the keys known.gap.*
+ */
+
+const PIECE = 500; // KNOWN_TEXTS_MAX
+const TEXTS_MOST = 2000; // each is compared with every record
+const ROWS_MOST = 1000;
+
+// Unlike request(), this opens no dialog if the policy wants a reason.
+const unreasoned = (name, body, signal) => ask("do", { request: name, body: JSON.stringify(body) }, signal);
+export const limits = async (signal) => (await patiently(() => unreasoned("known limits", {}, signal))).documents[0];
+
+async function rows_of(kind, texts, asker, gaps, signal) {
+  const rows = [];
+  for (let at = 0; at < texts.length; at += PIECE)
+    for (let after = 0, first = true; first || after !== 0; first = false) {
+      if (rows.length >= ROWS_MOST) return gaps.add("cut") && rows;
+      const body = { texts: texts.slice(at, at + PIECE), after },
+        [step] = (await patiently(() => asker("known " + kind, body, signal))).documents;
+      for (const row of step.rows) rows.push({ ...row, sought: [row.sought].flat().map((place) => at + place) });
+      after = step.after;
+    }
+  return rows;
+}
+
+/** @param {string[]} texts @param {AbortSignal} signal @param {boolean} reasoned may ask for a reason @returns {Promise<Known>} */
+export async function known(texts, signal, reasoned = false) {
+  if (texts.length > TEXTS_MOST) return { cases: [], requests: [], corrections: [], gaps: ["many"] };
+  const covered = await limits(signal),
+    gaps = new Set();
+  if (covered.cases !== "yes") gaps.add("cases." + covered.cases);
+  if (!covered.requests) gaps.add("requests");
+  if (covered.police_hidden) gaps.add("police");
+  const search = (kind) =>
+    rows_of(kind, texts, reasoned ? request : unreasoned, gaps, signal).catch((error) => {
+      if (error.name === "AbortError") throw error;
+      gaps.add(!reasoned && error.message.includes("reason_for_looking") ? "reason" : "failed");
+      return [];
+    });
+  const cases = covered.cases === "yes" ? await search("cases") : [],
+    requests = covered.requests ? await search("requests") : [];
+  return { cases, requests, corrections: await search("corrections"), gaps: [...gaps] };
+}
+
+// --- showing it ---
+
+export const case_link = (row) => el("a", { href: address("cases", { name: row.case }) }, foreign(row.case, 64));
+export const record_name = (row) => [
+  cut(row.id ? title_of(row) : row.title, 120),
+  row.role?.split(/, */).map((role) => [" ", badge(t_or("person.role." + role, plain(role, 20)), "info")]),
+  row.match === "similar-name" && [" ", badge(t("known.similar"), "warn")],
+];
+export const request_link = (row) => [
+  el("a", { href: address("requests", { id: row.id }) }, t_or("request.kind." + row.kind, plain(row.kind, 40))),
+  row.about && [": ", cut(row.about, 80)],
+  row.answer && [" ", badge(t("known.in.answer"), "info")],
+];
+export const party = (row) => sentence(row.direction === "asked of us" ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
+
+/** What an author has said about a correction. @param {string} author @param {any} moment @param {string} [reason] */
+export const correction_words = (author, moment, reason) => [
+  sentence("known.corrected", { author: foreign(author, 60), when: when(moment) }),
+  reason && [" ", sentence("known.reason", { reason: el("q", {}, foreign(reason, 512)) })],
+];
+
+const correction_note = (row, texts) =>
+  el(
+    "p",
+    { class: "notice correction" },
+    sentence("known.replaced", {
+      value: el("span", { class: "value" }, cut(texts[row.sought[0]], 80)),
+      now: el("a", { href: address("dossier", { id: row.id }) }, cut(title_of(row), 80)),
+    }),
+    " ",
+    correction_words(row.author, row.at, row.reason),
+  );
+
+export const gap_notes = (gaps, look) => gaps.map((gap) => el("p", { class: look + " gap" }, t("known.gap." + gap)));
+
+/** The sections for Look up. @param {Known} found @param {string[]} texts @param {Page} page */
+export function known_sections({ cases, requests, corrections, gaps }, texts, page) {
+  const sought = texts.length > 1 && { head: t("known.sought"), cell: (row) => joined(row.sought.map((at) => cut(texts[at], 60))) };
+  const label = { head: t("act.label"), cell: (row) => tlp(row.tlp ?? "TLP:AMBER"), class: "tight" };
+  const list = (key, rows, ...columns) =>
+    rows.length > 0 && section(t(key), table(t(key), [...columns, sought, label].filter(Boolean), rows));
+  const again = async () => node.replaceWith(known_sections(await known(texts, page.signal, true), texts, page));
+  const node = el(
+    "div",
+    { class: "known" },
+    corrections.slice(0, 20).map((row) => correction_note(row, texts)),
+    list("known.cases", cases, { head: t("known.case"), cell: case_link }, { head: t("known.record"), cell: record_name }),
+    list(
+      "known.requests",
+      requests,
+      { head: t("known.request"), cell: request_link },
+      { head: t("known.party"), cell: party },
+      { head: t("state"), cell: (row) => t_or("request.state." + row.state, row.state) },
+      { head: t("time"), cell: (row) => when(row.asked), class: "tight" },
+    ),
+    gap_notes(gaps, "quiet"),
+    gaps.includes("reason") && el("p", {}, button(t("known.with.reason"), again)),
+  );
+  return node;
+}
