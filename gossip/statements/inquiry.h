@@ -63,7 +63,7 @@ struct inquiry {
     /* These go only to nodes that announced FEATURE_PRESERVATION. */
     bool movable;                /* nobody chose its retention, so the asker moves that with the deadline */
     uint64_t period_ms;          /* for how long data are to be preserved */
-    struct bytes follows;        /* the id of the request under which the data to be produced were preserved; may be empty */
+    struct bytes follows;        /* the id of an earlier request, such as the one that preserved the data; may be empty */
     struct schema_list attached; /* the ids of files that were published with it, such as an order */
 };
 SCHEMA_FOR(inquiry);

@@ -24,6 +24,7 @@
    ANSWER_DOCUMENT, a map with string keys, and an empty ANSWER_DONE. In a set of labels or output channels, bit n is enum tlp n or
    enum policy_exit n. */
 #include "node/control/requests_cases.h"
+#include "node/control/requests_comments.h"
 #include "node/control/requests_console.h"
 #include "node/control/requests_dossiers.h"
 #include "node/control/requests_evidence.h"

@@ -13,6 +13,8 @@
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/cases/case_sync.h"
 #include "node/engine/cases/meetings.h"
+#include "node/engine/comments/draft.h"
+#include "node/engine/comments/remarks.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/hits/answerer.h"
@@ -517,6 +519,16 @@ static const struct module list[] = {
      .load = police_seen_load,
      .arrived = police_seen_arrived,
      .matters = police_hidden_matters},
+    {.name = "remarks",
+     STATE(remarks),
+     .load = remarks_load,
+     .free = remarks_free,
+     .work = remarks_work,
+     .arrived = remarks_arrived,
+     .withdrawn = remarks_withdrawn,
+     .hidden = remarks_withdrawn,
+     CLIENT(draft_reply),
+     .left = draft_left},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},
     {.name = "words about requests", .work = inquiry_words_pump},

@@ -14,7 +14,7 @@
 #include <string.h>
 
 #define BATCH_BYTES_MAX (64 * 1024 * 1024)
-#define MATTERS_MS      10000 /* nobody tells of a new matter: it is looked for so often */
+#define MATTERS_MS      10000 /* nobody tells of a new matter, or of news: it is looked for so often */
 
 struct batch {
     struct hook_work *work;
@@ -22,6 +22,7 @@ struct batch {
     uint64_t objects, withdrawals;
     struct fetch_position known;    /* the position that the engine has on disk, as far as it is known here */
     struct hook_matters matters[2]; /* the matters already sent to the program, and those about to be sent */
+    struct hook_news news;
 };
 
 /* One line, as the feeds of the web process have them: {"cursor","added","author","tlp","verdict",...,"object"}, or of what is gone
@@ -54,7 +55,7 @@ static void line_put(struct buf *out, const struct page_record *record, const st
 static enum err on_record(void *context, const struct page_record *record) {
     struct batch *batch = context;
     struct answer_reader *reader = batch->work->reader;
-    if (batch->work->hook->urgent) return OK;
+    if (batch->work->hook->no_objects) return OK;
     if (answer_of_item(reader, record->cursor, record->author, record->tlp, record->added_us / 1000, record->encoded) != OK)
         return ERR_FORMAT;
     /* An object that differs from its author's index data is not passed to any program. */
@@ -89,9 +90,11 @@ static enum err turn(struct batch *batch, bool *more, char why[static HOOK_WHY_B
         *more = err == OK;
         return err;
     }
-    if (err == OK && taken.reset && !work->hook->urgent) buf_put_text(&batch->lines, "{\"reset\":true}\n");
+    if (err == OK && taken.reset && !work->hook->no_objects) buf_put_text(&batch->lines, "{\"reset\":true}\n");
     if (err == OK && work->hook->matters) err = hook_matters(work, &batch->matters[0], &batch->matters[1], &batch->lines, why);
+    if (err == OK && work->hook->news) err = hook_news(work, &batch->news, &batch->lines, why);
     if (err == OK && batch->lines.size > 0) err = hook_call(work, bytes_of_buf(&batch->lines), why);
+    if (err == OK && batch->news.count > 0) err = hook_news_taken(work, &batch->news, why);
     bool same = memcmp(&taken.at, &batch->known, sizeof taken.at) == 0;
     if (err == OK && !(same && batch->lines.size == 0)) err = acknowledge(work, &taken, why);
     if (err != OK) return err;
@@ -109,7 +112,8 @@ void hook_command_main(struct hook_work *work) {
     uint64_t asked;
     bool more = false, over = false;
     buf_init(&batch.lines, BATCH_BYTES_MAX);
-    while (!over && hook_await(work, more ? 1 : work->hook->matters ? clock_monotonic_ms() + MATTERS_MS : 0, &asked)) {
+    const bool polls = work->hook->matters || work->hook->news;
+    while (!over && hook_await(work, more ? 1 : polls ? clock_monotonic_ms() + MATTERS_MS : 0, &asked)) {
         /* Wait, so that objects that arrive together are passed in one call. */
         if (!more && !hook_pause(work, clock_monotonic_ms() + work->hook->wait_ms, true)) break;
         why[0] = 0;
@@ -122,4 +126,5 @@ void hook_command_main(struct hook_work *work) {
         over = !hook_pause(work, hook_failed(work, asked, why), true);
     }
     buf_free(&batch.lines);
+    buf_free(&batch.news.ids);
 }

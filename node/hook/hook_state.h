@@ -109,6 +109,16 @@ struct hook_matters {
 enum err hook_matters(struct hook_work *work, const struct hook_matters *before, struct hook_matters *now, struct buf *lines,
                       char why[static HOOK_WHY_BYTES]) MUST_USE;
 
+/* --- hook_news.c: the news that the hook may see and has not had --- */
+struct hook_news {
+    struct buf ids; /* MessagePack strings */
+    uint32_t count;
+};
+/* Appends a line for each, and fills `out`. Errors as above. */
+enum err hook_news(struct hook_work *work, struct hook_news *out, struct buf *lines, char why[static HOOK_WHY_BYTES]) MUST_USE;
+/* Call once the program has taken them: they do not come again. */
+enum err hook_news_taken(struct hook_work *work, const struct hook_news *news, char why[static HOOK_WHY_BYTES]) MUST_USE;
+
 /* --- hook_report.c --- */
 /* Writes the report that the engine keeps for `comity hook list`. Returns the number of hooks whose last attempt failed. */
 uint64_t hook_report(struct hooks *hooks, struct buf *out);

@@ -173,6 +173,8 @@ static void secret_objects(struct world *world, const char *label, const char *g
     world_run(world, 5 * SECOND);
     world_must(world, B, "sighting %s --seen", ids[3]);
     world_must(world, B, "permission ask %s --to c --reason 'for the raid'", ids[3]);
+    world_must(world, B, "sighting %s --opinion disagree", ids[3]);
+    world_must(world, B, "comment propose %s --value further.example --text 'Raid it too'", ids[3]);
     world_must(world, A, "recall %s --reason 'our informant runs it'", ids[2]);
     for (unsigned i = 0; i < 30; i++) {
         char value[32];
@@ -435,6 +437,8 @@ static bool refused_here(const struct request *request) {
     /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
     /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
     if (is(request, "hit ask") || is(request, "hit show")) return true;
+    /* A comment has a random id. "comment plan" makes the same decisions, and test_comments.c the comments. */
+    if (is(request, "comment add") || is(request, "comment accept")) return true;
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
            is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||

@@ -234,7 +234,7 @@ static const struct command_option options[] = {
     {"kind", "KIND", "send: the kind of request: sample, context, subscriber, record-check, wanted, preservation, production, ..."},
     {"attach", "FILE", "send: an order or another file that goes with the request; may be repeated"},
     {"for", "SPAN", "send, preserve: for how long data are preserved; by default as the policy or the request says"},
-    {"follows", "ID", "send: of a request to produce data, the request under which they were preserved"},
+    {"follows", "ID", "send: the earlier request that this one follows up, such as the one that preserved the data"},
     {"filter", "FILTER", "preserve: hold what matches, instead of the request's subject; --group, --case and --about likewise"},
     {"group", "NAME", "preserve: hold the objects of this group"},
     {"order", "TEXT", "preserve: the domestic order for the hold; by default the request"},

@@ -34,6 +34,7 @@ bool inquiry_production_follows(const struct engine *engine, const uint8_t id[st
     struct inquiry_row preservation, row;
     const bool known = row_of(engine, id, &preservation);
     for (size_t i = 0; (i = topic_next(engine, &topic_inquiries, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (row.inquiry.kind != INQUIRY_KIND_PRODUCTION) continue;
         if (!bytes_equal(row.inquiry.follows, bytes_of(id, INQUIRY_ID_BYTES))) continue;
         if (known && memcmp(row.head.other, preservation.head.other, AGENCY_ID_BYTES) != 0) continue;
         if (topic_open(&topic_inquiries, &row, engine_wall_ms(engine)) || (!open && row.head.state == INQUIRY_ANSWERED))

@@ -9,6 +9,7 @@
 #include "node/engine/recall/belongings.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/inquiries/follow_up.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/exchange/traces.h"
 #include "node/engine/inquiries/unsent.h"
@@ -103,24 +104,6 @@ static enum err send(struct engine *engine, struct client *client, const struct 
     return err == OK ? inquiry_answer(engine, client, frame, inquiry_rows_of(engine)->count - 1) : err;
 }
 
-/* Takes the subject of a request to produce data from the request under which they were preserved. */
-static enum err follows_take(struct engine *engine, struct client *client, struct inquiry *inquiry,
-                             uint8_t id[static INQUIRY_ID_BYTES]) {
-    struct inquiry_row earlier;
-    size_t at;
-    const enum err err = inquiry_named(engine, client, inquiry->follows, &at, &earlier);
-    if (err != OK) return err;
-    if (inquiry->kind != INQUIRY_KIND_PRODUCTION || earlier.inquiry.kind != INQUIRY_KIND_PRESERVATION || earlier.head.of_us ||
-        memcmp(earlier.head.other, inquiry->asked, AGENCY_ID_BYTES) != 0)
-        return server_refuse(client, ERR_DENIED,
-                             "only a request to produce data follows another: one to preserve them, to the same agency");
-    inquiry->follows = bytes_of(memcpy(id, earlier.inquiry.id, INQUIRY_ID_BYTES), INQUIRY_ID_BYTES);
-    if (inquiry->about_text.size > 0) return OK;
-    inquiry->about = earlier.inquiry.about;
-    inquiry->about_text = earlier.inquiry.about_text;
-    return OK;
-}
-
 /* The periods that the client has left open. */
 static void periods_set(const struct engine *engine, struct inquiry *inquiry) {
     const struct policy_preservation *periods = policy_preservation_of(&engine->policy);
@@ -150,11 +133,11 @@ enum err inquiry_send(struct engine *engine, struct client *client, const struct
                              "a request goes to one agency that is pinned here; `comity trust list` shows who is");
     if (inquiry->deadline_ms <= inquiry->asked_ms)
         return server_refuse(client, ERR_DENIED, "the deadline has passed already: nothing was sent");
+    struct follow_up_room room;
+    const enum err err = inquiry->follows.size > 0 ? follow_up_take(engine, client, &row, &room) : OK;
+    if (err != OK) return err;
     if (!topic_shown(engine, client, &topic_inquiries, &row))
         return server_refuse(client, ERR_DENIED, "the request would be outside this user's labels and groups: nothing was sent");
-    uint8_t follows[INQUIRY_ID_BYTES];
-    const enum err err = inquiry->follows.size > 0 ? follows_take(engine, client, inquiry, follows) : OK;
-    if (err != OK) return err;
     if (inquiry->kind >= INQUIRY_KIND_PRESERVATION && (inquiry->about_text.size == 0 || inquiry->text.size == 0))
         return server_refuse(client, ERR_DENIED, "name the data with --about, and the offence, the facts and the need with --text");
     if (inquiry->attached.count > INQUIRY_ATTACHED_MAX)

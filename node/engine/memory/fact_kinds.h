@@ -35,6 +35,7 @@ enum fact_kind {
     FACT_RULE = 59,
     /* The key is the hold's id. The value is the byte 1 and a struct standing_hold, or the byte 2 once it is released. */
     FACT_STANDING_HOLD = 63,
+    FACT_NEWS_READ = 70, /* keyed hashes of a reader, and of the reader with the news: the key of the news (8 bytes) */
 };
 
 #endif

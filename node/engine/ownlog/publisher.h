@@ -145,6 +145,7 @@ struct publication {
     bool lint; /* dry run: report the policy's decisions, but publish nothing */
     enum tlp tlp;
     bool named;
+    bool inside;    /* it is meant to have no recipient but this agency, as a comment for colleagues is */
     bool exception; /* its personal data may go without an agreement (policy_reader.exception), also if they have to wait */
     /* rows: number of agencies in the reply that tells the client the publication's audience (ANSWER_AUDIENCE), including group
        members that we cannot encrypt for */

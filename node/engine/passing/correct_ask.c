@@ -156,6 +156,19 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
     return err == OK ? buf_result(&publication->withheld) : err;
 }
 
+static bool readers_known(const struct engine *engine, const struct holders *holders) {
+    if (!holders->shown) return false;
+    return memcmp(holders->shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 || (holders->addressed && !holders->unknown);
+}
+
+enum err correction_readers(struct engine *engine, struct publication *publication, const struct item *before) {
+    struct holders holders = {0};
+    holders_of(engine, stored_versions(engine, before->id), before->modified_ms, before, &holders);
+    const enum err err = readers_known(engine, &holders) ? readers_add(engine, publication, &holders, before) : ERR_NOT_FOUND;
+    holders_free(&holders);
+    return err;
+}
+
 /* The list that the correction joins, and later leaves: that of the corrected version, unless another publication has it too. */
 static struct list_id list_of_version(const struct engine *engine, struct stored_versions stored,
                                       const struct stored_version *version) {
@@ -174,8 +187,7 @@ static enum err form_add(struct engine *engine, struct correcting *correcting, c
     struct item item;
     const struct stored_versions stored = stored_versions(engine, before->id);
     holders_of(engine, stored, before->modified_ms, before, &holders);
-    const bool known = holders.shown && (memcmp(holders.shown->node_id, engine->node_id, NODE_ID_BYTES) == 0 ||
-                                         (holders.addressed && !holders.unknown));
+    const bool known = readers_known(engine, &holders);
     enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
     item.tlp = before->tlp;
     item.marks = before->marks;
@@ -426,8 +438,7 @@ static enum err before_find(struct engine *engine, struct client *client, struct
     return out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
 }
 
-/* Sets the client as the sender of the correction, with its own labels and groups: whoever may see the object may replace it. */
-static enum err sender_set(struct client *client, struct sender *sender, struct bytes own_source) {
+enum err correction_sender(struct client *client, struct sender *sender, struct bytes own_source) {
     const struct principal *principal = &client->principal;
     struct ask_publish as = {.own_source = own_source};
     if (principal->role != BY_LOGIN) {
@@ -472,7 +483,7 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     enum err err = before_find(engine, client, ask->id, &encoded, &before, node);
     if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms)
         err = server_refuse(client, ERR_EXISTS, "the object has changed since you read it; " NOTHING);
-    if (err == OK) err = sender_set(client, &user, ask->own_source);
+    if (err == OK) err = correction_sender(client, &user, ask->own_source);
     if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));
     if (err == OK) err = leaves_find(engine, &before, &correcting->leaves);

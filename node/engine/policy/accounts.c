@@ -166,7 +166,7 @@ bool accounts_session_over(const struct session *session, uint64_t now_ms) {
            now_ms >= session->asked_ms + ACCOUNTS_IDLE_MS;
 }
 
-const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], uint64_t *number) {
+const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], bool extends, uint64_t *number) {
     const struct users *users = accounts_users(engine);
     uint64_t now_ms = engine_wall_ms(engine);
     struct session *found = NULL;
@@ -178,8 +178,8 @@ const struct user *accounts_session(struct engine *engine, const uint8_t hash[st
     const struct user *user = users_of_name(users, bytes_of_text(found->user));
     const struct sso_file *provider = accounts_provider(engine);
     if (user && user_is_provided(user) && !(provider && sso_file_allows(provider, user))) return NULL;
-    found->asked_ms = now_ms;
-    if (now_ms >= found->kept_ms + ACCOUNTS_ASKED_MS) session_keep(engine, found);
+    if (extends) found->asked_ms = now_ms;
+    if (extends && now_ms >= found->kept_ms + ACCOUNTS_ASKED_MS) session_keep(engine, found);
     *number = found->number;
     return user;
 }

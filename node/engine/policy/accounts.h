@@ -49,8 +49,8 @@ struct accounts; /* the console's users and their sessions; opaque, get it with 
 
 enum err accounts_load(struct engine *engine) MUST_USE;
 void accounts_free(struct engine *engine);
-/* Returns the user whose session has this hash, sets the session's number, and extends the session. Null: expired or unknown. */
-const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], uint64_t *number);
+/* Returns the user whose session has this hash, sets the session's number, and may extend the session. Null: expired or unknown. */
+const struct user *accounts_session(struct engine *engine, const uint8_t hash[static HASH_BYTES], bool extends, uint64_t *number);
 
 /* Records in the ledger that a console user asked for totals or a list. The console's pages repeat such requests, so only the first
    one in 15 minutes gets a row. `command` must be a string literal. Does nothing for clients without a console session. */

@@ -208,10 +208,12 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
     if (frame->body.size == 0) {
         principal_of_process(engine, client);
     } else if (client->process == ROLE_WEB) {
-        bool session = frame->body.size == TOKEN_PROOF_BYTES && frame->body.data[0] == TOKEN_PROOF_SESSION;
+        const uint8_t kind = frame->body.size == TOKEN_PROOF_BYTES ? frame->body.data[0] : 0;
+        const bool session = kind == TOKEN_PROOF_SESSION || kind == TOKEN_PROOF_GLANCE;
         const struct token *token = token_of(engine, frame->body);
         uint64_t number = 0;
-        const struct user *user = session ? accounts_session(engine, frame->body.data + 1, &number) : NULL;
+        const struct user *user =
+            session ? accounts_session(engine, frame->body.data + 1, kind == TOKEN_PROOF_SESSION, &number) : NULL;
         if (token) principal_of_token(engine, out, token);
         if (token) *use_of(engine, out->group_names) = (struct token_use){out->group_names, engine_wall_ms(engine)};
         if (user) user_take(engine, out, user);

@@ -32,8 +32,8 @@ void parts_readers_set(struct publication_head *head, struct buf *readers) {
     head->readers = bytes_of(readers->data, (count < REGISTER_READERS_MAX ? count : REGISTER_READERS_MAX) * REGISTER_READER_BYTES);
 }
 
-static void head_make(struct engine *engine, const struct publication *publication, struct publication_head *head,
-                      struct buf *readers) {
+void parts_head_make(struct engine *engine, const struct publication *publication, struct publication_head *head,
+                     struct buf *readers) {
     static const uint8_t nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
     const bool fits = publication->withheld.size <= REGISTER_WITHHELD_BYTES;
     *head = (struct publication_head){.time_ms = engine_wall_ms(engine),
@@ -119,7 +119,7 @@ static void notes_enter(struct engine *engine, struct client *client) {
     struct publication_head head, before;
     struct buf readers = {0}, value = {0};
     if (count == 0) return;
-    head_make(engine, &publishing_of(client)->publication, &head, &readers);
+    parts_head_make(engine, &publishing_of(client)->publication, &head, &readers);
     const bool reported = !parts->covered && parts->report != 0 && register_open(engine) == OK;
     const uint64_t of_report = reported ? report_find(engine, &head, parts->report) : 0;
     const bool repeats = of_report != 0 || (!parts->covered && 4 * parts->stored >= 3 * count && register_open(engine) == OK);

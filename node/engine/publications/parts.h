@@ -35,6 +35,9 @@ void parts_left(struct engine *engine, struct client *client);
    them like any other part. */
 bool parts_bar(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
 
+/* Begins the head for what a publication sends now. The head points into `readers` and `publication`. */
+void parts_head_make(struct engine *engine, const struct publication *publication, struct publication_head *head,
+                     struct buf *readers);
 /* Sorts the readers of a head that is being made, and cuts them to its limit. The head then points into `readers`. */
 void parts_readers_set(struct publication_head *head, struct buf *readers);
 

@@ -80,7 +80,8 @@ static void decide_each(struct engine *engine, struct publication *publication, 
     if (asked == 0) {
         /* What is for this agency's own nodes discloses nothing. Any other publication needs a recipient, but stays with its
            author if it has lost them all since it was acknowledged. */
-        const bool kept = list_kept(publication->list), local = kept || publication->copy || publication->acknowledged;
+        const bool kept = list_kept(publication->list);
+        const bool local = kept || publication->inside || publication->copy || publication->acknowledged;
         policy_context_fill(facts, engine, local ? POLICY_LOCAL : POLICY_PUBLISH, NULL);
         facts->reader.recipients = 0, facts->reader.named = publication->named;
         policy_decide(out, object, &facts->reader, &facts->context);

@@ -1,3 +1,5 @@
+#define _GNU_SOURCE /* memmem */
+
 #include "node/formats/stix/correction.h"
 
 #include "node/formats/json/json_out.h"
@@ -419,6 +421,8 @@ struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION
         return bytes_of(NULL, 0);
     return jsonpick_string(text, REASON_KEY, room, CORRECTION_REASON_BYTES_MAX);
 }
+
+bool correction_may_be(struct bytes text) { return memmem(text.data, text.size, TIME_KEY, sizeof TIME_KEY - 1) != NULL; }
 
 bool correction_is(struct bytes text) {
     uint8_t room[CORRECTION_REASON_BYTES_MAX];

@@ -23,6 +23,9 @@ const char *correction_write(struct buf *out, const struct correction *correctio
 /* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);
 bool correction_is(struct bytes text);
+/* False for nearly every text that is no correction, without parsing it. Also for one that escapes letters of the key, so nothing
+   but a hint may depend on it. */
+bool correction_may_be(struct bytes text);
 /* When the correction was made that the text is, or that was carried into it; 0: there is none. */
 uint64_t correction_made_ms(struct bytes text);
 /* Has that correction changed this property or extension? Of earlier corrections it knows only what correction_carry needs. */

@@ -96,9 +96,19 @@ static bool filter_read(struct yaml_tree *tree, const struct yaml_node *node, vo
 static bool matters_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
     struct hook *hook = record;
     hook->urgent = strcmp(node->text, "urgent") == 0;
+    hook->no_objects |= hook->urgent;
     hook->matters = hook->urgent || strcmp(node->text, "yes") == 0;
     return hook->matters || strcmp(node->text, "no") == 0 ||
            yaml_tree_refuse(tree, node, "\"%s\" is neither urgent nor yes nor no; write one of them", node->text);
+}
+
+static bool news_read(struct yaml_tree *tree, const struct yaml_node *node, void *record) {
+    struct hook *hook = record;
+    const bool only = strcmp(node->text, "only") == 0;
+    hook->no_objects |= only;
+    hook->news = only || strcmp(node->text, "yes") == 0;
+    return hook->news || strcmp(node->text, "no") == 0 ||
+           yaml_tree_refuse(tree, node, "\"%s\" is neither only nor yes nor no; write one of them", node->text);
 }
 
 /* --- a hook --- */
@@ -136,6 +146,7 @@ static YAML_TABLE(command_table, hook, "line in a hook that calls a command", ho
                       DURATION("wait", wait_ms, 0, DAY_MS),
                       FLAG("from", from_now, "start", "now"),
                       SPREAD("matters", .read = matters_read),
+                      SPREAD("news", .read = news_read),
                       OF_EVERY_HOOK,
                   });
 

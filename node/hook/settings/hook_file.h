@@ -39,6 +39,8 @@ struct hook {
     bool from_now;    /* skip the objects that arrived before the hook existed */
     bool matters;     /* the command also receives open matters */
     bool urgent;      /* only urgent matters, and no objects: for a pager */
+    bool news;        /* the command also receives news, without its content */
+    bool no_objects;  /* it receives only matters or news */
     /* of a file */
     const struct export_format *format;
     const char *zone;     /* null: the format's own */

@@ -100,6 +100,7 @@ static const struct {
 
     {"today", console_today, false},
     {"matters", console_matters, false},
+    {"unread", console_unread, false},
     {"search", console_search, false},
     {"newest", console_newest, false},
     {"pasted", console_pasted, false},

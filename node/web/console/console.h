@@ -73,6 +73,7 @@ void console_session_set(struct console_ask *ask, struct buf *done, struct buf *
 console_answer console_self, console_today, console_matters, console_readers, console_why, console_work, console_mesh,
     console_ledger;                            /* these API handlers are in console_pages.c */
 console_answer console_search, console_newest; /* the API handlers in console_objects.c */
+console_answer console_unread;                 /* console_pages.c */
 console_answer console_photograph;             /* console_photograph.c */
 console_answer console_records;                /* console_records.c */
 

@@ -58,6 +58,12 @@ void console_matters(struct console_ask *ask, struct buf *out) {
         ask, QUESTION(MATTER, ask_matters, .kind = console_text(ask, "kind"), .limit = console_number(ask, "limit", 100)), out);
 }
 
+/* A page asks this by itself, also while it is hidden, so it does not keep the session alive. */
+void console_unread(struct console_ask *ask, struct buf *out) {
+    ask->proof.bytes[0] = TOKEN_PROOF_GLANCE;
+    console_document(ask, QUESTION(NEWS, ask_verb, asked_text("count")), out);
+}
+
 /* Responds with the policy's decision on this object for every pinned agency. */
 void console_readers(struct console_ask *ask, struct buf *out) {
     console_document(ask, QUESTION(LOOK, ask_named, asked_text("readers"), console_text(ask, "id")), out);

@@ -57,7 +57,8 @@ static int teardown(void **state) {
 #define FOR_READERS                                                                                                                \
     ",user self,user logout,factor offer,factor enrol,factor show,today,look value,look newest,matter list,reason,correct "        \
     "show,person status,whole holds,known limits,known corrections,"                                                               \
-    "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"
+    "own passphrase,dossier gather,dossier list,dossier values,dossier value,week,publication list,publication show,"              \
+    "news list,news count,news read,comment list,"
 #define FOR_ANALYSTS                                                                                                               \
     "look readers,why,peers,links,work,partners,group list,group show,request list,permission list,held list,held values,reach "   \
     "partners,reach object,backup show,reach probe,group directory,who,whole show,whole permissions,known requests,"
@@ -76,7 +77,7 @@ static const struct {
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
-    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,"},
+    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,news list,news read,"},
     {BY_READER, FOR_READERS},
     {BY_ANALYST, FOR_READERS FOR_ANALYSTS},
     {BY_OFFICER, FOR_READERS FOR_ANALYSTS FOR_OFFICERS},

@@ -1,0 +1,125 @@
+/* comity comment: says something about an object to its author, proposes a value, or accepts a proposal. */
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_comments.h"
+
+/* --- writing --- */
+
+static void recipient_words(struct buf *out, struct bytes document) {
+    print_facts(out, document, "comment: id, label: tlp, to, passed on to us by: via");
+    if (document_string(document, "to").size == 0) buf_put_text(out, "It stays within this agency.\n");
+}
+
+static enum err sent_words(struct buf *out, struct bytes document) {
+    recipient_words(out, document);
+    return buf_result(out);
+}
+
+static enum err plan_words(struct buf *out, struct bytes document) {
+    recipient_words(out, document);
+    if (document_string(document, "to").size > 0) buf_put_text(out, "That agency would learn that this one has read the object.\n");
+    buf_put_text(out, "Nothing was sent.\n");
+    return buf_result(out);
+}
+
+static enum outcome plan_print(const struct invocation *invocation, struct bytes document) {
+    const struct bytes refused = document_string(document, "refused");
+    if (refused.size == 0) return client_document_print(invocation, document, plan_words);
+    return command_fail(invocation, OUTCOME_REFUSED, "%.*s", (int)refused.size, (const char *)refused.data);
+}
+
+static enum outcome write_run(const struct invocation *invocation) {
+    const bool plans = command_has(invocation, "dry-run");
+    const struct ask_comment ask = {.verb = asked_text(plans ? "plan" : "add"),
+                                    .id = asked_text(invocation->arguments[1]),
+                                    .author = asked_text(command_value(invocation, "from")),
+                                    .text = asked_text(command_value(invocation, "text")),
+                                    .value = asked_text(command_value(invocation, "value")),
+                                    .own_source = asked_text(command_value(invocation, "own-source")),
+                                    .disputes = strcmp(invocation->arguments[0], "dispute") == 0,
+                                    .inside = command_has(invocation, "internal")};
+    struct buf document = {0};
+    if (!plans && (ask.text.size == 0 || !pack_utf8_valid(ask.text)))
+        return command_usage(invocation, "give the comment with --text TEXT, in UTF-8");
+    if (strcmp(invocation->arguments[0], "propose") == 0 && ask.value.size == 0)
+        return command_usage(invocation, "give the value with --value VALUE");
+    if (!plans) return client_print(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), sent_words);
+    enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comment, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS) outcome = plan_print(invocation, bytes_of_buf(&document));
+    buf_free(&document);
+    return outcome;
+}
+
+/* --- reading --- */
+
+static void row_words(void *out, struct bytes row) {
+    const bool disputes = bytes_equal_text(document_string(row, "kind"), "dispute");
+    print_facts(out, row, "comment: id, time (UTC): time_ms, from: agency, by, to, label: tlp, replies to: replies_to");
+    print_fact(out, disputes ? "disputes" : "about", row, "title");
+    print_facts(out, row, "proposes: value, text");
+    if (document_flag(row, "accepted")) buf_put_text(out, "The proposal is accepted.\n");
+    if (document_flag(row, "may_accept"))
+        buf_put_text(out, "`comity comment accept` with this comment's id publishes the value.\n");
+    buf_put_u8(out, '\n');
+}
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    if (document_flag(document, "more")) buf_put_text(out, "Earlier comments are left out: `comity feed` has all.\n\n");
+    if (document_each(document, "comments", row_words, out) == 0) buf_put_text(out, "There is no comment.\n");
+    return buf_result(out);
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    const struct ask_comments ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "from")), {0}};
+    return client_print(invocation, QUESTION_OF(COMMENT, ask_comments, &ask), list_words);
+}
+
+static enum err accepted_words(struct buf *out, struct bytes document) {
+    const bool added = document_string(document, "added").size > 0;
+    print_facts(out, document, added ? "added, object, to" : "corrected: object");
+    (void)print_table(out, document, "recipients", "recipient: agency, gets, note", NULL);
+    return buf_result(out);
+}
+
+static enum outcome accept_run(const struct invocation *invocation) {
+    const struct ask_comment_accept ask = {asked_text(invocation->arguments[1]), asked_text(command_value(invocation, "from")),
+                                           asked_text(command_value(invocation, "reason")),
+                                           asked_text(command_value(invocation, "own-source"))};
+    return client_print(invocation, QUESTION_OF(COMMENT, ask_comment_accept, &ask), accepted_words);
+}
+
+static const struct command_verb verbs[] = {{"list", "OBJECT-ID|REQUEST-ID", list_run}, {"add", "OBJECT-ID|REQUEST-ID", write_run},
+                                            {"propose", "OBJECT-ID", write_run},        {"dispute", "OBJECT-ID", write_run},
+                                            {"accept", "OBJECT-ID", accept_run},        {0}};
+
+static const struct command_option options[] = {
+    {"text", "TEXT", "add, propose, dispute: your words"},
+    {"value", "VALUE", "propose, dispute: the value to add, or the right one"},
+    {"internal", NULL, "add, propose, dispute: keep it within this agency"},
+    {"dry-run", NULL, "add, propose, dispute: only say who would get it"},
+    {"own-source", "TEXT", "propose, dispute, accept: your own source for a value that is stored under a stricter label"},
+    {"reason", "TEXT", "list, accept: why you look, for the ledger; or what was wrong, for the recipients"},
+    {"from", "NAME", "the author, if several agencies have an object with that id"},
+    EXCEPTION_OPTION,
+    {0},
+};
+
+const struct command cmd_comment = {
+    .name = "comment",
+    .synopsis = "list OBJECT-ID|REQUEST-ID | add OBJECT-ID|REQUEST-ID --text TEXT [--internal] |\n"
+                "       propose OBJECT-ID --value VALUE --text TEXT | dispute OBJECT-ID [--value VALUE] --text TEXT |\n"
+                "       accept OBJECT-ID",
+    .summary = "comment on an object, alert or request; propose a value or a correction; accept a proposal",
+    .details =
+        "A comment goes to the object's author alone, who learns from it that this agency has read the object. To reply to a\n"
+        "comment, give its id. It has the label and restrictions of its object, and this node recalls it when the object ends.\n"
+        "`propose` offers a further value for a report or publication. `dispute` says that an object is wrong, and may give the\n"
+        "right value. Neither blocks anything. `accept` takes the comment's id, and sends the value to all the object's\n"
+        "recipients, who do not learn who proposed it. `list` of a report includes the comments on its parts.",
+    .prints_json = true,
+    .looks = "list",
+    .options = options,
+    .verbs = verbs,
+    .options_of_verbs = true,
+};

@@ -1,0 +1,69 @@
+/* comity news: what this agency has been waiting for, until this login has read it. */
+#include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/dealing.h"
+#include "node/cmd/cli/print.h"
+#include "node/control/requests_comments.h"
+
+static void row_words(void *out, struct bytes row) {
+    print_facts(out, row, "news: id, time (UTC): time_ms, from: agency, kind, label: tlp, about: title, value, text");
+    print_facts(out, row, document_string(row, "comment").size > 0 ? "comment, request" : "object: about, request");
+    buf_put_u8(out, '\n');
+}
+
+static enum err list_words(struct buf *out, struct bytes document) {
+    if (document_each(document, "news", row_words, out) == 0)
+        buf_put_text(out, "There is no news.\n");
+    else
+        buf_put_format(out, "%s`comity news read --all` marks %s as read.\n",
+                       document_flag(document, "more") ? "There is more. " : "",
+                       document_count(document, "news") == 1 ? "it" : "these");
+    return buf_result(out);
+}
+
+static enum outcome list_run(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(NEWS, ask_verb, asked_text("list")), list_words);
+}
+
+static enum err read_words(struct buf *out, struct bytes document) {
+    buf_put_format(out, "Marked as read: %llu.\n", (unsigned long long)document_number(document, "read"));
+    return buf_result(out);
+}
+
+static enum outcome read_run(const struct invocation *invocation) {
+    struct ask_news_read ask = {.all = command_has(invocation, "all")};
+    struct buf ids = {0}, document = {0};
+    if (ask.all == (invocation->argument_count > 1)) return command_usage(invocation, "give the ids from `comity news`, or --all");
+    for (size_t i = 1; i < invocation->argument_count; i++, ask.ids.count++)
+        pack_write_str(&ids, asked_text(invocation->arguments[i]));
+    ask.ids.values = bytes_of_buf(&ids);
+    enum outcome outcome = client_fetch(invocation, QUESTION_OF(NEWS, ask_news_read, &ask), &document);
+    if (outcome == OUTCOME_SUCCESS && !ask.all && document_number(bytes_of_buf(&document), "read") == 0)
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no unread news has that id: `comity news` shows them");
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), read_words);
+    buf_free(&ids);
+    buf_free(&document);
+    return outcome;
+}
+
+static const struct command_verb verbs[] = {{"list", "", list_run}, {"read", "[ID...]", read_run}, {0}};
+
+static const struct command_option options[] = {
+    {"all", NULL, "read: all that `list` shows"},
+    {"reason", "TEXT", "list: the reason, which the ledger records"},
+    {0},
+};
+
+const struct command cmd_news = {
+    .name = "news",
+    .synopsis = "[list] | read ID... | read --all",
+    .summary = "list the answers, permissions, corrections, disputes and comments that you have not read",
+    .details =
+        "News is what this agency has been waiting for; `comity matter` lists what it owes. Each login and each user of the\n"
+        "console has news of their own, for 90 days at most. News does not change `comity status` or an exit code.",
+    .prints_json = true,
+    .looks = "list",
+    .options = options,
+    .verbs = verbs,
+    .verb_optional = true,
+    .options_of_verbs = true,
+};

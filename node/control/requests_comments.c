@@ -1,0 +1,9 @@
+/* The field tables of the bodies in requests_comments.h. */
+#include "node/control/requests_comments.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_news_read, WORD("read"), BOOL(all), STRS(ids));
+SCHEMA(ask_comments, WORD("list"), STR(id), STR(author), STRS(parts));
+SCHEMA(ask_comment, STR(verb), STR(id), STR(author), STR(text), STR(value), STR(own_source), BOOL(disputes), BOOL(inside));
+SCHEMA(ask_comment_accept, WORD("accept"), STR(id), STR(author), STR(reason), STR(own_source));

@@ -1,0 +1,63 @@
+/* requests_comments: news, and comments with their proposals (node/engine/comments/). Each is answered with a
+   document. node/control/requests.h explains the notation. */
+#ifdef REQUEST
+
+VERBS(236, ASK_NEWS)
+/* What the principal has not read yet, newest first. Reply: {more, news: [{about, agency, comment, cut, id, kind, request, text, time_ms, title,
+   tlp, value}...]}. A hook gets only agency, id, kind, time_ms and tlp. */
+VERB(ASK_NEWS, "list", "news list", TABLE(ask_verb), BY_LOGIN | BY_USERS | BY_HOOK, SHOWS, news_ask_list)
+/* Reply: {more, unread: [ids]}. It has no content, so the ledger does not record it. */
+VERB(ASK_NEWS, "count", "news count", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS, news_ask_count)
+/* Reply: {more, read: how many were marked}. */
+VERB(ASK_NEWS, "read", "news read", TABLE(ask_news_read), BY_LOGIN | BY_USERS | BY_HOOK, 0, news_ask_read)
+
+VERBS(237, ASK_COMMENT)
+/* Oldest first. Reply: {comments: [{about, accepted, agency, by, id, kind, may_accept, own, replies_to, text, time_ms, title, tlp,
+   to, value}...], more: earlier ones are left out}. */
+VERB(ASK_COMMENT, "list", "comment list", TABLE(ask_comments), BY_LOGIN | BY_USERS, SHOWS, comments_ask_list)
+/* A dry run of "add". Reply: {refused: why, or "", tlp, to, via: who passed the object on to this agency}. */
+VERB(ASK_COMMENT, "plan", "comment plan", TABLE(ask_comment), BY_LOGIN | BY_ANALYSTS, SHOWS | NEEDS_TO_READ(SHARE),
+     comment_ask_plan)
+/* Reply, once it is on disk: {id, tlp, to}. */
+VERB(ASK_COMMENT, "add", "comment add", TABLE(ask_comment), BY_LOGIN | BY_ANALYSTS,
+     SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES, comment_ask_add)
+/* Reply: that of "correct" for a correction; otherwise {added, object, to}. */
+VERB(ASK_COMMENT, "accept", "comment accept", TABLE(ask_comment_accept), BY_LOGIN | BY_ANALYSTS,
+     SHOWS | CHANGES | NAME | NEEDS(SHARE) | CORRECTS | MAY_DESTROY | DISCLOSES, comment_ask_accept)
+
+#elif !defined NODE_REQUESTS_COMMENTS_H
+#define NODE_REQUESTS_COMMENTS_H
+
+#include "node/control/bodies.h"
+
+/* Each of `ids` names one piece of news, or the object, request or comment that news is about. */
+struct ask_news_read {
+    bool all;
+    struct schema_list ids;
+};
+SCHEMA_FOR(ask_news_read);
+
+/* The comments on an object or request, on what a report lists, and on the objects in `parts`. An empty `author` means any. */
+struct ask_comments {
+    struct bytes id, author;
+    struct schema_list parts;
+};
+SCHEMA_FOR(ask_comments);
+
+/* `id` names an object or a request, or a comment that this one replies to. */
+struct ask_comment {
+    struct bytes verb, id, author, text;
+    struct bytes value;      /* the proposed one; empty: none */
+    struct bytes own_source; /* as in struct ask_publish */
+    bool disputes;           /* the object is wrong, and `value` is to replace its value */
+    bool inside;             /* it stays within this agency */
+};
+SCHEMA_FOR(ask_comment);
+
+/* The recipients of a correction read `reason`; empty: a sentence that names nobody. */
+struct ask_comment_accept {
+    struct bytes id, author, reason, own_source;
+};
+SCHEMA_FOR(ask_comment_accept);
+
+#endif

@@ -1,0 +1,94 @@
+/* "comment list": the comments on an object and its parts, as far as the client sees both the comment and its subject. */
+#include "node/control/requests_comments.h"
+#include "node/engine/comments/said.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/formats/stix/references.h"
+
+#define SHOWN_MAX       300
+#define SHOWN_BYTES_MAX (512 * 1024)
+
+struct listing {
+    struct engine *engine;
+    struct inflight wanted; /* the marks of the subjects */
+    struct buf rows;        /* newest first, each followed by its size (8 bytes) */
+    uint32_t count;
+    bool cut;
+};
+
+static void part_want(void *context, struct bytes id, enum reference_kind kind) {
+    struct listing *listing = context;
+    if (kind == REFERENCE_PROPERTY) (void)inflight_add(&listing->wanted, remarks_mark(listing->engine, id));
+}
+
+static void row_put(struct listing *listing, const struct said *said, const struct remark *row) {
+    struct engine *engine = listing->engine;
+    const struct comment *comment = &said->comment;
+    const bool own = agency_is_own(engine, said->agency_id), accepted = said_accepted(said, engine);
+    const bool proposes = said->value.kind != 0 && !said->subject.request[0];
+    const size_t before = listing->rows.size;
+    document_map(&listing->rows, KEY("about", comment->about), KEY("accepted", accepted),
+                 KEY("agency", AGENCY(engine, said->agency_id)), KEY("by", own ? said_cut(comment->by, 200) : bytes_of(NULL, 0)),
+                 KEY("id", said->item.id), KEY("kind", said_kind(said)),
+                 KEY("may_accept", (bool)(proposes && !accepted && agency_is_own(engine, said->subject.author))), KEY("own", own),
+                 KEY("replies_to", comment->replies_to), KEY("text", said_cut(comment->text, COMMENT_TEXT_BYTES_MAX)),
+                 KEY("time_ms", row->at_ms), KEY("title", said->subject.title.text), KEY("tlp", tlp_name(said->item.tlp)),
+                 KEY("to", row->inside ? "" : AGENCY(engine, own ? comment->to : engine->agency_id)),
+                 KEY("value", bytes_of_buf(&said->value_text)));
+    buf_put_u64(&listing->rows, listing->rows.size - before);
+    listing->count++;
+}
+
+static void rows_find(struct listing *listing, struct client *client, struct said *said) {
+    struct engine *engine = listing->engine;
+    const struct records *rows = &remarks_of(engine)->rows;
+    struct remark row;
+    for (size_t i = rows->count; i-- > 0 && !listing->cut;) {
+        if (!inflight_has(&listing->wanted, rows->rows[i].mark) || !remarks_at(engine, i, &row)) continue;
+        if (row.kind != REMARK_COMMENT || !said_shown(said, engine, client, &row)) continue;
+        listing->cut = listing->count == SHOWN_MAX || listing->rows.size > SHOWN_BYTES_MAX;
+        if (!listing->cut) row_put(listing, said, &row);
+    }
+}
+
+static enum err rows_answer(const struct listing *listing, struct client *client, const struct frame *frame) {
+    struct document_rows rows = {.count = listing->count};
+    for (size_t end = listing->rows.failed ? 0 : listing->rows.size; end > 0;) {
+        const size_t size = (size_t)get_be64(listing->rows.data + end - 8);
+        end -= 8 + size;
+        buf_put_raw(&rows.values, listing->rows.data + end, size);
+    }
+    rows.values.failed |= listing->rows.failed;
+    const enum err err = reply(client, frame, KEY("comments", &rows), KEY("more", listing->cut));
+    buf_free(&rows.values);
+    return err;
+}
+
+enum err comments_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_comments *ask = frame->record;
+    struct pack_reader parts = pack_reader_of(ask->parts.values);
+    struct listing listing = {.engine = engine};
+    struct said *said = said_new();
+    bool is_comment;
+    enum err err = said ? said_named(said, engine, client, ask->id, ask->author, &is_comment) : ERR_MEMORY;
+    if (err == OK) {
+        const struct item *subject = &said->subject.item;
+        part_want(&listing, subject->id, REFERENCE_PROPERTY);
+        for (uint32_t i = 0; i < ask->parts.count; i++) part_want(&listing, pack_read_str(&parts), REFERENCE_PROPERTY);
+        if (bytes_equal_text(subject->type, "report") && references_each(subject->text, part_want, &listing) == ERR_MEMORY)
+            err = ERR_MEMORY;
+    }
+    if (err == OK) rows_find(&listing, client, said);
+    if (err == OK && listing.count > 0) {
+        ledger_access(engine, client, "comment");
+        ledger_access_asked(engine, client, 0, ask->id);
+        ledger_client_of(client)->look.shown += listing.count;
+    }
+    if (err == OK) err = rows_answer(&listing, client, frame);
+    inflight_free(&listing.wanted);
+    buf_free(&listing.rows);
+    said_free(said);
+    return err;
+}

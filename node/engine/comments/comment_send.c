@@ -1,0 +1,232 @@
+/* "comment plan" and "comment add". A comment has one recipient at most, for only an author knows the other readers. */
+#include "node/control/requests_comments.h"
+#include "node/engine/comments/draft.h"
+#include "node/engine/comments/said.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/comments/news_read.h"
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/passing/corrections.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/publications/parts.h"
+#include "node/engine/publish/stricter.h"
+#include "node/engine/recall/recalled.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/engine/runtime/request_answers.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+struct sending {
+    struct said *said; /* the subject, and the comment that is replied to */
+    struct comment comment;
+    char id[sizeof "opinion--" + UUID_CHARS];
+    struct draft_terms terms;
+    struct publication publication;
+    struct buf encoded, proposed;
+    struct item item, indicator;
+};
+
+static void sending_free(struct engine *engine, struct sending *sending) {
+    if (!sending) return;
+    publisher_drop(engine, &sending->publication);
+    buf_free(&sending->encoded);
+    buf_free(&sending->proposed);
+    said_free(sending->said);
+    free(sending);
+}
+
+/* --- to whom --- */
+
+static void recipient_choose(const struct engine *engine, struct sending *sending, bool replies, bool inside) {
+    const struct said *said = sending->said;
+    const uint8_t *to = said->subject.other;
+    if (replies && !agency_is_own(engine, said->agency_id))
+        to = said->agency_id;
+    else if (replies)
+        to = said->comment.addressed ? said->comment.to : engine->agency_id;
+    sending->comment.addressed = !inside && !agency_is_own(engine, to) && !list_is_author(to);
+    if (sending->comment.addressed) memcpy(sending->comment.to, to, AGENCY_ID_BYTES);
+}
+
+static enum err subject_take(struct engine *engine, struct client *client, const struct ask_comment *ask, struct sending *sending) {
+    struct said *said = sending->said;
+    bool replies;
+    enum err err = said_named(said, engine, client, ask->id, ask->author, &replies);
+    if (err == OK) err = draft_terms_of(&sending->terms, client, &said->subject.item);
+    if (err != OK) return err;
+    sending->comment = (struct comment){.about = said->subject.item.id, .text = ask->text, .disputes = ask->disputes};
+    memcpy(sending->comment.author, said->subject.author, AGENCY_ID_BYTES);
+    if (replies) sending->comment.replies_to = said->item.id;
+    if (replies) sending->terms.tlp = tlp_stricter(sending->terms.tlp, said->item.tlp);
+    recipient_choose(engine, sending, replies, ask->inside);
+    return OK;
+}
+
+/* The comment keeps its subject's group, which decides who sees it within an agency, and is withheld from all other members. */
+static enum err membership_keep(struct engine *engine, struct client *client, struct sending *sending) {
+    struct publication *publication = &sending->publication;
+    const struct comment *comment = &sending->comment;
+    const struct bytes group = sending->terms.marks.group;
+    if (group.size != HASH_BYTES) return OK;
+    const struct group_known *known = groups_find(engine, group.data);
+    if (comment->addressed && known && group_hidden(known))
+        return server_refuse(client, ERR_DENIED,
+                             "the object belongs to a hidden group, whose admins would pass a comment on to all members: keep the "
+                             "comment within this agency, or send a request");
+    publication->group_set = true;
+    memcpy(publication->group_id, group.data, HASH_BYTES);
+    buf_put_u8(&publication->withheld, EXCLUSION_BUT_TO);
+    buf_put_raw(&publication->withheld, comment->addressed ? comment->to : engine->agency_id, AGENCY_ID_BYTES);
+    return buf_result(&publication->withheld);
+}
+
+static enum err publication_open(struct engine *engine, struct client *client, struct bytes own_source, struct sending *sending) {
+    struct publication *publication = &sending->publication;
+    const struct comment *comment = &sending->comment;
+    enum err err = correction_sender(client, &publication->user, own_source);
+    if (err == OK) err = membership_keep(engine, client, sending);
+    if (err == OK) err = recipients_add(engine, publication, 0, NULL);
+    for (size_t i = 1; err == OK && comment->addressed && i < gossip_agency_count(engine->gossip); i++)
+        if (memcmp(gossip_agency(engine->gossip, i)->id, comment->to, AGENCY_ID_BYTES) == 0)
+            err = recipients_add(engine, publication, i, NULL);
+    if (err != OK) return err;
+    if (comment->addressed && publication->recipients == 0)
+        return server_refuse(client, ERR_DENIED, "%s is %s here; " DRAFT_NOTHING, AGENCY(engine, comment->to),
+                             partner_suspended(engine, comment->to) ? "suspended" : "not pinned");
+    recipients_close(engine, publication);
+    publication->open = publication->named = true;
+    publication->inside = !comment->addressed;
+    publication->exception = acting_of(engine)->exception;
+    return OK;
+}
+
+/* --- what --- */
+
+static bool is_blank(struct bytes text) {
+    for (size_t i = 0; i < text.size; i++)
+        if (text.data[i] > ' ') return false;
+    return true;
+}
+
+/* A proposed value is text, so no other check would find that this node holds it under a stricter label. */
+static enum err value_take(struct engine *engine, struct client *client, struct bytes value, struct sending *sending) {
+    struct said *said = sending->said;
+    char reason[STRICTER_REASON_BYTES];
+    bool busy;
+    const char *why = said_value_read(said, value);
+    if (why) return server_refuse(client, ERR_FORMAT, "propose one address, domain, URL, e-mail address or hash: %s", why);
+    if (said->subject.request[0]) return server_refuse(client, ERR_DENIED, "a request takes no proposal: answer it instead");
+    if (sending->comment.disputes && !comment_subject_has_one_value(&said->subject))
+        return server_refuse(client, ERR_DENIED, "this is no indicator with a single value: say in words what is wrong");
+    sending->comment.value = bytes_of_buf(&said->value_text);
+    const enum err err =
+        draft_make(engine, client, INTAKE_LIST, sending->comment.value, &sending->terms, &sending->proposed, &sending->indicator);
+    if (err != OK) return err;
+    said->comment.disputes = sending->comment.disputes;
+    if (said_accepted(said, engine)) return server_refuse(client, ERR_DENIED, "its author has published this value there already");
+    const char *rule = stricter_refuses(engine, &sending->publication, &sending->indicator, CONTROL_ITEM_GENERATED,
+                                        bytes_of(NULL, 0), reason, &busy);
+    if (busy) return server_refuse(client, ERR_BUSY, "the node is still reading its store: try again in a moment");
+    return rule ? server_refuse(client, ERR_DENIED, "%s [%s]; " DRAFT_NOTHING, reason, rule) : OK;
+}
+
+static enum err item_make(struct engine *engine, struct client *client, struct sending *sending) {
+    struct comment *comment = &sending->comment;
+    uint8_t random[UUID_BYTES];
+    char uuid[UUID_CHARS + 1];
+    struct buf text = {0};
+    random_bytes(&engine->random, random, sizeof random);
+    request_object_uuid(uuid, random);
+    snprintf(sending->id, sizeof sending->id, "%s--%s", comment_type(comment), uuid);
+    if (!comment->addressed) comment->by = bytes_of_text(sending->publication.user.by);
+    comment_write(&text, comment, sending->id, engine_wall_ms(engine));
+    const enum err err = text.failed ? ERR_MEMORY
+                                     : draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), &sending->terms,
+                                                  &sending->encoded, &sending->item);
+    buf_free(&text);
+    return err;
+}
+
+static enum err comment_make(struct engine *engine, struct client *client, const struct ask_comment *ask, struct sending *sending) {
+    enum err err = publication_open(engine, client, ask->own_source, sending);
+    if (err == OK && ask->value.size > 0) err = value_take(engine, client, ask->value, sending);
+    return err == OK ? item_make(engine, client, sending) : err;
+}
+
+static enum err sending_new(struct sending **out) {
+    *out = calloc(1, sizeof **out);
+    if (*out) (*out)->said = said_new();
+    return *out && (*out)->said ? OK : ERR_MEMORY;
+}
+
+/* --- the requests --- */
+
+enum err comment_ask_plan(struct engine *engine, struct client *client, const struct frame *frame) {
+    static const uint8_t nobody[AGENCY_ID_BYTES];
+    struct sending *sending;
+    struct item_verdict verdict = {0};
+    enum err err = sending_new(&sending);
+    if (err == OK) err = subject_take(engine, client, frame->record, sending);
+    if (err == OK) {
+        const struct comment *comment = &sending->comment;
+        const uint8_t *via = sending->said->subject.via;
+        sending->comment.text = bytes_of_text("-");
+        const enum err made = comment_make(engine, client, frame->record, sending);
+        if (made == OK) items_lint(engine, &sending->publication, bytes_of_buf(&sending->encoded), 0, &verdict);
+        const char *refused = made != OK                  ? (client->words[0] ? client->words : err_text(made))
+                              : verdict.err == ERR_DENIED ? verdict.reason
+                                                          : "";
+        err = reply(client, frame, KEY("refused", refused), KEY("tlp", tlp_name(sending->terms.tlp)),
+                    KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""),
+                    KEY("via", memcmp(via, nobody, sizeof nobody) != 0 ? AGENCY(engine, via) : ""));
+        client->words[0] = 0;
+    }
+    sending_free(engine, sending);
+    return err;
+}
+
+/* So that "Sent" and `comity publication` show who has it. */
+static void comment_register(struct engine *engine, const struct sending *sending) {
+    const struct part part = {recalled_mark(engine, NULL, sending->item.id), part_version(&sending->item)};
+    struct publication_head head;
+    struct buf readers = {0};
+    parts_head_make(engine, &sending->publication, &head, &readers);
+    head.first_ms = head.time_ms;
+    head.last_count = 1;
+    head.source = secrecy_of_item(engine, &sending->item, engine->agency_id, NULL);
+    register_put(engine, register_id_new(engine), &head, &part, 1);
+    buf_free(&readers);
+}
+
+static enum err comment_send(struct engine *engine, struct client *client, const struct frame *frame, struct sending *sending) {
+    const struct comment *comment = &sending->comment;
+    const char *own_source = sending->publication.user.relied;
+    struct buf document = {0};
+    enum err err = draft_add(engine, client, &sending->publication, bytes_of_buf(&sending->encoded), 0);
+    if (err == OK) err = draft_commit(engine, client, &sending->publication);
+    if (err != OK) return err;
+    comment_register(engine, sending);
+    if (own_source) ledger_act(engine, NULL, client, "own source", own_source);
+    if (!comment->addressed) /* it is news to colleagues only */
+        (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),
+                             engine_wall_ms(engine));
+    document_map(&document, KEY("id", sending->id), KEY("tlp", tlp_name(sending->terms.tlp)),
+                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""));
+    return draft_answer(engine, client, frame->tag, &document);
+}
+
+enum err comment_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_comment *ask = frame->record;
+    struct sending *sending;
+    if (is_blank(ask->text) || ask->text.size > COMMENT_TEXT_BYTES_MAX)
+        return server_refuse(client, ERR_RANGE, "a comment needs a text, of at most %d bytes", COMMENT_TEXT_BYTES_MAX);
+    enum err err = sending_new(&sending);
+    if (err == OK) err = subject_take(engine, client, ask, sending);
+    if (err == OK) err = comment_make(engine, client, ask, sending);
+    if (err == OK) err = comment_send(engine, client, frame, sending);
+    sending_free(engine, sending);
+    return err;
+}

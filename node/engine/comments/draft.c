@@ -1,0 +1,107 @@
+#include "node/engine/comments/draft.h"
+
+#include "node/engine/publish/outbox.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/intake.h"
+#include "node/formats/markings/marking.h"
+
+#include <stdio.h>
+
+#define WAIT_MS 3000
+
+enum err draft_terms_of(struct draft_terms *out, struct client *client, const struct item *source) {
+    struct marks marks;
+    *out = (struct draft_terms){.tlp = source->tlp};
+    if (marks_decode(&marks, source->marks) == OK && marking_derive(&out->marks, &marks)) return OK;
+    return server_refuse(client, ERR_DENIED, "the object's conditions of use cannot be read; " DRAFT_NOTHING);
+}
+
+struct making {
+    const struct draft_terms *terms;
+    struct buf marks, *out;
+    char refusal[INTAKE_REASON_BYTES];
+};
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct making *making = context;
+    struct item marked = *item;
+    (void)place;
+    if (item->tlp > making->terms->tlp) snprintf(making->refusal, sizeof making->refusal, "its text asks for a stricter label");
+    if (making->out->size > 0) snprintf(making->refusal, sizeof making->refusal, "it is more than one object");
+    marked.tlp = making->terms->tlp;
+    marked.marks = bytes_of_buf(&making->marks);
+    return item_encode(making->out, &marked);
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    struct making *making = context;
+    (void)place;
+    (void)id;
+    snprintf(making->refusal, sizeof making->refusal, "%s", reason);
+}
+
+enum err draft_make(struct engine *engine, struct client *client, enum intake_format format, struct bytes text,
+                    const struct draft_terms *terms, struct buf *out, struct item *item) {
+    struct making making = {.terms = terms, .out = out};
+    struct marks written = terms->marks;
+    written.group = bytes_of(NULL, 0); /* a group stands beside the text, never in it */
+    struct intake_options options = {.format = format,
+                                     .now_ms = engine_wall_ms(engine),
+                                     .tlp = terms->tlp,
+                                     .marks = marks_empty(&written) ? NULL : &written,
+                                     .context = &making,
+                                     .accept = on_accept,
+                                     .refuse = on_refuse};
+    memcpy(options.agency_id, engine->agency_id, sizeof options.agency_id);
+    enum err err = marks_empty(&terms->marks) ? OK : marks_write(&making.marks, &terms->marks);
+    if (err == OK) err = intake_read(&options, intake_input_of(&text), NULL);
+    buf_free(&making.marks);
+    if (making.refusal[0]) return server_refuse(client, ERR_DENIED, "%s; " DRAFT_NOTHING, making.refusal);
+    if (err == OK && out->size == 0) return server_refuse(client, ERR_DENIED, "that is no indicator; " DRAFT_NOTHING);
+    return err == OK ? item_decode(item, bytes_of_buf(out)) : err;
+}
+
+enum err draft_add(struct engine *engine, struct client *client, struct publication *publication, struct bytes encoded,
+                   unsigned flags) {
+    struct item_verdict verdict;
+    room_look(engine);
+    const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
+    if (why) return server_refuse(client, ERR_DENIED, "%s; " DRAFT_NOTHING, why);
+    const enum err err = outbox_item(engine, publication, encoded, flags, &verdict);
+    if (err == ERR_BUSY) return server_refuse(client, err, "the node is still reading its store: try again in a moment");
+    if (err != OK) return err;
+    if (verdict.err == OK || (verdict.err == ERR_EXISTS && strcmp(verdict.rule, ITEMS_KNOWN.rule) == 0)) return OK;
+    return server_refuse(client, ERR_DENIED, "%s [%s]; " DRAFT_NOTHING, verdict.reason, verdict.rule);
+}
+
+enum err draft_commit(struct engine *engine, struct client *client, struct publication *publication) {
+    const uint64_t count = publication->box_items;
+    const enum err err = outbox_put(engine, publication);
+    if (err != OK) return server_refuse(client, err, "the outbox takes nothing more: %s; " DRAFT_NOTHING, err_text(err));
+    engine->counters.published += count;
+    outbox_of(engine)->urgent_end = outbox_of(engine)->next;
+    engine_settle(engine);
+    return OK;
+}
+
+static enum err answer_go_on(struct engine *engine, struct client *client) {
+    struct draft_reply *reply = draft_reply_of(client);
+    if (!outbox_awaits(engine, reply->outbox_end) || engine_monotonic_ms(engine) >= reply->until_ms)
+        return server_document(client, client->tag, &reply->document);
+    outbox_wake_at(engine, reply->until_ms);
+    return OK;
+}
+
+enum err draft_answer(struct engine *engine, struct client *client, uint64_t tag, struct buf *document) {
+    draft_left(engine, client);
+    *draft_reply_of(client) = (struct draft_reply){*document, outbox_of(engine)->next, engine_monotonic_ms(engine) + WAIT_MS};
+    *document = (struct buf){0};
+    server_later(client, tag, answer_go_on);
+    outbox_wake_at(engine, engine_monotonic_ms(engine));
+    return OK;
+}
+
+void draft_left(struct engine *engine, struct client *client) {
+    (void)engine;
+    buf_free(&draft_reply_of(client)->document);
+}

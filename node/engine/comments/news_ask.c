@@ -1,0 +1,99 @@
+/* FRAME_ASK_NEWS: lists or counts the news, and marks it as read. */
+#include "node/control/requests_comments.h"
+#include "node/engine/comments/news.h"
+#include "node/engine/comments/news_read.h"
+#include "node/engine/comments/said.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+
+#include <stdio.h>
+
+#define ID_BYTES    17
+#define TITLE_BYTES 240
+#define TEXT_BYTES  600
+
+static struct bytes id_of(char room[static ID_BYTES], const struct news *news) {
+    snprintf(room, ID_BYTES, "%016llx", (unsigned long long)news->key);
+    return bytes_of_text(room);
+}
+
+/* --- listing --- */
+
+static void row_put(void *rows, const struct news *news) {
+    document_row(
+        (struct document_rows *)rows, KEY("about", news->about), KEY("agency", news->agency), KEY("comment", news->comment),
+        KEY("cut", (bool)(news->text.size > TEXT_BYTES)), KEY("id", id_of((char[ID_BYTES]){0}, news)), KEY("kind", news->kind),
+        KEY("request", news->request), KEY("text", said_cut(news->text, TEXT_BYTES)), KEY("time_ms", news->at_ms),
+        KEY("title", said_cut(news->title, TITLE_BYTES)), KEY("tlp", tlp_name(news->secrecy.tlp)), KEY("value", news->value));
+}
+
+static void bare_put(void *rows, const struct news *news) {
+    document_row((struct document_rows *)rows, KEY("agency", news->agency), KEY("id", id_of((char[ID_BYTES]){0}, news)),
+                 KEY("kind", news->kind), KEY("time_ms", news->at_ms), KEY("tlp", tlp_name(news->secrecy.tlp)));
+}
+
+static void id_put(void *context, const struct news *news) {
+    struct document_rows *rows = context;
+    pack_write_str(&rows->values, id_of((char[ID_BYTES]){0}, news));
+    rows->count++;
+}
+
+static enum err rows_answer(struct engine *engine, struct client *client, const struct frame *frame, const char *key,
+                            news_visit *put) {
+    struct document_rows rows = {0};
+    bool more;
+    enum err err = news_each(engine, client, put, &rows, &more);
+    if (put == row_put && rows.count > 0 && client->principal.role == BY_LOGIN) ledger_access(engine, client, "news");
+    if (put == row_put && rows.count > 0) accounts_look(engine, client, "news");
+    if (err == OK) err = reply(client, frame, KEY("more", more), KEY(key, &rows));
+    buf_free(&rows.values);
+    return err;
+}
+
+enum err news_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    return rows_answer(engine, client, frame, "news", client->principal.role == BY_HOOK ? bare_put : row_put);
+}
+
+enum err news_ask_count(struct engine *engine, struct client *client, const struct frame *frame) {
+    return rows_answer(engine, client, frame, "unread", id_put);
+}
+
+/* --- reading --- */
+
+struct reading {
+    struct engine *engine;
+    const struct principal *principal;
+    bool all;
+    struct inflight named;
+    uint64_t count;
+    enum err err;
+};
+
+static bool is_named(const struct reading *reading, struct bytes name) {
+    return name.size > 0 && inflight_has(&reading->named, remarks_mark(reading->engine, name));
+}
+
+static void news_mark(void *context, const struct news *news) {
+    struct reading *reading = context;
+    if (reading->err != OK) return;
+    if (!reading->all && !is_named(reading, id_of((char[ID_BYTES]){0}, news)) && !is_named(reading, news->about) &&
+        !is_named(reading, news->comment) && !is_named(reading, bytes_of_text(news->request)))
+        return;
+    reading->err = news_read_put(reading->engine, reading->principal, news->key, news->at_ms);
+    reading->count++;
+}
+
+enum err news_ask_read(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_news_read *ask = frame->record;
+    struct pack_reader ids = pack_reader_of(ask->ids.values);
+    struct reading reading = {engine, &client->principal, ask->all, .err = OK};
+    bool more;
+    for (uint32_t i = 0; i < ask->ids.count; i++) (void)inflight_add(&reading.named, remarks_mark(engine, pack_read_str(&ids)));
+    enum err err = news_each(engine, client, news_mark, &reading, &more);
+    inflight_free(&reading.named);
+    if (err == OK) err = reading.err;
+    return err == OK ? reply(client, frame, KEY("more", more), KEY("read", reading.count)) : err;
+}

@@ -1,0 +1,246 @@
+#include "node/engine/comments/remarks.h"
+
+#include "crypto/bisect.h"
+#include "gossip/codec/schema_table.h"
+#include "node/engine/comments/said.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/objects/stored.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/formats/stix/correction.h"
+#include "node/store/keys.h"
+
+#define PAUSE_MS     500     /* so that one pass serves all objects of a recall */
+#define ALL_EVERY_MS HOUR_MS /* a revoked node's objects end without leaving the store */
+#define TURN_ROWS    64
+
+SCHEMA(remark, IS(1), UINT(kind, REMARK_COMMENT, REMARK_CORRECTION), STR(id, 1, ITEM_ID_BYTES_MAX),
+       STR(about, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), FIXED(about_author), UINT(at_ms), UINT(version_ms), BOOL(inside),
+       BOOL(met), UINT(accepted_ms));
+
+uint64_t remarks_mark(const struct engine *engine, struct bytes id) { return inflight_mark_of(&remarks_of(engine)->watched, id); }
+
+bool remarks_at(const struct engine *engine, size_t index, struct remark *out) {
+    return remark_read(out, records_at(&remarks_of(engine)->rows, index));
+}
+
+static void row_watch(struct engine *engine, size_t index) {
+    struct remarks *remarks = remarks_of(engine);
+    struct remark row;
+    if (!remarks_at(engine, index, &row)) return;
+    remarks->rows.rows[index].mark = remarks_mark(engine, row.about);
+    (void)inflight_add(&remarks->watched, remarks_mark(engine, row.about));
+    (void)inflight_add(&remarks->watched, remarks_mark(engine, row.id));
+}
+
+enum err remarks_load(struct engine *engine) {
+    struct remarks *remarks = remarks_of(engine);
+    remarks->rows.each_max = REMARKS_EACH_MAX;
+    remarks->rows.max = SIZE_MAX; /* an own comment without a row would never be recalled */
+    put_be64(remarks->watched.key, store_id_mark(engine->store, bytes_of_text("\xfe remarks"))); /* no id begins so */
+    const enum err err = records_load(&remarks->rows, engine->store, META_REMARK, engine->agency_id);
+    for (size_t i = 0; i < remarks->rows.count; i++) row_watch(engine, i);
+    return err;
+}
+
+void remarks_free(struct engine *engine) {
+    struct remarks *remarks = remarks_of(engine);
+    records_free(&remarks->rows);
+    inflight_free(&remarks->watched);
+    inflight_free(&remarks->touched);
+    inflight_free(&remarks->passing);
+}
+
+/* --- what comes and goes --- */
+
+static void touch(struct engine *engine, struct bytes id) {
+    struct remarks *remarks = remarks_of(engine);
+    char room[REQUEST_OBJECT_ID_BYTES];
+    if (remarks->rows.count == 0) return;
+    const struct bytes request = request_object_id(room, id);
+    const uint64_t mark = remarks_mark(engine, request.size > 0 ? request : id);
+    if (!inflight_has(&remarks->watched, mark)) return;
+    (void)inflight_add(&remarks->touched, mark);
+    if (remarks->touched_ms == 0) remarks->touched_ms = engine_monotonic_ms(engine) + PAUSE_MS;
+    engine_wake_at(engine, remarks->touched_ms);
+}
+
+static bool is_correction(const void *context, struct bytes value) {
+    struct remark row;
+    (void)context;
+    return !remark_read(&row, value) || row.kind == REMARK_CORRECTION;
+}
+
+static size_t row_find(const struct engine *engine, const struct remark *like) {
+    const struct remarks *remarks = remarks_of(engine);
+    struct remark row;
+    for (size_t i = 0; inflight_has(&remarks->watched, remarks_mark(engine, like->id)) && i < remarks->rows.count; i++)
+        if (remarks_at(engine, i, &row) && row.kind == like->kind && bytes_equal(row.id, like->id) &&
+            memcmp(row.agency_id, like->agency_id, AGENCY_ID_BYTES) == 0)
+            return i;
+    return SIZE_MAX;
+}
+
+/* A further correction is news again. A further version of a comment is not. */
+static void row_add(struct engine *engine, struct store_batch *batch, const uint8_t *sender_id, const struct remark *row) {
+    struct records *rows = &remarks_of(engine)->rows;
+    const struct records_cause cause = {sender_id, is_correction, NULL};
+    const size_t at = row_find(engine, row);
+    if (at != SIZE_MAX && row->kind == REMARK_COMMENT) return;
+    const enum err err = records_keep(rows, batch, at, remark_schema(), row, &cause);
+    exchange_kept(engine, sender_id, err);
+    if (err == OK && at == SIZE_MAX) row_watch(engine, rows->count - 1);
+}
+
+static void comment_note(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct page_head *head = object->head;
+    struct jsontree tree;
+    struct comment comment;
+    if (jsontree_init(&tree) != OK) {
+        engine_fail(engine, "out of memory for a comment");
+        return;
+    }
+    if (comment_read(&comment, &tree, object->item)) {
+        struct remark row = {.kind = REMARK_COMMENT,
+                             .id = object->item->id,
+                             .about = comment.about,
+                             .at_ms = head->arrived_ms,
+                             .inside = agency_is_own(engine, head->agency_id) && !comment.addressed,
+                             .met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0};
+        memcpy(row.agency_id, head->agency_id, AGENCY_ID_BYTES);
+        memcpy(row.about_author, comment.author, AGENCY_ID_BYTES);
+        row_add(engine, batch, head->agency_id, &row);
+    }
+    jsontree_free(&tree);
+}
+
+static void correction_note(struct engine *engine, struct store_batch *batch, const struct page_head *head,
+                            const uint8_t *author_id, const struct item *item) {
+    if (agency_is_own(engine, head->agency_id) || agency_is_own(engine, author_id) || statement_is(item->type)) return;
+    if (!correction_may_be(item->text) || versions_none(engine, item->id) || !correction_is(item->text)) return;
+    struct remark row = {
+        .kind = REMARK_CORRECTION, .id = item->id, .about = item->id, .at_ms = head->arrived_ms, .version_ms = item->modified_ms};
+    memcpy(row.agency_id, author_id, AGENCY_ID_BYTES);
+    memcpy(row.about_author, author_id, AGENCY_ID_BYTES);
+    row_add(engine, batch, head->agency_id, &row);
+}
+
+void remarks_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
+    const struct item *item = object->item;
+    struct share_facts facts;
+    struct item original;
+    const bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
+    if (comment_has_type(item->type)) comment_note(engine, batch, object);
+    if (passed_on) item = &original;
+    correction_note(engine, batch, object->head, passed_on ? facts.object.entry.agency_id : object->head->agency_id, item);
+    touch(engine, item->id);
+}
+
+void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
+    (void)batch;
+    touch(engine, object->item->id);
+}
+
+/* --- comparing the rows with the store --- */
+
+/* Is any version left, even a hidden one, or one that cannot be read? */
+static bool is_stored(struct engine *engine, const struct remark *row) {
+    const struct stored_versions stored = stored_versions(engine, row->id);
+    for (size_t i = 0; i < stored.count; i++)
+        if (memcmp(stored.list[i].author, row->agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return stored.err != OK;
+}
+
+static bool was_erased(struct engine *engine, const struct remark *row) {
+    const struct ends ends = ends_of(engine, (struct object_name){row->about_author, row->about});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind == END_ERASED) return true;
+    return false;
+}
+
+/* Ends an own comment whose subject has ended or has become more secret. Returns whether the row was changed. */
+static bool own_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    if (said_load(said, engine, row) != OK) return false;
+    const enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
+    const bool accepted = err == OK && row->accepted_ms == 0 && said_accepted(said, engine);
+    if (store_read_since(engine->store, reads) != OK) return false;
+    const char *reason = err == ERR_NOT_FOUND && row->met                       ? "what it is about has ended"
+                         : err == OK && said->subject.item.tlp > said->item.tlp ? "what it is about has a stricter label now"
+                                                                                : NULL;
+    if (reason)
+        ending_add(engine, batch, row->id, said->item.modified_ms, was_erased(engine, row) ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR,
+                   bytes_of_text(reason));
+    if (err != OK || (row->met && !accepted)) return false;
+    row->met = true;
+    if (accepted) row->accepted_ms = engine_wall_ms(engine);
+    return true;
+}
+
+static void row_look(struct engine *engine, struct store_batch *batch, struct said *said, size_t index) {
+    struct records *rows = &remarks_of(engine)->rows;
+    struct remark row;
+    const bool over = !remarks_at(engine, index, &row) || !is_stored(engine, &row) ||
+                      (row.kind == REMARK_CORRECTION && row.at_ms + REMARKS_NEWS_MS < engine_wall_ms(engine));
+    if (over)
+        records_drop(rows, batch, index);
+    else if (agency_is_own(engine, row.agency_id) && own_look(engine, batch, said, &row))
+        exchange_kept(engine, engine->agency_id, records_keep(rows, batch, index, remark_schema(), &row, NULL));
+}
+
+static bool is_due(const struct engine *engine, size_t index) {
+    const struct remarks *remarks = remarks_of(engine);
+    struct remark row;
+    return remarks->all || inflight_has(&remarks->passing, remarks->rows.rows[index].mark) ||
+           (remarks_at(engine, index, &row) && inflight_has(&remarks->passing, remarks_mark(engine, row.id)));
+}
+
+static void pass_turn(struct engine *engine, struct store_batch *batch, struct said *said) {
+    struct remarks *remarks = remarks_of(engine);
+    const struct records *rows = &remarks->rows;
+    for (size_t looked = 0; looked < TURN_ROWS;) {
+        const size_t at = BISECT(i, 0, rows->count, rows->rows[i].number < remarks->pass_at);
+        remarks->pass_at = at < rows->count ? rows->rows[at].number + 1 : 0;
+        if (at == rows->count) return;
+        if (!is_due(engine, at)) continue;
+        row_look(engine, batch, said, at);
+        looked++;
+    }
+}
+
+/* Begins a pass if one is due. */
+static bool pass_begin(struct engine *engine) {
+    struct remarks *remarks = remarks_of(engine);
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    remarks->all = now_ms >= remarks->all_ms;
+    if (!remarks->all && (remarks->touched_ms == 0 || now_ms < remarks->touched_ms)) {
+        engine_wake_at(engine, remarks->touched_ms != 0 ? remarks->touched_ms : remarks->all_ms);
+        return false;
+    }
+    if (remarks->all) remarks->all_ms = now_ms + ALL_EVERY_MS;
+    inflight_free(&remarks->passing);
+    remarks->passing = remarks->touched;
+    remarks->touched = (struct inflight){0};
+    remarks->touched_ms = 0;
+    remarks->pass_at = 1;
+    return true;
+}
+
+void remarks_work(struct engine *engine) {
+    struct remarks *remarks = remarks_of(engine);
+    /* A restored node has yet to get back what it lacks. */
+    if (remarks->rows.count == 0 || engine->replaying || engine->unbriefed || !store_terms_ready(engine->store)) return;
+    if (remarks->pass_at == 0 && !pass_begin(engine)) return;
+    engine_settle(engine); /* rows are in memory before their objects are in the store */
+    struct said *said = said_new();
+    struct store_batch *batch = said ? store_batch_new(engine->store) : NULL;
+    if (batch) {
+        pass_turn(engine, batch, said);
+        store_commit(engine->store, batch, 0);
+        engine_wake_at(engine, 0);
+    } else {
+        engine_fail(engine, "out of memory for comments");
+    }
+    said_free(said);
+}

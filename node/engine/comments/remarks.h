@@ -1,0 +1,55 @@
+/* remarks: a reader has to be able to answer an author, and its words must not outlive what they are about. Say A has published a
+   report, and B finds a typing error in it. B's comment is an ordinary object (node/formats/stix/comment.h) that goes to A alone
+   (comment_send.c). A accepts the value that it proposes (comment_accept.c). When A recalls the report, B's node recalls the
+   comment.
+
+   This file: a table of the stored comments, and of partners' corrections, so that neither a page nor the news (news.h) has to
+   search the store. It also ends this agency's comments with their subjects. A row has only ids; all else is read when it is shown.
+   Meta key "secret/remark/NUMBER". */
+#ifndef NODE_REMARKS_H
+#define NODE_REMARKS_H
+
+#include "node/engine/ownlog/inflight.h"
+#include "node/engine/runtime/module.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/state.h"
+
+#define REMARKS_EACH_MAX 4096          /* of one partner; its corrections give way first */
+#define REMARKS_NEWS_MS  (90 * DAY_MS) /* for so long something is news, and a correction has a row */
+
+struct remark {
+    enum { REMARK_COMMENT = 1, REMARK_CORRECTION = 2 } kind;
+    struct bytes id, about; /* of a correction they are the same */
+    uint8_t agency_id[AGENCY_ID_BYTES], about_author[AGENCY_ID_BYTES];
+    uint64_t at_ms;      /* when it arrived */
+    uint64_t version_ms; /* of a correction: its `modified` */
+    bool inside;         /* it is this agency's, and went to nobody else */
+    /* This node has had the subject. Without that, a missing subject may still be on its way, while a sibling's comment has come. */
+    bool met;
+    uint64_t accepted_ms; /* when this node found that its agency's proposal was accepted; 0: it has not */
+};
+SCHEMA_FOR(remark);
+
+struct remarks {
+    struct records rows;     /* each is marked with its subject (remarks_mark) */
+    struct inflight watched; /* the marks of all ids that rows name, or have named */
+    struct inflight touched; /* of those, the ones of which a version has come or gone since the last pass began */
+    struct inflight passing; /* the same for the pass that is under way */
+    bool all;                /* that pass looks at every row */
+    uint64_t pass_at;        /* the number of its next row; 0: none is under way */
+    uint64_t touched_ms;     /* monotonic time of the pass for `touched`; 0: none is due */
+    uint64_t all_ms;         /* and of the next one over all rows */
+};
+MODULE_STATE(remarks);
+
+uint64_t remarks_mark(const struct engine *engine, struct bytes id);
+/* `out` points into the row. False: it cannot be read. */
+bool remarks_at(const struct engine *engine, size_t index, struct remark *out) MUST_USE;
+
+enum err remarks_load(struct engine *engine) MUST_USE;
+void remarks_free(struct engine *engine);
+void remarks_work(struct engine *engine);
+void remarks_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+
+#endif

@@ -1,0 +1,204 @@
+#include "node/engine/comments/said.h"
+
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/inquiries/inquiry_row.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/stixid.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+
+#define HOLDERS_MAX 256 /* the newest objects with a proposed value that are looked at */
+
+struct said *said_new(void) {
+    struct said *said = calloc(1, sizeof *said);
+    if (said && jsontree_init(&said->tree) == OK) return said;
+    free(said);
+    return NULL;
+}
+
+void said_free(struct said *said) {
+    if (!said) return;
+    jsontree_free(&said->tree);
+    buf_free(&said->copy);
+    buf_free(&said->value_text);
+    buf_free(&said->subject.copy);
+    free(said);
+}
+
+static enum err item_copy(struct item *out, struct buf *copy, const struct object_view *view) {
+    buf_clear(copy);
+    buf_put(copy, view->encoded);
+    return copy->failed ? ERR_MEMORY : item_decode(out, bytes_of_buf(copy));
+}
+
+/* --- subjects --- */
+
+static enum err subject_of_view(struct comment_subject *out, struct engine *engine, const struct object_view *view) {
+    memcpy(out->author, view->author, AGENCY_ID_BYTES);
+    memcpy(out->other, view->author, AGENCY_ID_BYTES);
+    memset(out->via, 0, AGENCY_ID_BYTES);
+    if (view->via) memcpy(out->via, view->via, AGENCY_ID_BYTES);
+    out->request[0] = 0;
+    out->secrecy = object_secrecy(engine, view);
+    (void)title_of(&out->title, &view->item);
+    return item_copy(&out->item, &out->copy, view);
+}
+
+static enum err subject_of_request(struct comment_subject *out, struct engine *engine, const struct inquiry_row *row) {
+    memcpy(out->author, row->head.of_us ? row->head.other : engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(out->other, row->head.other, AGENCY_ID_BYTES);
+    memset(out->via, 0, AGENCY_ID_BYTES);
+    hex_encode(out->request, bytes_of(row->inquiry.id, INQUIRY_ID_BYTES));
+    out->secrecy = topic_inquiries.secrecy(engine, row);
+    buf_clear(&out->copy);
+    buf_put(&out->copy, row->marks);
+    out->item = (struct item){.type = bytes_of_text(REQUEST_OBJECT_TYPE),
+                              .id = request_object_id_of(out->id, row->inquiry.id),
+                              .tlp = inquiry_row_tlp(row),
+                              .marks = bytes_of_buf(&out->copy)};
+    (void)title_of_type(&out->title, out->item.type);
+    return buf_result(&out->copy);
+}
+
+static bool request_find(const struct engine *engine, struct bytes id, const uint8_t *asker_id, struct inquiry_row *row) {
+    char room[REQUEST_OBJECT_ID_BYTES];
+    if (!bytes_equal_text(stixid_type(id), REQUEST_OBJECT_TYPE)) return false;
+    for (size_t at = 0; (at = topic_next(engine, &topic_inquiries, at, NULL, 0, row)) != SIZE_MAX; at++)
+        if (memcmp(row->head.of_us ? row->head.other : engine->agency_id, asker_id, AGENCY_ID_BYTES) == 0 &&
+            bytes_equal(request_object_id_of(room, row->inquiry.id), id))
+            return true;
+    return false;
+}
+
+enum err comment_subject_find(struct comment_subject *out, struct engine *engine, struct bytes id,
+                              const uint8_t author[static AGENCY_ID_BYTES]) {
+    struct inquiry_row row;
+    struct object_view view;
+    if (request_find(engine, id, author, &row)) return subject_of_request(out, engine, &row);
+    const enum err err = object_view_newest(engine, &view, id, author);
+    if (err != OK) return err;
+    return statement_is(view.item.type) ? ERR_NOT_FOUND : subject_of_view(out, engine, &view);
+}
+
+bool comment_subject_shown(const struct comment_subject *subject, struct engine *engine, const struct client *client) {
+    if (subject->request[0] && client->principal.role == BY_READER) return false;
+    return secrecy_shown(engine, &client->principal, &subject->secrecy);
+}
+
+bool comment_subject_has_one_value(const struct comment_subject *subject) {
+    const struct item *item = &subject->item;
+    size_t count = 0;
+    for (size_t i = 0; i < item->observable_count; i++) count += !observable_doubles(item, i);
+    return count == 1 && bytes_equal_text(item->type, "indicator") && jsonpick_has(item->text, "pattern_type", "stix");
+}
+
+/* --- comments --- */
+
+const char *said_value_read(struct said *said, struct bytes text) {
+    const char *why = "it is too long";
+    buf_clear(&said->value_text);
+    if (text.size > 0 && text.size <= ITEM_VALUE_BYTES_MAX &&
+        observable_of_list(&said->value, text, &said->tree.arena, &why) == OK) {
+        observable_text(&said->value_text, said->value);
+        return NULL;
+    }
+    said->value = (struct observable){0};
+    return text.size > 0 ? why : NULL;
+}
+
+/* ERR_NOT_FOUND: it is no comment. One that was passed on is none either: it was not said to this agency. */
+static enum err said_of_view(struct said *said, struct engine *engine, const struct object_view *view) {
+    if (view->via || !comment_has_type(view->item.type)) return ERR_NOT_FOUND;
+    memcpy(said->agency_id, view->author, AGENCY_ID_BYTES);
+    said->secrecy = object_secrecy(engine, view);
+    const enum err err = item_copy(&said->item, &said->copy, view);
+    if (err != OK) return err;
+    if (!comment_read(&said->comment, &said->tree, &said->item)) return ERR_NOT_FOUND;
+    (void)!said_value_read(said, said->comment.value); /* without a value, it is still a comment */
+    return buf_result(&said->value_text);
+}
+
+enum err said_load(struct said *said, struct engine *engine, const struct remark *row) {
+    struct object_view view;
+    enum err err = object_view_newest(engine, &view, row->id, row->agency_id);
+    if (err == OK) err = said_of_view(said, engine, &view);
+    if (err != OK) return err;
+    /* A later version cannot move it to another subject. */
+    const bool same =
+        bytes_equal(said->comment.about, row->about) && memcmp(said->comment.author, row->about_author, AGENCY_ID_BYTES) == 0;
+    return same ? OK : ERR_NOT_FOUND;
+}
+
+bool said_shown(struct said *said, struct engine *engine, const struct client *client, const struct remark *row) {
+    return said_load(said, engine, row) == OK && secrecy_shown(engine, &client->principal, &said->secrecy) &&
+           comment_subject_find(&said->subject, engine, row->about, row->about_author) == OK &&
+           comment_subject_shown(&said->subject, engine, client);
+}
+
+static enum err request_named(struct said *said, struct engine *engine, struct client *client, struct bytes id) {
+    struct inquiry_row row;
+    size_t at;
+    if (client->principal.role == BY_READER) return server_refuse(client, ERR_NOT_FOUND, "no such object is stored here");
+    const enum err err = inquiry_named(engine, client, id, &at, &row);
+    return err == OK ? subject_of_request(&said->subject, engine, &row) : err;
+}
+
+enum err said_named(struct said *said, struct engine *engine, struct client *client, struct bytes id, struct bytes author,
+                    bool *is_comment) {
+    struct object_view view;
+    uint8_t request[INQUIRY_ID_BYTES];
+    *is_comment = false;
+    if (id.size == 2 * sizeof request && hex_decode(request, sizeof request, id)) return request_named(said, engine, client, id);
+    enum err err = exchange_object(engine, client, id, author, &view);
+    if (err != OK) return err;
+    if (statement_is(view.item.type)) return server_refuse(client, ERR_NOT_FOUND, "that is a message between nodes, and no object");
+    err = said_of_view(said, engine, &view);
+    if (err != OK) return err == ERR_NOT_FOUND ? subject_of_view(&said->subject, engine, &view) : err;
+    *is_comment = true;
+    err = comment_subject_find(&said->subject, engine, said->comment.about, said->comment.author);
+    if (err == ERR_NOT_FOUND || (err == OK && !comment_subject_shown(&said->subject, engine, client)))
+        return server_refuse(client, ERR_NOT_FOUND, "what this comment is about is not stored here");
+    return err;
+}
+
+const char *said_kind(const struct said *said) {
+    return said->comment.disputes ? "dispute" : said->value.kind != 0 ? "proposal" : "comment";
+}
+
+struct bytes said_cut(struct bytes text, size_t most) {
+    if (text.size <= most) return text;
+    while (most > 0 && (text.data[most] & 0xc0) == 0x80) most--;
+    return bytes_of(text.data, most);
+}
+
+static bool has_value(const struct item *item, struct observable value) {
+    for (size_t i = 0; i < item->observable_count; i++)
+        if (item->observables[i].kind == value.kind && bytes_equal(item->observables[i].value, value.value)) return true;
+    return false;
+}
+
+bool said_accepted(const struct said *said, struct engine *engine) {
+    const struct comment_subject *subject = &said->subject;
+    const bool report = bytes_equal_text(subject->item.type, "report");
+    if (said->value.kind == 0 || subject->request[0]) return false;
+    if (said->comment.disputes) return has_value(&subject->item, said->value);
+    struct walk walk = {.engine = engine, .depth = WALK_CURRENT, .backwards = true, .past_damage = true, .items_max = HOLDERS_MAX};
+    struct object_view view;
+    bool found = false;
+    walk_find(&walk, said->value);
+    while (!found && walk_next(&walk, &view)) {
+        if (memcmp(view.author, subject->author, AGENCY_ID_BYTES) != 0 || !bytes_equal_text(view.item.type, "indicator")) continue;
+        /* Whoever sees the subject learns the result, so an indicator with other restrictions does not count. */
+        const struct secrecy secrecy = object_secrecy(engine, &view);
+        found = secrecy_equal(&secrecy, &subject->secrecy) && has_value(&view.item, said->value) &&
+                (!report || references_include(&subject->item, view.item.id));
+    }
+    walk_leave(&walk);
+    return found;
+}

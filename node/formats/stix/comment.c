@@ -1,0 +1,60 @@
+#include "node/formats/stix/comment.h"
+
+#include "node/formats/json/document_map.h"
+#include "node/formats/stix/references.h"
+
+#define COMMENT_KEY "x_comity_comment"
+
+const char *comment_type(const struct comment *comment) { return comment->disputes ? "opinion" : "note"; }
+
+bool comment_has_type(struct bytes type) { return bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion"); }
+
+static void list_put(struct json_out *json, const char *key, struct bytes only) {
+    json_out_key(json, key);
+    json_out_array(json);
+    json_out_string(json, only);
+    json_out_array_end(json);
+}
+
+void comment_write(struct buf *out, const struct comment *comment, const char *id, uint64_t now_ms) {
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("type", comment_type(comment)), KEY("spec_version", "2.1"), KEY("id", id),
+                  KEY_MOMENT("created", now_ms), KEY_MOMENT("modified", now_ms));
+    /* "strongly-disagree" would count against the author's reliability (sources/reactions.h), and a typing error should not. */
+    if (comment->disputes) json_out_keys(&json, KEY("opinion", "disagree"));
+    json_out_keys(&json, KEY(comment->disputes ? "explanation" : "content", comment->text));
+    if (comment->by.size > 0) list_put(&json, "authors", comment->by);
+    list_put(&json, "object_refs", comment->about);
+    json_out_key(&json, COMMENT_KEY);
+    json_out_map(&json, KEY("about", comment->about), KEY_HEX("author", comment->author, AGENCY_ID_BYTES),
+                 KEY_IF(comment->addressed, KEY_HEX("to", comment->to, AGENCY_ID_BYTES)),
+                 KEY_IF(comment->replies_to.size > 0, KEY("replies_to", comment->replies_to)),
+                 KEY_IF(comment->value.size > 0, KEY("value", comment->value)));
+    json_out_object_end(&json);
+}
+
+static bool agency_read(uint8_t out[static AGENCY_ID_BYTES], struct bytes digits) {
+    return digits.size == 2 * AGENCY_ID_BYTES && hex_decode(out, AGENCY_ID_BYTES, digits);
+}
+
+bool comment_read(struct comment *out, struct jsontree *tree, const struct item *item) {
+    struct jsonwalk_fault fault;
+    uint32_t root;
+    if (!comment_has_type(item->type)) return false;
+    jsontree_clear(tree);
+    if (jsontree_add(tree, item->text, &root, &fault) != OK) return false;
+    const uint32_t own = jsontree_member(tree, root, bytes_of_text(COMMENT_KEY));
+    const uint32_t authors = jsontree_member(tree, root, bytes_of_text("authors"));
+    if (own == 0) return false;
+    *out = (struct comment){.about = jsontree_string(tree, own, "about"),
+                            .replies_to = jsontree_string(tree, own, "replies_to"),
+                            .value = jsontree_string(tree, own, "value"),
+                            .disputes = bytes_equal_text(item->type, "opinion")};
+    out->text = jsontree_string(tree, root, out->disputes ? "explanation" : "content");
+    out->addressed = agency_read(out->to, jsontree_string(tree, own, "to"));
+    const uint32_t first = authors != 0 ? jsontree_at(tree, authors)->child : 0;
+    if (first != 0 && jsontree_at(tree, first)->kind == JSONTREE_STRING) out->by = jsontree_at(tree, first)->text;
+    if (!references_is_id(out->replies_to)) out->replies_to = bytes_of(NULL, 0);
+    return references_is_id(out->about) && agency_read(out->author, jsontree_string(tree, own, "author"));
+}

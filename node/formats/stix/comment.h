@@ -1,0 +1,32 @@
+/* comment: what one agency says about an object of another, as a STIX `note`, or as an `opinion` if it disputes the object. The
+   property `x_comity_comment` makes it a comment; a program that does not know it sees an ordinary note or opinion. A proposed value
+   is only text in there, so nothing indexes or blocks it. Pure. PROTOCOL.md 5.11 */
+#ifndef NODE_COMMENT_H
+#define NODE_COMMENT_H
+
+#include "crypto/agency.h"
+#include "gossip/records/item.h"
+#include "node/formats/json/jsontree.h"
+
+#define COMMENT_TEXT_BYTES_MAX 8192
+
+struct comment {
+    struct bytes about;              /* an object's id */
+    uint8_t author[AGENCY_ID_BYTES]; /* of that object */
+    bool addressed;                  /* false: it stays within its agency */
+    uint8_t to[AGENCY_ID_BYTES];
+    struct bytes replies_to; /* a comment's id; may be empty */
+    struct bytes text;
+    struct bytes value; /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
+    struct bytes by;    /* the person; only in a comment that stays */
+    bool disputes;
+};
+
+/* "note" or "opinion". */
+const char *comment_type(const struct comment *comment);
+bool comment_has_type(struct bytes type);
+void comment_write(struct buf *out, const struct comment *comment, const char *id, uint64_t now_ms);
+/* False: the item is no comment, or memory ran out. Clears `tree`, into which `out` then points, as it does into the item. */
+bool comment_read(struct comment *out, struct jsontree *tree, const struct item *item) MUST_USE;
+
+#endif

@@ -1,0 +1,285 @@
+/* Comments, proposals, follow-up requests, and the news that each user has until it is read. */
+#include "node/base/dir.h"
+#include "node/engine/comments/remarks.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/helpers/askers.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define SETTLE (4 * SECOND)
+
+struct id {
+    char text[160];
+};
+
+static struct id id_in(const char *json, const char *key) {
+    struct id id;
+    char start[32];
+    snprintf(start, sizeof start, "\"%s\":\"", key);
+    assert_non_null(strstr(json, start));
+    assert_int_equal(sscanf(strstr(json, start) + strlen(start), "%159[^\"]", id.text), 1);
+    return id;
+}
+
+static struct id id_of(struct world *world, size_t node, const char *value) {
+    struct id id;
+    snprintf(id.text, sizeof id.text, "%s", world_id(world, node, value));
+    return id;
+}
+
+static void has(const char *text, const char *part) {
+    if (!strstr(text, part)) fail_msg("no '%s' in %s", part, text);
+}
+
+static void lacks(const char *text, const char *part) {
+    if (strstr(text, part)) fail_msg("'%s' in %s", part, text);
+}
+
+static const char *news_at(struct world *world, size_t node) { return world_must(world, node, "news --json"); }
+static void no_news(struct world *world, size_t node) { has(news_at(world, node), "\"news\":[]"); }
+
+/* a publishes a report with two values. Returns the report's id. */
+static struct id report_publish(struct world *world, const char *how) {
+    world_must(world, A, "publish %s --title Harbour %s", world_file(world, "values.txt", "typo.example\nsound.example\n"), how);
+    world_run(world, SETTLE);
+    return id_in(world_must(world, A, "publication list --json"), "cover");
+}
+
+static struct id say(struct world *world, size_t node, const char *verb, struct id about, const char *options) {
+    const struct id id = id_in(world_must(world, node, "comment %s %s %s --json", verb, about.text, options), "id");
+    world_run(world, SETTLE);
+    return id;
+}
+
+static void user_enter(struct asker *out, struct world *world, size_t node, const char *name, const char *options) {
+    world_must(world, node, "user add %s %s", name, options);
+    asker_of_user(out, world, node, name);
+}
+
+static const char *news_of(struct asker *user) {
+    assert_int_equal(asker_do(user, "news list", "{}"), OK);
+    return asker_said();
+}
+
+static bool blocks(struct world *world, size_t node, const char *value) {
+    return strstr(world_must(world, node, "export rpz --tlp-max amber"), value) != NULL;
+}
+
+/* --- comments --- */
+
+/* A comment and the reply to it stay between two of three readers, and end with the report, also at a node that was off. */
+static void conversation_ends_with_its_report(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    const struct id report = report_publish(world, "--tlp amber --to b,c");
+    const struct id comment = say(world, B, "add", report, "--text 'Victim reached'");
+    has(news_at(world, A), "Victim reached");
+    no_news(world, B);
+    say(world, A, "add", comment, "--text 'Many thanks'");
+    say(world, B, "add", report, "--text 'Between us' --internal");
+    has(news_at(world, B), "Many thanks");
+    lacks(news_at(world, B), "Between us");
+    has(world_must(world, B, "comment list %s", report.text), "Between us");
+    has(world_must(world, A, "comment list %s", report.text), "Many thanks");
+    assert_false(world_holds(world, A, "Between us"));
+    assert_false(world_holds(world, C, "Victim reached") || world_holds(world, C, "Many thanks"));
+    no_news(world, C);
+
+    world_stop(world, B);
+    world_must(world, A, "publication recall %s --reason over", report.text);
+    world_run(world, SETTLE);
+    no_news(world, A);
+    world_start(world, B);
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= B; node++) {
+        assert_false(world_holds(world, node, "Victim reached") || world_holds(world, node, "Many thanks"));
+        assert_false(world_holds(world, node, "Between us"));
+        assert_int_equal(remarks_of(world->nodes[node].engine)->rows.count, 0);
+    }
+}
+
+/* Neither proposal blocks anything before it is accepted. Afterwards both values belong to the publication. */
+static void proposals_are_accepted(void **state) {
+    struct world *world = *state = world_open(3, 2);
+    const struct id report = report_publish(world, "--tlp amber --to b,c --pap green");
+    const struct id dispute = say(world, B, "dispute", id_of(world, B, "typo.example"), "--value 'RIGHT[.]example' --text Slip");
+    const struct id proposal = say(world, B, "propose", report, "--value further.example --text 'Same server'");
+    has(world_must(world, A, "get %s --json", proposal.text), "PAP:GREEN");
+    for (size_t node = A; node <= B; node++)
+        assert_true(blocks(world, node, "typo.example") && !blocks(world, node, "right.example") &&
+                    !blocks(world, node, "further.example"));
+    world_refused(world, B, "only the author", "comment accept %s", dispute.text);
+    world_must(world, A, "comment accept %s", dispute.text);
+    world_must(world, A, "comment accept %s", proposal.text);
+    world_refused(world, A, "accepted already", "comment accept %s", proposal.text);
+    world_run(world, SETTLE);
+    assert_true(!blocks(world, C, "typo.example") && blocks(world, C, "right.example") && blocks(world, C, "further.example"));
+    const struct id further = id_of(world, C, "further.example");
+    has(world_must(world, C, "get %s", report.text), further.text);
+    has(news_at(world, B), "\"accepted\"");
+    has(news_at(world, C), "\"corrected\"");
+    lacks(news_at(world, C), "\"b\"");
+    lacks(world_must(world, A, "comment list %s --json", report.text), "\"accepted\":false");
+
+    world_must(world, A, "publication recall %s --reason over", report.text);
+    world_run(world, MINUTE);
+    for (size_t node = A; node <= C; node++) {
+        assert_false(world_holds(world, node, "further.example") || world_holds(world, node, "right.example"));
+        no_news(world, node);
+    }
+}
+
+static void bad_comments_are_refused(void **state) {
+    struct world *world = *state = world_open(3, 3);
+    const struct id report = report_publish(world, "--tlp green --to b");
+    world_publish(world, C, "secret.example", "red", "b");
+    world_run(world, SETTLE);
+    world_refused(world, B, "TLP:RED", "comment propose %s --value secret.example --text x", report.text);
+    world_refused(world, B, "there already", "comment propose %s --value sound.example --text x", report.text);
+    world_refused(world, B, "single value", "comment dispute %s --value a.example --text x", report.text);
+    assert_int_not_equal(world_ask(world, B, "comment propose %s --value 'no value' --text x", report.text), 0);
+    assert_int_not_equal(world_ask(world, B, "comment add %s --text ' '", report.text), 0);
+    assert_int_equal(world_ask(world, C, "comment add %s --text x", report.text), 1);
+
+    const char *policy = "version: 1\nagencies: {a: {label_max: TLP:CLEAR}}\n";
+    assert_int_equal(dir_write(world_dir(world, B), "policy.yaml", bytes_of_text(policy), 0600), OK);
+    world_stop(world, B);
+    world_start(world, B);
+    world_run(world, SETTLE);
+    world_refused(world, B, "reader.label", "comment add %s --text x", report.text);
+    assert_int_equal(world_ask(world, B, "comment add %s --dry-run", report.text), 3);
+    say(world, B, "add", report, "--text x --internal");
+    no_news(world, A);
+}
+
+/* A comment keeps its group for the agency's users, but no other member gets it, and no newcomer with the group's history. */
+static void group_gets_no_comment(void **state) {
+    struct world *world = *state = world_open(4, 4);
+    struct asker outsider;
+    world_must(world, A, "group create open --history all");
+    world_must(world, A, "group add open b c");
+    world_must(world, A, "group create dark --hidden");
+    world_must(world, A, "group add dark b c");
+    world_run(world, SETTLE);
+    const struct id report = report_publish(world, "--tlp amber --to group:open");
+    say(world, A, "add", say(world, B, "add", report, "--text 'For the author'"), "--text 'For the reader'");
+    say(world, A, "add", report, "--text 'For colleagues'");
+    user_enter(&outsider, world, A, "otto", "--role analyst --groups none");
+    lacks(news_of(&outsider), "For ");
+    asker_close(&outsider);
+    world_publish(world, A, "dark.example", "amber", "group:dark");
+    world_must(world, A, "group add open d");
+    world_run(world, MINUTE);
+    const struct id dark = id_of(world, B, "dark.example");
+    world_refused(world, B, "hidden group", "comment add %s --text x", dark.text);
+    say(world, A, "add", dark, "--text 'For the admin'");
+    say(world, B, "add", dark, "--text 'For the member' --internal");
+    assert_true(world_finds(world, D, "sound.example") && world_holds(world, B, "For the reader"));
+    assert_false(world_holds(world, C, "For ") || world_holds(world, D, "For "));
+    assert_false(world_holds(world, B, "For colleagues") || world_holds(world, B, "For the admin"));
+    assert_false(world_holds(world, A, "For the member"));
+}
+
+static void stricter_label_ends_a_comment(void **state) {
+    struct world *world = *state = world_open(2, 5);
+    world_publish(world, A, "rising.example", "green", "b");
+    world_run(world, SETTLE);
+    say(world, B, "add", id_of(world, B, "rising.example"), "--text 'Seen here'");
+    world_publish(world, A, "rising.example", "red", "b");
+    world_run(world, 20 * SECOND);
+    assert_true(world_finds(world, B, "rising.example"));
+    assert_false(world_holds(world, A, "Seen here"));
+}
+
+/* --- news --- */
+
+static struct id request_send(struct world *world, const char *options) {
+    const struct id id = id_in(world_must(world, A, "request send --to b --kind context %s --json", options), "id");
+    world_run(world, SETTLE);
+    return id;
+}
+
+/* Each user reads for herself, for good. One below the label has nothing, and none of it is a matter. */
+static void news_is_personal(void **state) {
+    struct world *world = *state = world_open(3, 6);
+    struct asker anna, bert, gerd, rita;
+    user_enter(&anna, world, A, "anna", "--role analyst");
+    user_enter(&bert, world, A, "bert", "--role analyst");
+    user_enter(&gerd, world, A, "gerd", "--role analyst --max-label green");
+    user_enter(&rita, world, A, "rita", "--role reader");
+    world_publish(world, A, "ours.example", "amber", "b");
+    world_publish(world, B, "theirs.example", "amber", "a");
+    const struct id request = request_send(world, "--text 'Whose server?'");
+    const struct id ours = id_of(world, B, "ours.example"), theirs = id_of(world, A, "theirs.example");
+    world_must(world, A, "permission ask %s --to c", theirs.text);
+    world_must(world, B, "request extend %s --by 2d --reason Holidays", request.text);
+    world_run(world, SETTLE);
+    has(news_of(&anna), "Holidays");
+    world_must(world, B, "request answer %s --text 'A reseller'", request.text);
+    world_must(world, B, "permission grant %s", theirs.text);
+    world_must(world, B, "sighting %s --false-positive", ours.text);
+    world_run(world, SETTLE);
+    has(news_of(&anna), "A reseller");
+    has(asker_said(), "granted");
+    has(asker_said(), "false-positive");
+    lacks(asker_said(), "Holidays");
+    lacks(news_of(&rita), "A reseller");
+    has(asker_said(), "false-positive");
+    assert_int_equal(asker_do(&gerd, "news count", "{}"), OK);
+    has(asker_said(), "[]");
+    lacks(world_must(world, A, "matter --json"), "\"request\"");
+
+    assert_int_equal(asker_do(&anna, "news read", "{\"ids\":[\"%s\"]}", request.text), OK);
+    lacks(news_of(&anna), "A reseller");
+    has(asker_said(), "granted");
+    has(news_of(&bert), "A reseller");
+    struct asker *all[] = {&anna, &bert, &gerd, &rita};
+    for (size_t i = 0; i < 4; i++) asker_close(all[i]);
+    world_must(world, A, "news read --all");
+    world_must(world, B, "sighting %s --false-positive", ours.text);
+    world_stop(world, A);
+    world_start(world, A);
+    world_run(world, SETTLE);
+    no_news(world, A);
+}
+
+/* --- requests --- */
+
+/* A follow-up takes the subject and the label. A comment on a request goes to its other side, and ends with it. */
+static void request_is_followed_up(void **state) {
+    struct world *world = *state = world_open(3, 7);
+    char options[240];
+    const struct id first = request_send(world, "--about harbour.example --text 'Whose?' --tlp amber+strict");
+    snprintf(options, sizeof options, "--follows %s --text 'Since when?'", first.text);
+    world_refused(world, A, "same agency", "request send --to c --kind context %s", options);
+    const struct id second = request_send(world, options);
+    const char *shown = world_must(world, B, "request show %s --json", second.text);
+    has(shown, first.text);
+    has(shown, "harbour.example");
+    has(shown, "TLP:AMBER+STRICT");
+
+    say(world, B, "add", first, "--text 'Which port?'");
+    has(news_at(world, A), "Which port?");
+    has(news_at(world, A), first.text);
+    world_must(world, A, "recall %s --reason over", first.text);
+    world_run(world, 20 * SECOND);
+    assert_false(world_holds(world, A, "Which port?") || world_holds(world, B, "Which port?"));
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        world_test(conversation_ends_with_its_report),
+        world_test(proposals_are_accepted),
+        world_test(bad_comments_are_refused),
+        world_test(group_gets_no_comment),
+        world_test(stricter_label_ends_a_comment),
+        world_test(news_is_personal),
+        world_test(request_is_followed_up),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
