@@ -4,6 +4,7 @@ import { ask, asker, events, matters, self } from "./ask.js";
 import { home, moved, pages } from "./pages.js";
 import { el, empty, foreign, head, icon, problem, put, tlp } from "./show.js";
 import { search_address } from "./terms.js";
+import { entitle, mark_read, notices, recount, unread, watch } from "./unread.js";
 import { choose, language, languages, number, t } from "./words.js";
 
 /**
@@ -58,6 +59,12 @@ function where() {
 
 // --- the frame ---
 
+async function notices_choose({ target }) {
+  const wanted = target.checked;
+  target.checked = await notices.want(wanted);
+  if (wanted && !target.checked) (await load("forms")).toast(new Error(t("news.notices.refused")));
+}
+
 function account() {
   return el(
     "details",
@@ -88,6 +95,13 @@ function account() {
         }),
         el("span", {}, t("keys")),
       ),
+      notices.offered() &&
+        el(
+          "label",
+          { class: "check" },
+          el("input", { type: "checkbox", checked: notices.wanted(), onchange: notices_choose }),
+          el("span", {}, t("news.notices")),
+        ),
       el("button", { type: "button", onclick: () => leave(user.session) }, t("logout")),
     ),
   );
@@ -132,18 +146,22 @@ function navigation_mark(name) {
     each.classList.toggle("open", each.getAttribute("data-family") === family);
 }
 
-// Every answer about matters has their counts.
-events.addEventListener("counted", (/** @type {any} */ { detail }) => {
+// Every answer about matters has their counts. The inbox counts the news too.
+let counted = { matters_kinds: {}, matters_urgent: 0 };
+events.addEventListener("unread", () => counts_show(counted));
+events.addEventListener("counted", (/** @type {any} */ { detail }) => counts_show((counted = detail)));
+
+function counts_show(detail) {
   for (const node of document.querySelectorAll("nav.pages .count")) {
     const { counts } = pages[node.parentElement.dataset.page],
       kinds = counts.length > 0 ? counts : Object.keys(detail.matters_kinds);
     // The inbox has one matter for the whole quarantine.
     const of = (kind) => Math.min(detail.matters_kinds[kind] ?? 0, counts.length === 0 && kind === "held" ? 1 : Infinity);
-    const sum = kinds.reduce((all, kind) => all + of(kind), 0);
+    const sum = kinds.reduce((all, kind) => all + of(kind), counts.length === 0 ? unread() : 0);
     node.textContent = sum > 0 ? number(sum) : "";
     node.classList.toggle("urgent", counts.length === 0 && detail.matters_urgent > 0);
   }
-});
+}
 
 function frame() {
   const find = el("input", {
@@ -280,11 +298,14 @@ async function show(in_place = false) {
     return arrive(kept.main, false);
   }
   main.setAttribute("aria-busy", "true");
+  const recounted = recount().catch(() => {});
   try {
     const page = offered(name) ? await load(name) : { show: () => put(main, unknown()) };
     if (signal.aborted) return;
     const draft = (given) => (visit.draft = given);
     await page.show({ main, fields, signal, user, draft, pill, fresh: keeper(main, signal), reload: () => show(true) });
+    // Opening what news is about reads it.
+    if (fields.id) recounted.then(() => unread() > 0 && mark_read([fields.id])).catch(() => {});
   } catch (error) {
     if (error.name === "AbortError" || signal.aborted || error.status === 401) return;
     const again = el("button", { type: "button", onclick: () => show() }, t("again"));
@@ -296,14 +317,14 @@ async function show(in_place = false) {
 function arrive(main, in_place) {
   main.removeAttribute("aria-busy");
   const title = main.querySelector("h1");
-  document.title = (title ? title.textContent.slice(0, 80) + " – " : "") + "Comity";
+  entitle((title ? title.textContent.slice(0, 80) + " – " : "") + "Comity");
   if (!main.contains(document.activeElement) && document.activeElement !== finder()) title?.focus({ preventScroll: true });
   if (!in_place) scrollTo(0, 0);
 }
 
 function alone(...children) {
   document.body.replaceChildren(el("main", { tabindex: "-1", class: "alone" }, ...children));
-  document.title = "Comity";
+  entitle("Comity");
   /** @type {HTMLElement} */ (document.querySelector("[autofocus]"))?.focus();
 }
 
@@ -331,6 +352,7 @@ async function start() {
   if (!user.name) return enter();
   if (asker.user && asker.user.name !== user.name) return forget();
   Object.assign(asker, { role: user.role, user });
+  watch(true);
   if (parked) return resume();
   frame();
   await show();
@@ -361,14 +383,15 @@ async function enter() {
 // The page waits out of sight, with all its forms and dialogs, until the same user is back.
 events.addEventListener("ended", () => {
   if (!user) return;
-  parked = { nodes: [...document.body.childNodes], title: document.title };
+  watch(false);
+  parked = { nodes: [...document.body.childNodes], title: entitle("Comity") };
   document.body.replaceChildren();
   enter();
 });
 
 function resume() {
   document.body.replaceChildren(...parked.nodes);
-  document.title = parked.title;
+  entitle(parked.title);
   parked = null;
   for (const dialog of document.querySelectorAll("dialog[open]")) {
     dialog.removeAttribute("open"); // leaving the document has ended its modal state

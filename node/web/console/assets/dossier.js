@@ -4,6 +4,7 @@ import { may } from "./act.js";
 import { ask } from "./ask.js";
 import { attack } from "./attack.js";
 import { csv, download } from "./files.js";
+import { comments } from "./comments.js";
 import { button } from "./forms.js";
 import { graph } from "./graph.js";
 import { markdown } from "./markdown.js";
@@ -264,19 +265,29 @@ export function preview(dossier, room) {
   return node;
 }
 
+// Only a report's author has its values, so only there can they be disputed.
+function talk_of(dossier, page) {
+  const [{ author, type }] = dossier.heads,
+    listed = ["report", "x-misp-event"].includes(type) ? dossier.parts.slice(1) : [];
+  const parts = listed.filter((each) => each.id && each.sources.includes(author)).map((each) => ({ ...each, author }));
+  return comments(dossier.heads.map(acted_on), page, parts);
+}
+
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
   const dossier = await ask("dossier", { id: fields.id || "" }, signal);
   if (dossier.heads.length === 0)
     return put(main, head(t("dossier.unknown")), empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))));
+  const talk = await talk_of(dossier, page),
+    said = of(dossier, "remark").filter((each) => !talk.ids.has(each.id));
   const found = ["identity", "threat-actor"].includes(dossier.type) && (await ask("search", { value: fields.id }, signal)).objects;
   const records = found ? found.filter((each) => each.object.id === fields.id && person_of(each)) : [];
   // A record of a person is never merged with another agency's: each has a page of its own, one below the other.
   if (records.length > 0) {
     const pages = await Promise.all(records.map((each) => person_page(each, of(dossier, "file"), page)));
     const others = dossier.relationships.filter((each) => dossier.parts[each.from].section !== "file");
-    return put(main, pages, relationships({ ...dossier, relationships: others }), remarks(of(dossier, "remark")));
+    return put(main, pages, relationships({ ...dossier, relationships: others }), talk, remarks(said));
   }
   const statements = el(
       "div",
@@ -289,9 +300,10 @@ export async function show(page) {
     top(dossier),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
     opening(dossier, statements),
+    talk,
     slots.reach?.(acted_on(first), page),
     contents(dossier, main.clientWidth - 84),
-    remarks(of(dossier, "remark")),
+    remarks(said),
     dossier.missing > 0 && el("p", { class: "quiet" }, t("dossier.missing", { count: dossier.missing })),
   );
 }

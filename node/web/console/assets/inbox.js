@@ -1,8 +1,9 @@
-// Inbox: the morning's work. First what waits for somebody, then what arrived, by report. Beside it, what concerns this agency,
+// Inbox: the morning's work. First what waits for somebody and the user's news, then what arrived, by report. Beside it, what concerns this agency,
 // and the numbers of all arrivals.
 import { told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
+import { news_load, news_section } from "./news.js";
 import { publication_list, publication_search, publications } from "./publications.js";
 import { address, badge, date, distance, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
 import { subjects } from "./subjects.js";
@@ -56,7 +57,8 @@ function held_joined(rows, counts) {
   return held.length < 2 ? rows : rows.map((each) => (each === held[0] ? one : each)).filter((each) => !held.includes(each));
 }
 
-function waiting({ rows, counts }, mesh, page) {
+// Only what is urgent comes before the news.
+function waiting({ rows, counts }, mesh, page, news) {
   const unseen = rows.filter((each) => !each.acknowledged_by),
     open = [...held_joined(unseen, counts), ...(mesh ? unlinked(mesh) : [])],
     seen = rows.filter((each) => each.acknowledged_by);
@@ -75,7 +77,9 @@ function waiting({ rows, counts }, mesh, page) {
     return some.length > 0 && section(title, list(some.slice(0, most)), folded("waiting.more", some.slice(most)));
   };
   return [
-    open.length > 0 ? ["urgent", "partners", "ours", "node"].map(group) : section(t("waiting"), empty(t("waiting.none"))),
+    group("urgent"),
+    news,
+    open.length > 0 ? ["partners", "ours", "node"].map(group) : !news && section(t("waiting"), empty(t("waiting.none"))),
     folded("waiting.seen", seen),
     counts.matters_open > rows.length && empty(t("waiting.cut", { count: counts.matters_open - rows.length })),
   ];
@@ -155,8 +159,9 @@ function agencies(today) {
   return rows.length > 0 && section(t("new.by"), el("ul", { class: "plain subjects bare" }, rows.slice(0, 12).map(item)));
 }
 
-function arrivals([{ publications: rows, cursor }, { subjects: reports }], today, since) {
-  const recent = rows.filter((row) => Date.parse(row.time) >= Date.parse(today.until) - today.hours * 3600e3),
+function arrivals([{ publications: rows, cursor }, { subjects: reports }], today, since, { news = [] }) {
+  const is_news = (row) => row.parts === 1 && news.some((each) => each.comment === row.id);
+  const recent = rows.filter((row) => Date.parse(row.time) >= Date.parse(today.until) - today.hours * 3600e3 && !is_news(row)),
     concerned = new Map(reports.map((each) => [each.id, each.concerns]));
   return el(
     "section",
@@ -175,7 +180,7 @@ function backup_age({ backup_at, backup_failing, backup_other_means }) {
   return el("p", { class: "quiet" }, said, backup_failing && [" ", badge(t("backup.failing"), "warn")]);
 }
 
-function draw([today, open, arrived, mesh, backup], hours, since, page) {
+function draw([today, open, arrived, mesh, backup, news], hours, since, page) {
   const period = (each) =>
     el("a", { href: address("inbox", { hours: each }), "aria-current": each === hours && "true" }, t("hours." + each));
   return [
@@ -191,7 +196,7 @@ function draw([today, open, arrived, mesh, backup], hours, since, page) {
     el(
       "div",
       { class: "columns inbox" },
-      el("div", { class: "column" }, waiting(open, mesh, page), arrivals(arrived, today, since)),
+      el("div", { class: "column" }, waiting(open, mesh, page, news_section(news, page)), arrivals(arrived, today, since, news)),
       el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup)),
     ),
   ];
@@ -205,18 +210,19 @@ export async function show(page) {
   let arrived = null;
   /** @type {() => Promise<any>} */
   const load = async () => {
-    const [today, open, mesh, backup] = await Promise.all([
+    const [today, open, mesh, backup, news] = await Promise.all([
       ask("today", { hours }, signal),
       matters(signal, { limit: 500 }),
       user.role !== "reader" && ask("mesh", {}, signal),
       user.role !== "reader" && told("backup show", {}, signal),
+      news_load(signal),
     ]);
     // Sorting objects into publications reads them, so it is repeated only when their number has changed.
     if (arrived?.count !== today.now) {
       const lists = [publications({ side: "received", limit: ARRIVED_SHOWN }, signal), subjects({ hours, limit: 20 }, signal)];
       arrived = { count: today.now, lists: await Promise.all(lists) };
     }
-    return [today, open, arrived.lists, mesh, backup];
+    return [today, open, arrived.lists, mesh, backup, news];
   };
   put(main, draw(await load(), hours, since, page));
   fresh(load, (answers) => draw(answers, hours, since, page));

@@ -1,6 +1,7 @@
 // Publications: what was sent or received together, as one row and one page. As a page, it lists what arrived; the fields `id` and
 // `author` show one publication. sent.js shows this agency's own with the same parts.
 import { may, told } from "./act.js";
+import { comments } from "./comments.js";
 import { correct, recall, whole_recall } from "./deeds.js";
 import { button } from "./forms.js";
 import { publication_reach } from "./reach.js";
@@ -139,6 +140,13 @@ function parts(whole, asked, page) {
   return rows.length > 0 && section([t("publication.parts"), el("small", {}, number(whole.parts))], node);
 }
 
+// A publication is no object, so its report stands for it, or else its first part.
+function talk_of(whole, page) {
+  const all = whole.objects.map(({ id, name }) => ({ id, title: name, author: whole.author })),
+    subject = whole.cover.startsWith("report--") ? { id: whole.cover, title: whole.title, author: whole.author } : all[0];
+  return whole.parts > 0 && subject && comments([subject], page, all);
+}
+
 /** @param {Page} page its field `id` names the publication, or one of its objects */
 export async function publication_page(page) {
   const asked = { id: page.fields.id, author: page.fields.author ?? "" },
@@ -166,6 +174,7 @@ export async function publication_page(page) {
       el("p", { class: "quiet" }, tlp(whole.label), " ", joined(about, " · ")),
     ),
     whole.own && page.user.role !== "reader" && publication_reach(asked.id, page.signal),
+    await talk_of(whole, page),
     parts(whole, asked, page),
   );
 }

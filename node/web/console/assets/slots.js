@@ -1,4 +1,5 @@
 // slots: the places where the pages for reading show what can be done. A slot's function returns its elements at once.
+import { comment_button } from "./comments.js";
 import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
 import { matter_buttons } from "./matter_deeds.js";
 import { object_reach } from "./reach.js";
@@ -22,7 +23,7 @@ import { object_reach } from "./reach.js";
 /** @type {Slots} */
 export const slots = {
   matter: matter_buttons,
-  object: object_buttons,
+  object: (object, page) => [comment_button(object, page), object_buttons(object, page)],
   reach: object_reach,
   value: value_buttons,
   values: values_buttons,

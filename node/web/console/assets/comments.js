@@ -1,0 +1,186 @@
+// comments: what agencies say to each other about an object or a request, and the form to comment, propose or dispute. A page shows
+// it with `await comments([subject], page)`. A comment is plain text: no Markdown and no links.
+import { may, told } from "./act.js";
+import { area, button, choice, dialog, field, toast } from "./forms.js";
+import { address, badge, card, el, empty, foreign, plain, problem, put, style, tlp, when } from "./show.js";
+import { mark_read, unread } from "./unread.js";
+import { number, sentence, t } from "./words.js";
+
+await Promise.all([style("act.css"), style("comments.css")]);
+
+/** @typedef {import("./app.js").Page} Page */
+/** @typedef {{id: string, author?: string, title?: string}} Subject a request has only its id */
+
+const PARTS_MAX = 5000;
+const TEXT_MAX = 2000; // characters, so that they fit COMMENT_TEXT_BYTES_MAX
+
+const type_of = (subject) => (subject.id.includes("--") ? subject.id.split("--")[0] : "request");
+
+// --- writing ---
+
+function plan_words({ to, via, refused, tlp: label }) {
+  if (refused) return el("p", { class: "problem" }, t("comments.refused"), " ", el("span", { lang: "en" }, foreign(refused, 400)));
+  const who = el("strong", {}, foreign(to, 80));
+  return [
+    el("p", {}, to ? sentence("comments.learns", { who }) : t("comments.stays")),
+    to && via && el("p", {}, sentence("comments.via", { who: foreign(via, 80) })),
+    el("p", { class: "quiet" }, tlp(label), " ", t("comments.terms")),
+  ];
+}
+
+/**
+ * Resolves to the node's answer, or to undefined.
+ * @param {"comment" | "reply" | "propose" | "dispute"} kind @param {Subject[]} subjects to choose from @param {Page} page
+ */
+async function write(kind, subjects, page) {
+  const several = new Set(subjects.map((each) => each.author)).size > 1,
+    name = (each) => (several ? plain(each.author, 40) + ": " : "") + plain(each.title, 100);
+  const options = subjects.map((each, at) => [String(at), name(each)]),
+    which = subjects.length > 1 && choice(t("comments.which." + (kind === "dispute" ? "value" : "object")), "which", options);
+  const ways = [
+    ["author", ""],
+    ["inside", t("comments.inside")],
+  ];
+  const whom = choice(t("comments.to"), "to", ways),
+    way = whom.querySelector("select"),
+    outcome = el("div", { class: "outcome", role: "status" });
+  const body = () => {
+    const { id, author = "" } = subjects[which ? Number(which.querySelector("select").value) : 0];
+    return { id, author, disputes: kind === "dispute", inside: way.value === "inside" };
+  };
+  // The form cannot be sent before it has said who gets the comment.
+  let planned = null;
+  const plan = async () => {
+    const asked = body(),
+      outward = await told("comment plan", { ...asked, inside: false }, page.signal),
+      answer = asked.inside ? await told("comment plan", asked, page.signal) : outward;
+    if (JSON.stringify(asked) !== JSON.stringify(body())) return;
+    planned = JSON.stringify(asked);
+    way.options[0].text = plain(outward.to, 80);
+    whom.hidden = !outward.to;
+    put(outcome, plan_words(answer));
+  };
+  for (const each of [which, whom].filter(Boolean))
+    each.addEventListener("change", () => plan().catch((error) => put(outcome, problem(error))));
+  await plan();
+  const value = { name: "value", class: "value", required: kind === "propose", autocapitalize: "none", spellcheck: "false" };
+  const fields = [
+    which || (subjects[0].title && el("p", {}, el("strong", {}, foreign(subjects[0].title, 160)))),
+    ["propose", "dispute"].includes(kind) && field(t("comments.value." + kind), value, t("comments.value.note")),
+    area(t("comments.text"), { name: "text", required: true, maxlength: TEXT_MAX }),
+    whom,
+    outcome,
+  ].filter(Boolean);
+  const submit = (values) => {
+    if (planned !== JSON.stringify(body())) throw new Error(t("comments.wait"));
+    return told("comment add", { ...body(), text: values.text.replaceAll("\r\n", "\n"), value: (values.value ?? "").trim() });
+  };
+  const done = await dialog(t("comments." + kind), fields, t("comments.send"), submit);
+  if (done) toast(done.to ? t("comments.sent", { who: plain(done.to, 80) }) : t("comments.kept"));
+  return done;
+}
+
+/** For an object in a list. Its comments are in its dossier. @param {Subject} object @param {Page} page */
+export function comment_button(object, page) {
+  const press = async () => (await write("comment", [object], page)) && (location.hash = address("dossier", { id: object.id }));
+  return may("share") && !location.hash.startsWith("#dossier") && button(t("comments.comment"), press);
+}
+
+// --- reading ---
+
+async function accept(each, page) {
+  const done = await told("comment accept", { id: each.id, author: each.agency }),
+    recalled = (done.recipients ?? []).filter((row) => row.gets === "recall").map((row) => row.agency);
+  toast(recalled.length > 0 ? new Error(t("correct.recalled", { agencies: recalled.join(", ") })) : t("comments.accept.done"));
+  await page.reload();
+}
+
+async function take_back(each, refresh) {
+  const submit = () => told("recall", { cause: 1, reason: "Its author has taken the comment back.", ids: [each.id] });
+  const sure = el("p", {}, t("comments.back.note"));
+  if (await dialog(t("comments.back"), sure, t("comments.back"), submit, { kind: "danger" })) await refresh();
+}
+
+function subject_words(each, here) {
+  const what = here ? foreign(each.title, 120) : el("a", { href: address("dossier", { id: each.about }) }, foreign(each.title, 120)),
+    value = el("strong", { class: "value" }, foreign(each.value, 2048));
+  if (each.kind === "proposal") return sentence("comments.proposes", { value });
+  if (each.kind !== "dispute") return !here && sentence("comments.about", { what });
+  // Once it is accepted, the object has the proposed value as its name.
+  if (each.accepted) return sentence("comments.corrected", { value });
+  return sentence(each.value ? "comments.disputes.value" : "comments.disputes", { what, value });
+}
+
+function comment(each, here, page, refresh) {
+  const words = subject_words(each, here),
+    reply = async () => (await write("reply", [{ id: each.id, author: each.agency }], page)) && refresh();
+  return el(
+    "li",
+    { class: each.own ? "message ours" : "message", "data-key": each.id },
+    el(
+      "p",
+      { class: "quiet" },
+      el("strong", {}, foreign(each.by.replace(/^user /, "") || each.agency, 80)),
+      each.own && each.to && [" → ", foreign(each.to, 80)],
+      [" · ", when(each.time), " ", tlp(each.tlp), " "],
+      !each.to && badge(t("comments.inside")),
+    ),
+    words && el("p", {}, words, each.accepted && [" ", badge(t("comments.accepted"), "good")]),
+    el("p", { class: "words" }, foreign(each.text, 1200)),
+    may("share") &&
+      el(
+        "div",
+        { class: "buttons" },
+        each.may_accept && button(t("comments.accept"), () => accept(each, page), "main"),
+        button(t("comments.reply"), reply, "link"),
+        each.own && button(t("comments.back"), () => take_back(each, refresh), "link"),
+      ),
+    may("share") && each.may_accept && el("p", {}, el("small", {}, t("comments.accept.note"))),
+  );
+}
+
+function offers(subjects, parts, page, refresh) {
+  const theirs = (each) => each.author !== page.user.agency,
+    of_type = (list, ...types) => list.filter((each) => theirs(each) && types.includes(type_of(each)));
+  const offer = (kind, some) =>
+    some.length > 0 && button(t("comments." + kind), async () => (await write(kind, some, page)) && refresh());
+  return [
+    offer("comment", subjects),
+    offer("propose", of_type(subjects, "report", "indicator", "observed-data")),
+    offer("dispute", of_type([...subjects, ...parts.filter((part) => !subjects.some((each) => each.id === part.id))], "indicator")),
+  ];
+}
+
+/**
+ * The section with the comments on `subjects` and their `parts`. Its member `ids` has those of the comments.
+ * @param {Subject[]} subjects @param {Page} page @param {Subject[]} parts
+ */
+export async function comments(subjects, page, parts = []) {
+  const node = Object.assign(el("section", { class: "comments" }), { ids: new Set() }),
+    [{ id, author = "" }, ...others] = subjects;
+  const asked = { id, author, parts: [...others, ...parts].slice(0, PARTS_MAX).map((each) => each.id) };
+  const here = (each) => type_of(subjects[0]) === "request" || subjects.some((subject) => subject.id === each.about);
+  const refresh = async () => {
+    const { comments: rows, more } = await told("comment list", asked, page.signal);
+    const list = rows.map((each) => comment(each, here(each), page, refresh));
+    node.ids = new Set(rows.map((each) => each.id));
+    node.hidden = rows.length === 0 && !may("share");
+    put(
+      node,
+      el(
+        "div",
+        { class: "bar" },
+        el("h2", {}, t("comments.title"), " ", rows.length > 0 && el("small", {}, number(rows.length))),
+        may("share") && el("div", { class: "buttons" }, offers(subjects, parts, page, refresh)),
+      ),
+      more && empty(t("comments.cut")),
+      rows.length > 0 && card(el("ul", { class: "plain" }, list)),
+    );
+    if (unread() > 0) mark_read([...node.ids]).catch(() => {});
+  };
+  await refresh().catch((error) => {
+    if (error.name === "AbortError" || error.status === 401) throw error;
+    put(node, el("h2", {}, t("comments.title")), problem(error));
+  });
+  return node;
+}

@@ -1,0 +1,65 @@
+// news: the inbox's list of what this agency has been waiting for. A row goes when the user opens it or marks it as read.
+import { told } from "./act.js";
+import { button } from "./forms.js";
+import { address, el, empty, foreign, problem, section, tlp, when } from "./show.js";
+import { cut } from "./terms.js";
+import { mark_read } from "./unread.js";
+import { number, sentence, t, t_or } from "./words.js";
+
+const SHOWN = 5;
+const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
+
+/** A failure does not take the rest of the inbox with it. @param {AbortSignal} signal */
+export const news_load = (signal) =>
+  told("news list", {}, signal).catch((error) => {
+    if (error.name === "AbortError" || error.status === 401) throw error;
+    return { error };
+  });
+
+function place_of({ request, about }) {
+  if (request) return address("requests", { id: request });
+  return address("dossier", { id: about });
+}
+
+function row(each, page) {
+  const who = each.agency === page.user.agency ? t("news.colleague") : foreign(each.agency, 80),
+    value = el("span", { class: each.comment ? "value" : null }, foreign(each.value, 200));
+  const key = "news.kind." + each.kind + (each.kind === "dispute" && each.value ? ".value" : "");
+  const text = each.request && each.text === NO_RECORD ? t("requests.no.record") : each.text + (each.cut ? "…" : "");
+  return el(
+    "li",
+    { class: "matter", "data-key": each.id },
+    el("p", { class: "cause" }, t_or(key, "") ? sentence(key, { who, value }) : who),
+    el("p", {}, el("a", { href: place_of(each) }, each.title ? cut(each.title, 160) : t("news.request"))),
+    text && el("blockquote", {}, foreign(text, 300)),
+    el("p", { class: "quiet" }, tlp(each.tlp), " ", when(each.time)),
+    el("div", { class: "buttons" }, button(t("news.mark"), () => mark_read([each.id]).then(page.reload))),
+  );
+}
+
+/** @param {any} answer of news_load @param {import("./app.js").Page} page */
+export function news_section({ error, news, more }, page) {
+  if (error) return section(t("news.title"), problem(error));
+  if (news.length === 0) return null;
+  const list = (some) =>
+    el(
+      "ul",
+      { class: "plain matters" },
+      some.map((each) => row(each, page)),
+    );
+  const rest = news.slice(SHOWN),
+    all = () => mark_read(news.map((each) => each.id)).then(page.reload);
+  return el(
+    "section",
+    { class: "unread" },
+    el(
+      "div",
+      { class: "bar" },
+      el("h2", {}, t("news.title"), " ", el("small", {}, number(news.length), more && "+")),
+      news.length > 1 && button(t("news.mark.all"), all, "link"),
+    ),
+    list(news.slice(0, SHOWN)),
+    rest.length > 0 && el("details", { class: "rest" }, el("summary", {}, t("waiting.more", { count: rest.length })), list(rest)),
+    more && empty(t("news.cut")),
+  );
+}
