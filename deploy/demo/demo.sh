@@ -4,6 +4,7 @@
 #   make demo FILE=feed.json your own file: STIX, a list of values, or CSV
 #   make demo KEEP=1         leaves the nodes running and says how to talk to them
 # On a terminal it goes on with some weeks of invented work (weeks.sh), gives links into the three consoles, and waits for Enter.
+# A is the CERT, B the police, and C the ministry; the output calls them by their names.
 # A publishes a third of the file to B as TLP:AMBER, a third to B as TLP:RED, and the rest to all as TLP:GREEN. Then B must have
 # all of it, C only the green part, and nothing of B's part may stand in C's files in clear.
 set -u
@@ -104,7 +105,8 @@ command -v jq >/dev/null || fail "jq is missing: apt install jq"
 [ -z "$consoles" ] || hours_ago=840
 
 # --- 1. three agencies -----------------------------------------------------------------------------------------------------
-say "1. Three agencies, each with keys and a directory of its own"
+say "1. Three invented agencies, each with keys and a directory of its own: a CERT that publishes ($A), the police that it" \
+    "   confides in ($B), and a ministry that gets only what is for all ($C)"
 for node in $A $B $C; do
     port[$node]=$(port_choose)
     port[web-$node]=$(port_choose)
@@ -187,7 +189,7 @@ publish 2 TLP:GREEN --to-all
 accepted() { jq -s 'map(.accepted // empty) | add // 0' "$work/publish.$1"; }
 for_b=$(($(accepted 0) + $(accepted 1)))
 for_all=$(accepted 2)
-[ "$for_b" -gt 0 ] && [ "$for_all" -gt 0 ] || fail "nothing was accepted for B, or for all"
+[ "$for_b" -gt 0 ] && [ "$for_all" -gt 0 ] || fail "nothing was accepted for $B, or for all"
 
 # --- 3. arrival ------------------------------------------------------------------------------------------------------------
 objects_at() { as "$1" feed --json | wc -l; }
@@ -234,18 +236,19 @@ row() { # label, value, wanted at B, wanted at C
     [ ${#shown} -le 46 ] || shown="${shown:0:43}..."
     clear=$(clear_in $C "$2"); clear=${clear:+YES}; clear=${clear:-no}
     [ "$at_b/$at_c/$clear" = "$3/$4/no" ] || { mark="  <-- FAILED"; broken=1; }
-    printf '   %-10s %-46s %-7s %-7s %s%s\n' "$1" "$shown" "$at_b" "$at_c" "$clear" "$mark"
+    printf '   %-10s %-46s %-12s %-14s %s%s\n' "$1" "$shown" "$at_b" "$at_c" "$clear" "$mark"
 }
-say "" "7. Who finds it, and does it stand in C's files in clear?"
-printf '   %-10s %-46s %-7s %-7s %s\n' label value "B finds" "C finds" "in C's files"
+say "" "7. Who finds it, and does it stand in clear in the files of $C?"
+printf '   %-10s %-46s %-12s %-14s %s\n' label value $B $C "in clear"
 for value in "${amber[@]}"; do row TLP:AMBER "$value" yes no; done
 for value in "${red[@]}"; do row TLP:RED "$value" yes no; done
 for value in "${green[@]}"; do row TLP:GREEN "$value" yes yes; done
 # The search of C's files is worth something only if it finds what does stand there.
-grep -r -a -i -F -q -e "$C" "$work/$C" || { say "   FAILED: not even C's own name was found in its files"; broken=1; }
+grep -r -a -i -F -q -e "$C" "$work/$C" || { say "   FAILED: not even the name of $C was found in its own files"; broken=1; }
 
 [ "$broken" = 0 ] || fail "not everything held"
-say "" "All of it held: B reads what was meant for B, C carries it and cannot read it, and all have what was for all."
+say "" "All of it held: $B reads what was meant for it, $C carries that and cannot read it," \
+    "and all have what was for all."
 
 # --- 5. the consoles -------------------------------------------------------------------------------------------------------
 if [ -z "$consoles" ]; then

@@ -118,8 +118,21 @@ act $A publication recall relay-1.example --reason "These hosts belong to a rese
 erased() { as $A publication show "$1" --json | jq -e '[.readers[].state] == ["erased", "erased"]'; }
 soon "both recipients have erased what $A recalled" erased "$(jq -r .id "$work/act.out")"
 
+# A conversation: the CERT proposes a value for the police's report, and both have more to say today.
+says() { # agency, the other agency, command...; sets `comment`
+    act "$1" comment "${@:3}" --json
+    comment=$(jq -r .id "$work/act.out")
+    soon "$2 has the comment" as "$2" get "$comment"
+}
+act $B publication show grid-login.example --json
+story=$(jq -r .cover "$work/act.out")
+says $A $B add "$story" --text "Two of our constituents got these mails. We have reached both; nobody entered a password."
+says $B $A add "$comment" --text "Thank you. Please keep the mails with their headers: we will ask for them."
+
 say "   today"
 later 0
+says $A $B propose "$story" --value outage-login.example --text "Today's mails link to this name. It is on the same server."
+says $B $A dispute "$(id_of $B reedbed-e.example)" --value reedbed-f.example --text "A typing error? Our sample calls reedbed-f."
 act $A group create nightfall --tlp-max amber
 act $A group add nightfall $B
 report $A amber group:nightfall "Operation Nightfall: servers to seize" "For the joint action on Friday." \
@@ -157,6 +170,7 @@ tries="**Things to try in this demo**
 
 - Look up \`https://www.grid-login.example/a\`, or Anna Example
 - Read the report on Nightfall, and open a bundle in its graph
+- Accept the proposal under News, and reply to it
 - Answer the open request, and decide on the quarantine
 - Share two values with a title, then recall them under Sent
 - Add Anna Example, born 1980-03-04, to the case Nightfall, and ask hit/no-hit
