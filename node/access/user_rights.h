@@ -21,15 +21,17 @@ enum user_right {
     RIGHT_HOLD = 1024,    /* place a legal hold */
     RIGHT_PASS_ON = 2048, /* ask an author for permission, and pass a partner's object on */
     RIGHT_JOIN = 4096,    /* use a partner's invitation code, and pin that partner */
+    RIGHT_AMEND = 8192,   /* correct and remove the records of a case */
 };
-#define RIGHTS_ALL (2u * RIGHT_JOIN - 1)
+#define RIGHTS_ALL (2u * RIGHT_AMEND - 1)
 #define RIGHTS_ACT (RIGHT_SHARE | RIGHT_REQUESTS | RIGHT_DECIDE) /* the daily work; "act" in a list of rights */
 /* Using one of these rights needs a second factor from the last few minutes. */
 #define RIGHTS_FRESH (RIGHT_PIN | RIGHT_JOIN | RIGHT_ACCOUNTS | RIGHT_CONFIRM)
 
 #define USER_RIGHTS_FILE "web.rights"
 #define USER_RIGHTS_WORDS                                                                                                          \
-    "act (share, requests and decide), records, cases, hold, pass-on, evidence, groups, pin, join, accounts, confirm, or none"
+    "act (share, requests and decide), records, cases, amend, hold, pass-on, evidence, groups, pin, join, accounts, confirm, or "  \
+    "none"
 #define USER_SET_UP_BY_BYTES 512
 
 const char *user_right_name(enum user_right right);

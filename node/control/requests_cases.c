@@ -9,3 +9,5 @@ SCHEMA(ask_case_add, WORD("add"), STR(name), BINS(items));
 SCHEMA_SHORT(ask_case_records, 5, NULL, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one));
 SCHEMA(told_own_record, UINT(number), UINT(changed_ms), BOOL(exact), BIN(encoded));
 SCHEMA_OF(ask_case_revise, ask_case_add, WORD("revise"), STR(name), BINS(items));
+SCHEMA(ask_case_amend, WORD("amend"), STR(name), STR(id), BIN(item));
+SCHEMA(ask_case_tie, WORD("tie"), STR(name), UINT(kind, CASE_TIE_NONE, CASE_TIE_GROUP), STR(id), STR(author));

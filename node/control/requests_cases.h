@@ -17,8 +17,27 @@ VERB(ASK_CASE, "add", "case add", TABLE(ask_case_add), BY_LOGIN | BY_ANALYSTS,
 /* Replaces one record by the item with its id; label and marks stay. Reply, once it is on disk: [1]. */
 VERB(ASK_CASE, "revise", "case revise", TABLE(ask_case_revise), BY_LOGIN, CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE,
      case_ask_revise)
+/* Replaces one record by what a user typed in its form (node/formats/stix/amendment.h); label and marks stay. Reply, once it is on
+   disk: a document {id}. Without an item, it only checks that the client may do so. */
+VERB(ASK_CASE, "amend", "case amend", TABLE(ask_case_amend), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(AMEND) | CHANGES | NAME | MAY_DESTROY | WIDENS | OF_CASE, case_ask_amend)
 /* The note is a record's id. Reply: a document {name, removed}. */
-VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN, CHANGES | NAME | DESTROYS | OF_CASE, case_ask_remove)
+VERB(ASK_CASE, "remove", "case remove", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS,
+     NEEDS(AMEND) | CHANGES | NAME | MAY_DESTROY | OF_CASE, case_ask_remove)
+/* Makes the console user whom the note names the case's owner. Reply: a document {name, owner}. */
+VERB(ASK_CASE, "assign", "case assign", TABLE(ask_noted), BY_LOGIN | BY_ANALYSTS, NEEDS(CASES) | CHANGES | NAMES | OF_CASE,
+     case_ask_assign)
+/* Files a request, publication or group under the case, or takes it out. Nothing leaves the agency. */
+VERB(ASK_CASE, "tie", "case tie", TABLE(ask_case_tie), BY_LOGIN | BY_ANALYSTS, NEEDS(CASES) | CHANGES | NAME | OF_CASE,
+     case_ask_tie)
+/* The cases under which this id is filed. Reply: a document {cases: [{name}...]}. */
+VERB(ASK_CASE, "having", "case having", TABLE(ask_named), BY_LOGIN | BY_USERS, NEEDS_TO_READ(RECORDS), case_ask_having)
+/* Reply: a document for each note and file, as for "record", and for each tie {author, by, entered_ms, id, tie: its kind}, newest
+   first; then [documents, how many were left out]. */
+VERB(ASK_CASE, "timeline", "case timeline", TABLE(ask_named), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS),
+     case_ask_timeline)
+/* The note is a record's id. Reply: a document as for "records", with {by, entered_ms, fields: [{field, value}...], personal}. */
+VERB(ASK_CASE, "record", "case record", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_record)
 /* Reply: a document {cases: [...]}. */
 VERB(ASK_CASE, "list", "case list", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(RECORDS), case_ask_list)
 /* Reply: a document with the case, its first records, and the partners' objects that meet them, which then count as seen. */
@@ -53,6 +72,23 @@ struct ask_case_add {
 };
 SCHEMA_FOR(ask_case_add);
 SCHEMA_AS(ask_case_revise, ask_case_add);
+
+struct ask_case_amend {
+    struct bytes name, id;
+    struct bytes item; /* encoded */
+};
+SCHEMA_FOR(ask_case_amend);
+
+/* The numbers are stored and sent, and never change. */
+enum case_tie_kind { CASE_TIE_NONE, CASE_TIE_REQUEST, CASE_TIE_PUBLICATION, CASE_TIE_GROUP };
+
+/* A publication goes by one of its objects, whose `author` may be empty. CASE_TIE_NONE takes the id out of the case. */
+struct ask_case_tie {
+    struct bytes name;
+    enum case_tie_kind kind;
+    struct bytes id, author;
+};
+SCHEMA_FOR(ask_case_tie);
 
 /* Selects the records of one case (empty: of all) that mention a value, a person or an object id (empty: all). */
 struct ask_case_records {

@@ -18,7 +18,8 @@ VERB(ASK_PUBLICATION, "last", "publication last", TABLE(ask_verb), BY_LOGIN, 0, 
 VERB(ASK_PUBLICATION, "continue", "publication continue", TABLE(ask_named), BY_LOGIN, 0, parts_ask_continue)
 /* The items up to the next commit are published together or not at all, also if the node crashes. If one is refused, the commit
    counts all as refused. */
-VERB(ASK_PUBLICATION, "whole", "publication whole", TABLE(ask_verb), BY_LOGIN, 0, route_ask_whole)
+VERB(ASK_PUBLICATION, "whole", "publication whole", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, NEEDS(SHARE) | OWN_ROW,
+     route_ask_whole)
 /* Recalls an own publication. Reply, when this node has done its part: a document {dry_run, ended, id, kept: the parts that stay
    at the readers of other publications, parts}. */
 REQUEST(187, ASK_WHOLE_RECALL, "publication recall", TABLE(ask_whole_recall), BY_LOGIN | BY_ANALYSTS,

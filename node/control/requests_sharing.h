@@ -6,7 +6,7 @@ VERBS(110, ASK_GROUP)
 VERB(ASK_GROUP, "list", "group list", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, group_ask_list)
 VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, 0, group_ask_show)
 /* Reply: {purpose, retain_until_ms, tlp_max}: the marks that the agreements with the members demand of the group's tasks. */
-VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN, 0, group_ask_terms)
+VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(SHARE), group_ask_terms)
 VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS, CHANGES | NAME | NEEDS(GROUPS) | WIDENS,
      group_ask_create)
 VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,

@@ -45,9 +45,10 @@ static const struct {
     enum user_right right;
     const char *names;
 } opened[] = {
-    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,known cases,"},
+    {RIGHT_RECORDS, ",case list,case show,case records,hit show,hit found,hit offers,known cases,"
+                    "case record,case timeline,case having,"},
     {RIGHT_SHARE, ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"
-                  "comment plan,comment add,comment accept,"},
+                  "comment plan,comment add,comment accept,publication whole,group terms,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
                    "whole grant,whole deny,whole withdraw,"},
@@ -57,7 +58,8 @@ static const struct {
     {RIGHT_ACCOUNTS, ",user add,user link,user reset,user change,user remove,user end,user list,token add,token remove,"
                      "token list,token reach,"},
     {RIGHT_CONFIRM, ",matter act,matter confirm,matter refuse,"},
-    {RIGHT_CASES, ",case open,case close,case add,hit list,"},
+    {RIGHT_CASES, ",case open,case close,case add,case assign,case tie,hit list,"},
+    {RIGHT_AMEND, ",case amend,case remove,"},
     {RIGHT_HOLD, ",evidence hold,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
     {RIGHT_JOIN, ",join,join show,join accept,join end,"},
@@ -124,7 +126,7 @@ static void test_second_factor(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);
     struct asker user;
-    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,join");
+    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,join,amend");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

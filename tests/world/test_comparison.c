@@ -70,6 +70,15 @@ static void text_publish(struct world *world, size_t node, struct buf *text, con
     buf_free(text);
 }
 
+static void record_add(struct world *world, const char *id, const char *value, const char *label) {
+    struct buf text = {0};
+    indicator_put(&text, id, value, world->start_ms - HOUR, world->start_ms - HOUR);
+    buf_put_u8(&text, 0);
+    assert_false(text.failed);
+    world_must(world, A, "case add open-case %s --tlp %s", world_file(world, "record.json", (const char *)text.data), label);
+    buf_free(&text);
+}
+
 static void publish(struct world *world, size_t node, const char *id, const char *value, unsigned version, const char *how) {
     struct buf text = {0};
     indicator_put(&text, id, value, world->start_ms - HOUR, world->start_ms - HOUR + version * SECOND);
@@ -134,7 +143,8 @@ static const char *list_of(struct world *world, const char *stem, unsigned count
 static void open_before(const struct story *story) {
     struct world *world = story->world;
     world_must(world, A, "case open open-case --tlp green");
-    world_must(world, A, "case add open-case --value common.example --value asked.example");
+    world_must(world, A, "case add open-case --value asked.example");
+    record_add(world, ID(1), "common.example", "green");
     world_must(world, A, "group create daylight");
     world_must(world, A, "group add daylight b");
     world_must(world, A, "observed start --purpose 'find break-ins' --days 30");
@@ -194,7 +204,7 @@ static void secrets(const struct story *story) {
     secret_objects(world, "green", "group:nightfall", (const char *const[]){ID(7), ID(8), ID(9), ID(a)});
     world_must(world, A, "case open covert-case --tlp %s", story->above);
     world_must(world, A, "case add covert-case --value common.example --value asked.example");
-    world_must(world, A, "case add open-case --value day.example --tlp %s", story->above);
+    record_add(world, ID(3), "day.example", story->above);
     world_must(world, B, "correct " ID(7) " --set name=wrong --reason 'the name' --own-source sensor");
     world_must(world, A, "correct " ID(6) " --set name=wrong --reason 'the name' --own-source sensor");
     char how[40];
@@ -324,6 +334,7 @@ static bool body_make(struct buf *body, const struct request *request, const str
         text_set(record + table->fields->at, table->fields, request->verb, lists);
     if (request->verb && table->fields->kind == SCHEMA_UINT)
         number_set(record + table->fields->at, table->fields, strtoull(request->verb, NULL, 10));
+    if (strcmp(request->name, "case record") == 0) ((struct ask_noted *)(void *)record)->name = bytes_of_text("open-case");
     bool good = varied == table->count && variant == 0;
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
@@ -423,7 +434,8 @@ static size_t askers_open(const struct story *story, struct asker *out) {
 /* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c and
    test_console.c make them. */
 static bool administers(const struct request *request) {
-    const unsigned rights = RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_HOLD | RIGHT_PASS_ON;
+    const unsigned rights =
+        RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_AMEND | RIGHT_HOLD | RIGHT_PASS_ON;
     const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
     return changes || is(request, "invite show");
 }

@@ -52,6 +52,11 @@ static enum outcome remove_run(const struct invocation *invocation) {
     return client_print(invocation, QUESTION_OF(CASE, ask_noted, &ask), NULL);
 }
 
+static enum outcome assign_run(const struct invocation *invocation) {
+    const struct ask_noted ask = {asked_text("assign"), name_of(invocation), asked_text(invocation->arguments[2])};
+    return client_print(invocation, QUESTION_OF(CASE, ask_noted, &ask), NULL);
+}
+
 /* --- reading --- */
 
 static enum err list_words(struct buf *out, struct bytes document) {
@@ -67,7 +72,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
     const uint64_t records = document_number(document, "record_count"), meetings = document_number(document, "meeting_count");
     print_facts(out, document,
                 "case: name, state, label: tlp, text, purpose, legal basis: legal_basis, kept until (UTC): retain_until_ms, opened "
-                "(UTC): opened_ms, opened by: by");
+                "(UTC): opened_ms, opened by: by, owner");
     buf_put_format(out, "\nOwn records: %" PRIu64 "\n", records);
     if (print_table(out, document, "records", "record: id, label: tlp, about: title, role, ALERT: status", NULL) < records)
         buf_put_text(out, "and more: `comity case export` writes all\n");
@@ -118,17 +123,11 @@ static enum outcome export_run(const struct invocation *invocation) {
 
 /* --- the command --- */
 
-static const struct command_verb verbs[] = {{"open", "NAME", open_run},
-                                            {"add", "NAME [FILE]", case_add},
-                                            {"list", "", list_run},
-                                            {"show", "NAME", show_run},
-                                            {"find", "VALUE", find_run},
-                                            {"export", "NAME [FILE]", export_run},
-                                            {"mark", "NAME RECORD", case_mark},
-                                            {"remove", "NAME RECORD", remove_run},
-                                            {"close", "NAME", close_run},
-                                            {"erase", "NAME", erase_run},
-                                            {0}};
+static const struct command_verb verbs[] = {
+    {"open", "NAME", open_run},         {"add", "NAME [FILE]", case_add},      {"list", "", list_run},
+    {"show", "NAME", show_run},         {"find", "VALUE", find_run},           {"export", "NAME [FILE]", export_run},
+    {"mark", "NAME RECORD", case_mark}, {"remove", "NAME RECORD", remove_run}, {"assign", "NAME USER", assign_run},
+    {"close", "NAME", close_run},       {"erase", "NAME", erase_run},          {0}};
 
 static const struct command_option options[] = {
     {"tlp", "LABEL", "open: the case's label, TLP:AMBER by default; add: a stricter label for these records"},
@@ -151,7 +150,7 @@ const struct command cmd_case = {
     .name = "case",
     .synopsis = "open NAME [--purpose NAME] [--legal-basis TEXT] [--retain-until TIME] | add NAME [FILE] [--value VALUE] |\n"
                 "       list | show NAME | find VALUE | export NAME [FILE] [--record RECORD] | mark NAME RECORD --role ROLE |\n"
-                "       remove NAME RECORD | close NAME | erase NAME --reason TEXT",
+                "       remove NAME RECORD | assign NAME USER | close NAME | erase NAME --reason TEXT",
     .summary = "keep records for this agency alone, and learn when a partner's object meets one",
     .details =
         "Own records are copied to this agency's other nodes, and to nobody else. They enter no feed, list, score or sighting.\n"
@@ -161,6 +160,7 @@ const struct command cmd_case = {
         "until somebody runs `show`. The partner learns nothing. `comity request show` lists the records on a request's subject,\n"
         "and `comity request answer ID --record RECORD` sends one.\n"
         "The record of a witness, victim or minor leaves its case only if it is named with --record; hit/no-hit never lists it.\n"
+        "`assign` makes a user of the console the case's owner; until then that is whoever opened it.\n"
         "A closed case keeps its records, takes no new ones and opens no matters. `open` changes a case, or opens it again.\n"
         "`erase` removes a case with all its records from every node. `comity help police` has the whole course of the work.",
     .prints_json = true,

@@ -2,19 +2,16 @@
 
 #include "gossip/records/proof.h"
 #include "node/base/clock.h"
+#include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/own_records.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/cli/recall_notice.h"
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
-#include "node/formats/json/json_out.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/json/document.h"
-#include "node/formats/stix/request_object.h"
-#include "node/formats/text/uuid.h"
 
-#include <assert.h>
 #include <errno.h>
 #include <fcntl.h>
 #include <sodium.h>
@@ -22,103 +19,19 @@
 #include <string.h>
 #include <unistd.h>
 
-#define ABOUT_BYTES_MAX 256
-
-static_assert(FILE_PARTS_BYTES_MAX / FILE_PART_BYTES <= FILE_OBJECT_PARTS_MAX, "a file object lists all of its parts");
-
 /* --- splitting a file into objects --- */
-
-static void id_new(char out[static 64], const char *type) {
-    uint8_t uuid[UUID_BYTES];
-    char text[UUID_CHARS + 1];
-    randombytes_buf(uuid, sizeof uuid);
-    uuid[6] = (uint8_t)((uuid[6] & 0x0f) | 0x40);
-    uuid[8] = (uint8_t)((uuid[8] & 0x3f) | 0x80); /* mark the UUID as random: version 4, RFC 4122 variant */
-    uuid_text(text, uuid);
-    snprintf(out, 64, "%s--%s", type, text);
-}
-
-static void object_begin(struct json_out *json, const char *type, const char *id) {
-    json_out_object(json);
-    json_out_key(json, "type");
-    json_out_text(json, type);
-    json_out_key(json, "spec_version");
-    json_out_text(json, "2.1");
-    json_out_key(json, "id");
-    json_out_text(json, id);
-}
-
-static void sha256_put(struct json_out *json, struct bytes content) {
-    uint8_t hash[crypto_hash_sha256_BYTES];
-    crypto_hash_sha256(hash, content.data, content.size);
-    json_out_key(json, "hashes");
-    json_out_object(json);
-    json_out_key(json, "SHA-256");
-    json_out_hex(json, bytes_of(hash, sizeof hash));
-    json_out_object_end(json);
-}
-
-static void part_put(struct json_out *json, const char *id, struct bytes part) {
-    static char text[sodium_base64_ENCODED_LEN(FILE_PART_BYTES, sodium_base64_VARIANT_ORIGINAL)];
-    sodium_bin2base64(text, sizeof text, part.data, part.size, sodium_base64_VARIANT_ORIGINAL);
-    object_begin(json, "artifact", id);
-    json_out_key(json, "payload_bin");
-    json_out_text(json, text);
-    json_out_object_end(json);
-}
-
-static void link_put(struct json_out *json, const char *file_id, const char *other_id) {
-    char id[64];
-    id_new(id, "relationship");
-    object_begin(json, "relationship", id);
-    json_out_keys(json, KEY_MOMENT("created", clock_wall_ms()), KEY_MOMENT("modified", clock_wall_ms()),
-                  KEY("relationship_type", "related-to"), KEY("source_ref", file_id), KEY("target_ref", other_id));
-    json_out_object_end(json);
-}
 
 static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, const char *answers,
                        struct bytes content, char id[static FILE_ID_BYTES]) {
-    const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
-    char ids[FILE_OBJECT_PARTS_MAX][64];
     const char *slash = strrchr(path, '/');
-    struct json_out json = json_out_of(out);
-    size_t count = 0;
-    id_new(id, "bundle");
-    json_out_object(&json);
-    json_out_key(&json, "type");
-    json_out_text(&json, "bundle");
-    json_out_key(&json, "id");
-    json_out_text(&json, id);
-    json_out_key(&json, "objects");
-    json_out_array(&json);
-    for (size_t at = 0; at < content.size; at += FILE_PART_BYTES, count++) {
-        const size_t left = content.size - at;
-        id_new(ids[count], "artifact");
-        part_put(&json, ids[count], bytes_of(content.data + at, left < FILE_PART_BYTES ? left : FILE_PART_BYTES));
-    }
-    id_new(id, "file");
-    object_begin(&json, "file", id);
-    json_out_key(&json, "name");
-    json_out_text(&json, slash ? slash + 1 : path);
-    json_out_key(&json, "size");
-    json_out_uint(&json, content.size);
-    sha256_put(&json, content);
-    if (about) json_out_keys(&json, KEY("x_comity_about", about));
-    if (answers) json_out_keys(&json, KEY(REQUEST_ANSWERED_KEY, answers));
-    if (count == 1) {
-        json_out_key(&json, "content_ref");
-        json_out_text(&json, ids[0]);
-        /* if the file's content fits into one artifact object, also name that artifact under the standard key content_ref, which
-           every STIX reader understands */
-    }
-    json_out_key(&json, FILE_OBJECT_PARTS_KEY);
-    json_out_array(&json);
-    for (size_t i = 0; i < count; i++) json_out_text(&json, ids[i]);
-    json_out_array_end(&json);
-    json_out_object_end(&json);
-    if (linked) link_put(&json, id, linked);
-    json_out_array_end(&json);
-    json_out_object_end(&json);
+    struct file_bundle file = {.name = bytes_of_text(slash ? slash + 1 : path),
+                               .content = content,
+                               .about = dealing_value(invocation, "about"),
+                               .answers = bytes_of_text(answers ? answers : ""),
+                               .linked = dealing_value(invocation, "linked-to"),
+                               .now_ms = clock_wall_ms()};
+    randombytes_buf(file.uuid, sizeof file.uuid);
+    file_bundle_write(out, &file, id);
 }
 
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
@@ -150,8 +63,8 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
 
 enum outcome file_parts_links_check(const struct invocation *invocation) {
     const char *about = command_value(invocation, "about"), *linked = command_value(invocation, "linked-to");
-    if (about && (!*about || strlen(about) > ABOUT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(about))))
-        return command_usage(invocation, "--about takes a person's name, of 1 to %d bytes in UTF-8", ABOUT_BYTES_MAX);
+    if (about && (!*about || strlen(about) > FILE_ABOUT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(about))))
+        return command_usage(invocation, "--about takes a person's name, of 1 to %d bytes in UTF-8", FILE_ABOUT_BYTES_MAX);
     if (linked && stixid_type(bytes_of_text(linked)).size == 0)
         return command_usage(invocation, "--linked-to takes an object's whole id, as `comity search` shows it");
     return OUTCOME_SUCCESS;

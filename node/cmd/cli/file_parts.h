@@ -4,7 +4,7 @@
 #define NODE_FILE_PARTS_H
 
 #include "node/cmd/cli/client.h"
-#include "node/formats/stix/file_object.h"
+#include "node/formats/stix/file_bundle.h"
 
 /* Rows for the table of options of a command that takes --file; `verbs` begins their help. */
 #define FILE_LINK_OPTIONS(verbs)                                                                                                   \
@@ -20,7 +20,6 @@ enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
 /* Checks the values of --about and --linked-to. */
 enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
 /* Appends a STIX bundle with the objects that represent the file at `path`, and gives the id of the one that names it. */
-#define FILE_ID_BYTES 64
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES]) MUST_USE;
 /* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the

@@ -1,17 +1,19 @@
-/* Requests that change cases and their records. Each is answered once the change is on disk. */
-#include "node/engine/cases/cases.h"
+#include "node/engine/cases/case_change.h"
+
 #include "node/engine/cases/case_correct.h"
+#include "node/engine/cases/case_notes.h"
+#include "node/engine/cases/case_show.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/stix/amendment.h"
 #include "node/formats/stix/restated.h"
 #include "node/formats/stix/roles.h"
 
-/* The table in memory already has the rows of the batch, so the batch is committed after an error too. */
-static enum err commit(struct engine *engine, struct client *client, struct store_batch *batch, enum err err) {
+enum err case_commit(struct engine *engine, struct client *client, struct store_batch *batch, enum err err) {
     store_commit(engine->store, batch, 0);
     engine_settle(engine);
     if (err == OK && engine->stopping) err = ERR_IO;
@@ -44,7 +46,7 @@ static size_t cases_count(const struct engine *engine) {
 
 static enum err file_store(struct engine *engine, struct client *client, const struct case_file *file) {
     struct store_batch *batch = store_batch_new(engine->store);
-    enum err err = batch ? commit(engine, client, batch, case_put(engine, batch, file)) : ERR_MEMORY;
+    enum err err = batch ? case_commit(engine, client, batch, case_put(engine, batch, file)) : ERR_MEMORY;
     if (err != ERR_RANGE) return err;
     return server_refuse(
         client, ERR_FORMAT,
@@ -119,7 +121,7 @@ enum err case_ask_erase(struct engine *engine, struct client *client, const stru
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
-    err = batch ? commit(engine, client, batch, case_rows_erase(engine, batch, file.id)) : ERR_MEMORY;
+    err = batch ? case_commit(engine, client, batch, case_rows_erase(engine, batch, file.id)) : ERR_MEMORY;
     return err == OK ? state_answer(client, frame, ask->name, "erased") : err;
 }
 
@@ -221,58 +223,85 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
         if ((err = record_take(engine, &row, &item, &room)) != OK) break;
         const bool known = is_known(engine, &row, &item);
         if (!known) err = case_row_put(engine, batch, &row);
+        if (!known && err == OK && case_entry_is(&item)) err = case_entered_put(engine, batch, client, &row);
         counts[known]++;
     }
     buf_free(&room);
-    err = commit(engine, client, batch, err);
+    err = case_commit(engine, client, batch, err);
     return err == OK ? server_counts(client, frame->tag, counts, 3) : err;
 }
 
-/* Finds the row of the record that `item` is to replace. */
-static enum err revised_find(struct engine *engine, struct client *client, const uint8_t *case_id, const struct item *item,
-                             struct case_row *row) {
-    uint8_t key[CASE_KEY_BYTES];
-    own_record_key(key, item->id);
-    if (case_row_find(engine, case_id, CASE_ROW_RECORD, key, row)) return OK;
-    return server_refuse(client, ERR_NOT_FOUND, "the case has no record with that id: `comity case show` lists the whole ids");
+/* Replaces the record of `row` by `item`, which gets its label and marks. With another id, it is a new record, unless the case has
+   that already. */
+static enum err record_replace(struct engine *engine, struct client *client, struct case_row row, struct item item) {
+    struct buf body = {0};
+    struct case_row revised = row, held;
+    struct own_record other;
+    enum err err = own_record_revised(&body, &row, item);
+    own_record_key(revised.key, item.id);
+    revised.body = bytes_of_buf(&body);
+    const bool stays = memcmp(revised.key, row.key, CASE_KEY_BYTES) == 0;
+    const bool known = !stays && case_row_find(engine, row.case_id, CASE_ROW_RECORD, revised.key, &held);
+    if (err == OK) err = record_check(engine, client, &revised);
+    if (err == OK && known && !own_record_shown(engine, client, &held, &other))
+        err = server_refuse(client, ERR_EXISTS, "the case has another version of the corrected record");
+    if (err == OK) err = acting_destroys(engine);
+    struct store_batch *batch = err == OK ? store_batch_new(engine->store) : NULL;
+    if (err == OK && !batch) err = ERR_MEMORY;
+    if (batch && stays) err = own_record_revise(engine, batch, row, item);
+    if (batch && !stays && !known) err = case_row_put(engine, batch, &revised);
+    if (batch && !stays && err == OK) err = own_record_remove(engine, batch, &row);
+    buf_free(&body);
+    return batch ? case_commit(engine, client, batch, err) : err;
 }
 
 enum err case_ask_revise(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_case_add *ask = frame->record;
     struct pack_reader items = pack_reader_of(ask->items.values);
-    struct buf body = {0};
-    struct case_file file;
-    struct case_row row, revised;
+    struct own_record record;
+    struct case_row row;
     struct item item;
-    enum err err = case_asked(engine, client, ask->name, &file);
-    if (err == OK) err = ask->items.count == 1 ? item_decode(&item, pack_read_bin(&items)) : ERR_FORMAT;
-    if (err == OK) err = revised_find(engine, client, file.id, &item, &row);
-    if (err != OK) return err;
-    err = own_record_revised(&body, &row, item);
-    revised = row;
-    revised.body = bytes_of_buf(&body);
-    if (err == OK) err = record_check(engine, client, &revised);
-    if (err == OK) err = acting_destroys(engine);
-    buf_free(&body);
-    if (err != OK) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    err = batch ? commit(engine, client, batch, own_record_revise(engine, batch, row, item)) : ERR_MEMORY;
+    enum err err = ask->items.count == 1 ? item_decode(&item, pack_read_bin(&items)) : ERR_FORMAT;
+    if (err == OK) err = own_record_asked(engine, client, ask->name, item.id, &row, &record);
+    if (err == OK) err = record_replace(engine, client, row, item);
     return err == OK ? server_counts(client, frame->tag, (uint64_t[]){1}, 1) : err;
+}
+
+static bool is_file(const struct item *item) {
+    return bytes_equal_text(item->type, "file") || bytes_equal_text(item->type, "artifact");
+}
+
+enum err case_ask_amend(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_case_amend *ask = frame->record;
+    struct buf text = {0}, document = {0};
+    struct own_record record;
+    struct case_row row;
+    struct item item;
+    enum err err = own_record_asked(engine, client, ask->name, ask->id, &row, &record);
+    if (err != OK) return err;
+    if (ask->item.size == 0) return server_counts(client, frame->tag, NULL, 0);
+    if (item_decode(&item, ask->item) != OK) return server_refuse(client, ERR_FORMAT, "the corrected record is not well formed");
+    if (is_file(&record.item) || is_file(&item))
+        return server_refuse(client, ERR_DENIED, "a file cannot be corrected: attach the right one, and remove this one");
+    err = amendment_complete(&item, &record.item, &text) ? OK : ERR_FORMAT;
+    document_map(&document, KEY("id", item.id));
+    if (err == OK) err = record_replace(engine, client, row, item);
+    buf_free(&text);
+    if (err == OK) return server_document(client, frame->tag, &document);
+    buf_free(&document);
+    return err;
 }
 
 enum err case_ask_remove(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_noted *ask = frame->record;
     struct buf document = {0};
-    struct case_file file;
+    struct own_record record;
     struct case_row row;
-    uint8_t key[CASE_KEY_BYTES];
-    enum err err = case_asked(engine, client, ask->name, &file);
+    enum err err = own_record_asked(engine, client, ask->name, ask->note, &row, &record);
+    if (err == OK) err = acting_destroys(engine);
     if (err != OK) return err;
-    own_record_key(key, ask->note);
-    if (!case_row_find(engine, file.id, CASE_ROW_RECORD, key, &row))
-        return server_refuse(client, ERR_NOT_FOUND, "the case has no record with that id: `comity case show` lists the whole ids");
     struct store_batch *batch = store_batch_new(engine->store);
-    err = batch ? commit(engine, client, batch, own_record_remove(engine, batch, &row)) : ERR_MEMORY;
+    err = batch ? case_commit(engine, client, batch, own_record_remove(engine, batch, &row)) : ERR_MEMORY;
     if (err != OK) return err;
     document_map(&document, KEY("name", ask->name), KEY("removed", ask->note));
     return server_document(client, frame->tag, &document);

@@ -1,6 +1,7 @@
 /* Requests that show cases, own records, and the partners' objects that meet them. */
 #include "node/engine/cases/case_show.h"
 
+#include "node/engine/cases/case_notes.h"
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/cases/meetings.h"
 #include "node/engine/cases/person_status.h"
@@ -10,7 +11,9 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/document.h"
 #include "node/formats/markings/conditions.h"
+#include "node/formats/stix/amendment.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/roles.h"
 #include "node/formats/stix/title.h"
@@ -27,7 +30,7 @@ static bool sees(const struct engine *engine, const struct client *client, struc
     return secrecy_shown(engine, &client->principal, &secrecy);
 }
 
-static bool record_seen_by(struct engine *engine, const struct client *client, const struct case_row *row, struct own_record *out) {
+bool own_record_shown(struct engine *engine, const struct client *client, const struct case_row *row, struct own_record *out) {
     if (!own_record_of(engine, row, out)) return false;
     return client->principal.role == BY_LOGIN || sees(engine, client, own_record_secrecy(engine, out));
 }
@@ -115,16 +118,67 @@ enum err case_ask_list(struct engine *engine, struct client *client, const struc
     if (count > 1) qsort(list, count, sizeof *list, listed_compare);
     for (uint64_t after = 0; count > 0 && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
         struct listed *listed = bsearch(row.case_id, list, count, sizeof *list, listed_compare);
-        if (listed) listed->records += record_seen_by(engine, client, &row, &record) && is_listed(&record.item);
+        if (listed) listed->records += own_record_shown(engine, client, &row, &record) && is_listed(&record.item);
     }
     if (count > 1) qsort(list, count, sizeof *list, listed_by_name);
     for (size_t i = 0; i < count; i++)
-        document_row(&rows, KEY("name", list[i].file.name), KEY("records", list[i].records),
-                     KEY("retain_until_ms", list[i].file.retain_until_ms), KEY("state", state_name(&list[i].file)),
-                     KEY("tlp", tlp_name(list[i].file.tlp)));
+        document_row(&rows, KEY("name", list[i].file.name), KEY("owner", case_owner(engine, &list[i].file)),
+                     KEY("records", list[i].records), KEY("retain_until_ms", list[i].file.retain_until_ms),
+                     KEY("state", state_name(&list[i].file)), KEY("tlp", tlp_name(list[i].file.tlp)));
     document_map(&document, KEY("cases", &rows));
     free(list);
     buf_free(&rows.values);
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- one record --- */
+
+void case_look_note(struct engine *engine, struct client *client, struct bytes name, uint64_t shown) {
+    ledger_access(engine, client, "case show");
+    ledger_access_asked(engine, client, OBSERVABLE_TEXT, name);
+    ledger_client_of(client)->look.shown += shown;
+}
+
+enum err own_record_asked(struct engine *engine, struct client *client, struct bytes name, struct bytes id, struct case_row *row,
+                          struct own_record *out) {
+    struct case_file file;
+    uint8_t key[CASE_KEY_BYTES];
+    const enum err err = case_asked(engine, client, name, &file);
+    if (err != OK) return err;
+    own_record_key(key, id);
+    if (case_row_find(engine, file.id, CASE_ROW_RECORD, key, row) && own_record_shown(engine, client, row, out)) return OK;
+    (void)server_refuse(client, ERR_NOT_FOUND, "the case has no record with that id: `comity case show` lists the whole ids");
+    return ERR_NOT_FOUND;
+}
+
+void own_record_whole_put(struct buf *out, struct engine *engine, const struct client *client, const struct case_row *row,
+                          const struct own_record *record) {
+    struct document_rows fields = {0};
+    struct case_person entered = {.at_ms = row->changed_ms};
+    struct buf more = {0};
+    struct sight sight;
+    sight_of_person(&sight, engine, &client->principal);
+    record_put(out, &sight, row, record, SUBJECT_ABSENT, false);
+    amendment_fields(&fields, &record->item);
+    const bool known = case_entered_of(engine, row, &entered);
+    document_map(&more, KEY_IF(known, KEY("by", entered.who)), KEY("entered_ms", entered.at_ms), KEY("fields", &fields),
+                 KEY("personal", record->marks.personal), KEY("retain_until_ms", record->marks.retain_until_ms),
+                 KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
+    out->failed |= more.failed || document_merge(out, bytes_of_buf(&more)) != OK;
+    buf_free(&more);
+    buf_free(&fields.values);
+}
+
+enum err case_ask_record(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    struct buf document = {0};
+    struct own_record record;
+    struct case_row row;
+    const enum err err = own_record_asked(engine, client, ask->name, ask->note, &row, &record);
+    if (err != OK) return err;
+    own_record_whole_put(&document, engine, client, &row, &record);
+    case_look_note(engine, client, ask->name, 1);
+    ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->note);
     return server_document(client, frame->tag, &document);
 }
 
@@ -200,20 +254,19 @@ enum err case_ask_show(struct engine *engine, struct client *client, const struc
     enum err err = case_asked(engine, client, ask->name, &file);
     if (err != OK) return err;
     for (uint64_t after = 0; case_row_next(engine, file.id, CASE_ROW_RECORD, &after, &row);) {
-        if (!record_seen_by(engine, client, &row, &record) || !is_listed(&record.item) || record_count++ >= SHOWN_MAX) continue;
+        if (!own_record_shown(engine, client, &row, &record) || !is_listed(&record.item) || record_count++ >= SHOWN_MAX) continue;
         record_put(&records.values, &sight, &row, &record, SUBJECT_ABSENT, false);
         records.count++;
     }
     err = meetings_put(engine, client, file.id, &meetings, &meeting_count);
-    ledger_access(engine, client, "case show");
-    ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->name);
-    ledger_client_of(client)->look.shown += records.count + meetings.count;
+    case_look_note(engine, client, ask->name, records.count + meetings.count);
     document_map(&document, KEY("by", file.by),
                  KEY_IF(client->principal.role == BY_LOGIN, KEY("comparing", meetings_incomplete(engine))),
                  KEY("legal_basis", file.legal_basis), KEY("meeting_count", meeting_count), KEY("meetings", &meetings),
-                 KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("purpose", file.purpose),
-                 KEY("record_count", record_count), KEY("records", &records), KEY("retain_until_ms", file.retain_until_ms),
-                 KEY("state", state_name(&file)), KEY("text", file.text), KEY("tlp", tlp_name(file.tlp)));
+                 KEY("name", file.name), KEY("opened_ms", file.opened_ms), KEY("owner", case_owner(engine, &file)),
+                 KEY("purpose", file.purpose), KEY("record_count", record_count), KEY("records", &records),
+                 KEY("retain_until_ms", file.retain_until_ms), KEY("state", state_name(&file)), KEY("text", file.text),
+                 KEY("tlp", tlp_name(file.tlp)));
     buf_free(&records.values);
     buf_free(&meetings.values);
     if (err == OK) return server_document(client, frame->tag, &document);
@@ -261,7 +314,7 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
        hidden records exist. */
     for (size_t looked = 0; err == OK && looked < (ask->one ? 1 : TURN_RECORDS) && bytes < TURN_BYTES;) {
         if (!(more = case_row_next(engine, ask->name.size > 0 ? file.id : NULL, CASE_ROW_RECORD, &after, &row))) break;
-        if (!record_seen_by(engine, client, &row, &record)) continue;
+        if (!own_record_shown(engine, client, &row, &record)) continue;
         const enum subject_match match = ask->value.size > 0 ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
         looked++;
         bytes += row.body.size;
@@ -347,7 +400,7 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
     const bool good = case_sought_of(&sought, subject);
     for (uint64_t after = 0; good && records.count < SHOWN_MAX && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
         const enum subject_match match =
-            record_seen_by(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
+            own_record_shown(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
         if (match == SUBJECT_ABSENT) continue;
         record_put(&records.values, &sight, &row, &record, match, false);
         records.count++;

@@ -44,7 +44,8 @@ static struct document_rows members_of(const struct engine *engine, const struct
         const char *unreachable = member->removed_ms ? NULL : recipients_unreachable(engine, member->agency_id);
         const char *state = group_member_state(engine, known, member);
         document_row(&members, KEY("agency", AGENCY(engine, member->agency_id)),
-                     KEY_TIME("agreed", group_agreed_ms(known, member->agency_id)), KEY_TIME("removed", member->removed_ms),
+                     KEY_TIME("agreed", group_agreed_ms(known, member->agency_id)),
+                     KEY_HEX("id", member->agency_id, AGENCY_ID_BYTES), KEY_TIME("removed", member->removed_ms),
                      KEY_TIME("since", member->since_ms), KEY("state", state), KEY("unreachable", unreachable ? unreachable : ""));
     }
     return members;
@@ -91,9 +92,10 @@ static enum err document_send(struct engine *engine, struct client *client, cons
           KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
           KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
           KEY_IF(!roster, KEY("membership", places[group_standing(engine, known, engine->agency_id)])), KEY("name", facts.name),
-          KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))), KEY("purpose", facts.purpose),
-          KEY_TIME("starts", facts.starts_ms), KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold),
-          KEY("tlp_max", tlp_name(facts.ceiling)), KEY("version", facts.version));
+          KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
+          KEY_HEX("own_id", engine->agency_id, AGENCY_ID_BYTES), KEY("purpose", facts.purpose), KEY_TIME("starts", facts.starts_ms),
+          KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)),
+          KEY("version", facts.version));
     buf_free(&admins.values);
     buf_free(&members.values);
     buf_free(&changes.values);

@@ -117,6 +117,7 @@ static const struct {
     {"share", console_share, false},
     {"objects", console_objects, false},
     {"records", console_records, false},
+    {"file", console_file_attach, false},
     {"evidence", console_evidence, false},
     /* clang-format on */
 };
@@ -141,9 +142,10 @@ static bool from_user(struct web_request *request) {
 
 void console_body_take(struct web_request *request, struct bytes piece) {
     const size_t before = request->body.size, after = before + piece.size;
+    const size_t most = strcmp(request->url, API "file") == 0 ? CONSOLE_FILE_BODY_BYTES_MAX : WEB_BODY_BYTES_MAX;
     if (request->refused != 0) return;
     if (after > CONSOLE_BODY_BYTES_MAX) {
-        if (after > WEB_BODY_BYTES_MAX || (before <= CONSOLE_BODY_BYTES_MAX && !from_user(request)))
+        if (after > most || (before <= CONSOLE_BODY_BYTES_MAX && !from_user(request)))
             request->refused = MHD_HTTP_CONTENT_TOO_LARGE;
         else if (atomic_load(&request->web->bodies_bytes) + piece.size > WEB_BODIES_BYTES_MAX)
             request->refused = MHD_HTTP_TOO_MANY_REQUESTS;

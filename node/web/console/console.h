@@ -9,8 +9,9 @@
 
 #include "node/web/web_state.h"
 
-#define CONSOLE_FIELDS_MAX     24
-#define CONSOLE_BODY_BYTES_MAX (64 * 1024) /* without a valid session; with one, WEB_BODY_BYTES_MAX */
+#define CONSOLE_FIELDS_MAX          24
+#define CONSOLE_BODY_BYTES_MAX      (64 * 1024)        /* without a valid session; with one, WEB_BODY_BYTES_MAX */
+#define CONSOLE_FILE_BODY_BYTES_MAX (43 * 1024 * 1024) /* of api/file: the largest file, in base64 */
 
 struct console_file {
     const char *name, *type;
@@ -76,6 +77,7 @@ console_answer console_search, console_newest; /* the API handlers in console_ob
 console_answer console_unread;                 /* console_pages.c */
 console_answer console_photograph;             /* console_photograph.c */
 console_answer console_records;                /* console_records.c */
+console_answer console_file_attach;            /* console_file.c */
 
 /* --- console_http.c --- */
 /* Reads a cookie that this agency's console has set. A cookie's name ends with the agency, because browsers share cookies between

@@ -1,7 +1,7 @@
-/* console_records: adds what a user typed to a case, with the request of `comity case add`.
+/* console_records: adds what a user typed to a case, with the request of `comity case add`, or corrects a record.
 
    Fields: case; tlp; text (a list of values, or a table); personal. Response: {added, known}. If a line cannot be read, nothing is
-   added. */
+   added. With the field `corrects`, a record's id, the text is one record that takes its place. Response: {id}. */
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
@@ -61,12 +61,27 @@ static const char *text_read(struct adding *adding, const struct console_ask *as
     return adding->problem[0] ? adding->problem : err != OK ? err_text(err) : adding->count == 0 ? "there is nothing to add" : NULL;
 }
 
-void console_records(struct console_ask *ask, struct buf *out) {
+/* Here and below an empty request comes first, so that nobody without the right has this process parse a text. */
+static void record_correct(struct console_ask *ask, struct buf *out) {
+    struct ask_case_amend asked = {.name = console_text(ask, "case"), .id = console_text(ask, "corrects")};
+    struct adding adding = {0};
+    if (!console_engine(ask, QUESTION_OF(CASE, ask_case_amend, &asked), NULL, out)) return;
+    const char *problem = text_read(&adding, ask);
+    asked.item = bytes_of_buf(&adding.item);
+    if (!problem && adding.count > 1) problem = "a correction is one record, and this text gives several";
+    if (problem)
+        console_refuse(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, problem);
+    else
+        console_document(ask, QUESTION_OF(CASE, ask_case_amend, &asked), out);
+    buf_free(&adding.items);
+    buf_free(&adding.item);
+}
+
+static void records_add(struct console_ask *ask, struct buf *out) {
     struct ask_case_add asked = {.name = console_text(ask, "case")};
     struct adding adding = {0};
     struct buf done = {0};
     uint64_t counts[3];
-    /* An empty addition comes first, so that nobody without the right has this process parse a text. */
     if (!console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), NULL, out)) return;
     const char *problem = text_read(&adding, ask);
     asked.items = (struct schema_list){adding.count, bytes_of_buf(&adding.items)};
@@ -80,4 +95,8 @@ void console_records(struct console_ask *ask, struct buf *out) {
     buf_free(&adding.items);
     buf_free(&adding.item);
     buf_free(&done);
+}
+
+void console_records(struct console_ask *ask, struct buf *out) {
+    (console_field(ask, "corrects").size > 0 ? record_correct : records_add)(ask, out);
 }

@@ -309,7 +309,7 @@ def requests(page, node, police):
     page.click("Send")
     must(lambda: request_of(police, made).get("reason") == "No record.", 20, "so does 'no record'")
     made = asked("With a file, please")
-    page.click("Answer with a file")
+    page.click("Answer with indicators")
     page.fill("Values", "answer.evil.example")
     send(page, "Send as the answer")
     page.sees("The request is answered")

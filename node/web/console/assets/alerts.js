@@ -1,5 +1,5 @@
 // Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one.
-import { may, request } from "./act.js";
+import { may, request, told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { area, button, check, choice, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
@@ -7,7 +7,8 @@ import { newest } from "./newest.js";
 import { object_link } from "./object.js";
 import { reach_of } from "./reach.js";
 import { new_object, one_sent, sending } from "./sending.js";
-import { address, badge, card, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, foreign, head, problem, put, section, tlp, when } from "./show.js";
+import { group_tasks, task_cards } from "./tasks.js";
 import { conditions } from "./terms.js";
 import { t, t_or } from "./words.js";
 
@@ -86,6 +87,17 @@ function alert_card(answer, unseen, page) {
   );
 }
 
+// The navigation counts a group's tasks with the alerts. Their matters are called "alert-CURSOR".
+async function waiting_tasks(waiting, page) {
+  const of_tasks = waiting.filter((matter) => matter.command.startsWith("comity group plan ")),
+    found = [];
+  for (const name of new Set(of_tasks.map((matter) => matter.command.split(" ")[3]))) {
+    const { tasks } = await group_tasks(await told("group show", { name }, page.signal), page.signal);
+    found.push(...tasks.filter((task) => of_tasks.some((matter) => matter.id === "alert-" + task.answer.cursor)));
+  }
+  return found.length > 0 && section(t("task.plan"), task_cards(found, page));
+}
+
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, fields, signal } = page;
@@ -116,5 +128,6 @@ export async function show(page) {
     const rest = answers.filter((each) => !unseen.includes(each.object.id));
     return rest.length > 0 || !all ? cards(rest) : empty(t("alerts.none"), t("alerts.none.next"));
   });
-  put(main, top, first.length > 0 && section(t("alerts.waiting"), cards(first)), section(t("alerts.earlier"), others));
+  const tasks = await waiting_tasks(waiting, page).catch(problem);
+  put(main, top, first.length > 0 && section(t("alerts.waiting"), cards(first)), tasks, section(t("alerts.earlier"), others));
 }

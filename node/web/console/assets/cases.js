@@ -1,17 +1,19 @@
-// Cases: this agency's own records as dossiers, with the partners' objects that meet them.
-import { label_choice, labels, may, reasoned, request, told } from "./act.js";
+// Cases: the list, and each case as a workplace: its own records, what partners know of them, and its timeline. The field `name`
+// shows one case, and `record` one of its records.
+import { label_choice, labels, may, request, told } from "./act.js";
+import { case_timeline, file_more } from "./case_timeline.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
+import { hits_table } from "./hits.js";
 import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
+import { adding_buttons, record_address, record_page, role_badges } from "./record.js";
+import { ask_partner } from "./requests.js";
 import { address, badge, card, el, empty, facts, foreign, head, person, put, section, table, tlp, when } from "./show.js";
-import { cut, joined, link_to, long_table, title_of, type_name } from "./terms.js";
+import { cut, joined, link_to, long_table, patiently, title_of, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 const NOT_LISTED = 0, // enum listing_mode
   OFFERED = 1;
-const PERSON = ["name", "date_of_birth", "phone", "passport", "iban", "plate"]; // columns of a table of persons
-
-const ROLES = ["witness", "victim", "minor"];
 
 const state = (file) => badge(t_or("case." + file.state, file.state), file.state === "open" ? "info" : "");
 
@@ -37,41 +39,21 @@ async function case_open() {
   if (made) location.hash = address("cases", { name: made.name });
 }
 
-async function records_add(file, title, fields, text_of, page) {
-  const submit = (values) => reasoned("records", { case: file.name, tlp: file.tlp, ...text_of(values) });
-  const done = await dialog(title, fields, t("case.add"), submit);
-  if (!done) return;
-  toast(t("case.added", { count: done.added, known: done.known }));
-  await page.reload();
-}
-
-function person_add(file, page) {
-  const props = { name: { required: true }, date_of_birth: { type: "date" }, phone: { placeholder: "+43 …" } };
-  const fields = PERSON.map((name) =>
-    field(
-      t("person.field." + name),
-      { name, autocomplete: "off", ...props[name] },
-      name === "date_of_birth" && t("person.born.note"),
+async function assign(file, page) {
+  const input = field(
+      t("case.owner"),
+      { name: "note", value: page.user.name, required: true, maxlength: 64 },
+      t("case.owner.note"),
     ),
-  );
-  const boxes = ROLES.map((name) => check(t("person.role." + name), { name })),
-    note = el("small", {}, t("person.roles.note"));
-  const roles = el("fieldset", { class: "recipients" }, el("legend", {}, t("person.roles")), el("div", {}, boxes), note);
-  const text_of = (typed) => {
-    const values = { ...typed, role: ROLES.filter((name) => typed[name]).join(", ") },
-      given = [...PERSON, "role"], // also the empty ones: a name alone would not look like a table of persons
-      cell = (name) => '"' + values[name].trim().replaceAll('"', '""') + '"';
-    return { text: given.join(",") + "\n" + given.map(cell).join(",") + "\n", personal: "yes" };
-  };
-  return records_add(file, t("case.add.person"), [fields, roles], text_of, page);
+    submit = ({ note }) => request("case assign", { name: file.name, note: note.trim() });
+  if (await dialog(t("case.assign"), input, t("record.save"), submit)) await page.reload();
 }
 
-function values_add(file, page) {
-  const fields = [
-    area(t("case.values"), { name: "text", required: true, class: "value", rows: 6 }, t("case.values.note")),
-    check(t("case.personal"), { name: "personal" }),
-  ];
-  return records_add(file, t("case.add.values"), fields, (values) => values, page);
+async function ask_for(file, page) {
+  const { name, purpose, legal_basis, tlp: label } = file;
+  if (!(await ask_partner({ case: name, purpose, legal_basis, tlp: label }))) return;
+  toast(t("requests.sent"));
+  await page.reload();
 }
 
 // Partners for which the command line has set more than an offer are left as they are.
@@ -92,16 +74,23 @@ async function offer(file, offers, page) {
 function case_buttons(file, offers, page) {
   const open = file.state === "open",
     switched = () => request(open ? "case close" : "case open", { name: file.name }).then(page.reload);
-  return [
-    open &&
-      may("cases") && [
-        button(t("case.add.person"), () => person_add(file, page), "main"),
-        button(t("case.add.values"), () => values_add(file, page)),
-        button(t("case.offer"), () => offer(file, offers, page)),
-      ],
-    open && may("requests") && button(t("case.ask"), () => (location.hash = address("hits", { case: file.name }))),
-    may("cases") && button(t(open ? "case.close" : "case.reopen"), switched),
+  const works = open && may("cases"),
+    go = (name) => () => (location.hash = address(name, { case: file.name }));
+  const rows = [
+    works && adding_buttons(file, page),
+    open && [
+      works && may("requests") && button(t("case.request"), () => ask_for(file, page)),
+      works && may("share") && button(t("case.share"), go("share")),
+      may("requests") && button(t("case.ask"), go("hits")),
+      works && button(t("case.offer"), () => offer(file, offers, page)),
+    ],
+    [
+      works && button(t("case.tie"), () => file_more(file, page), "link"),
+      may("cases") && button(t("case.assign"), () => assign(file, page), "link"),
+      may("cases") && button(t(open ? "case.close" : "case.reopen"), switched, "link"),
+    ],
   ];
+  return rows.map((row) => el("div", { class: "buttons" }, row));
 }
 
 // --- the pages ---
@@ -112,6 +101,7 @@ function list({ cases }) {
     { head: t("case"), cell: link },
     { head: t("state"), cell: state, class: "tight" },
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
+    { head: t("case.owner"), cell: (row) => person(row.owner) },
     { head: t("case.records"), cell: (row) => number(row.records), class: "number" },
     { head: t("case.until"), cell: (row) => (row.retain_until ? when(row.retain_until) : t("case.no.end")), class: "tight" },
   ];
@@ -122,46 +112,81 @@ function list({ cases }) {
   return [head(t("page.cases"), buttons), cases.length > 0 ? [note, table(t("page.cases"), columns, cases)] : none];
 }
 
-// The node sends the first rows of a long list.
-function part(title, columns, rows, count, none) {
-  const rest = count > rows.length && el("p", { class: "quiet" }, t("case.rest", { count: count - rows.length }));
-  return section([title, el("small", {}, number(count))], rows.length > 0 ? long_table(title, columns, rows) : none, rest);
+// "case show" has the first records only.
+async function all_records(name, signal) {
+  const rows = [];
+  for (let after = 0, more = true; more; more = after !== 0) {
+    const { documents, done } = await patiently(() => request("case records", { name, after }, signal));
+    rows.push(...documents.filter((each) => each.type !== "artifact"));
+    after = done[1];
+  }
+  return rows;
 }
 
-function dossier(file, offers, page) {
+function records_section(file, page, rows = file.records) {
+  const link = (row) => el("a", { href: record_address(row) }, cut(title_of(row), 120));
+  const columns = [
+    { head: t("case.ours"), cell: (row) => [link(row), role_badges(row), status_badges(row)] },
+    { head: t("kind"), cell: (row) => t_or("record.kind." + row.type, type_name(row.type)), class: "tight" },
+    { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
+  ];
+  const all = async () => node.replaceWith(records_section(file, page, await all_records(file.name, page.signal)));
+  const node = section(
+    [t("case.records"), el("small", {}, number(file.record_count))],
+    rows.length > 0 ? long_table(t("case.records"), columns, rows) : empty(t("case.empty")),
+    rows === file.records && file.record_count > rows.length && button(t("case.all", { count: file.record_count }), all),
+  );
+  return node;
+}
+
+function partners_section(file, { hits, more }, answers) {
   const theirs = (row) => link_to({ id: row.object, title: row.object_title, type: row.object.split("--")[0] });
-  const meetings = [
+  const ours = (row) =>
+    el("a", { href: record_address({ case: file.name, id: row.record }) }, cut(title_of({ title: row.record_title }), 80));
+  const columns = [
     { head: t("case.theirs"), cell: (row) => [theirs(row), status_badges(row), row.new && [" ", badge(t("new"), "info")]] },
-    { head: t("case.ours"), cell: (row) => foreign(title_of({ title: row.record_title })) },
+    { head: t("case.ours"), cell: ours },
     { head: t("case.match"), cell: (row) => t_or("case.match." + row.match, row.match) },
     { head: t("source"), cell: (row) => foreign(row.agency, 60), class: "name" },
     { head: t("time"), cell: (row) => when(row.arrived), class: "tight" },
   ];
-  const records = [
-    { head: t("case.ours"), cell: (row) => [foreign(title_of(row)), status_badges(row)] },
-    { head: t("kind"), cell: (row) => type_name(row.type), class: "tight" },
-    { head: t("modified"), cell: (row) => when(row.changed), class: "tight" },
-  ];
+  const count = file.meeting_count + hits.length + more + answers,
+    rest = file.meeting_count - file.meetings.length + more;
+  return section(
+    [t("case.meetings"), el("small", {}, number(count))],
+    count === 0 && empty(t("case.meetings.none")),
+    file.meetings.length > 0 && long_table(t("case.meetings"), columns, file.meetings),
+    hits.length > 0 && hits_table(hits, false),
+    answers > 0 && el("p", { class: "below" }, t("case.answers", { count: answers })),
+    rest > 0 && el("p", { class: "quiet" }, t("case.rest", { count: rest })),
+  );
+}
+
+async function case_page(page) {
+  const { signal } = page,
+    { name } = page.fields;
+  const file = await told("case show", { name }, signal),
+    offers = (await told("hit offers", { name }, signal)).cases,
+    found = await told("hit found", { name }, signal),
+    timeline = await case_timeline(file, found.hits, page);
   const about = facts([
+    [t("case.owner"), person(file.owner)],
     [t("case.purpose"), file.purpose && foreign(file.purpose)],
     [t("case.basis"), file.legal_basis && foreign(file.legal_basis)],
-    [t("case.opened"), [when(file.opened), " · ", person(file.by)]],
     [t("case.until"), file.retain_until && when(file.retain_until)],
     [t("case.offered"), offers.length > 0 && joined(offers.map((each) => foreign(each.agency, 60)))],
   ]);
-  return [
+  put(
+    page.main,
     el("div", { class: "title" }, el("p", { class: "eyebrow" }, t("case")), head(foreign(file.name), tlp(file.tlp), state(file))),
-    card(file.text && markdown(file.text), about, el("div", { class: "buttons" }, case_buttons(file, offers, page))),
-    part(t("case.meetings"), meetings, file.meetings, file.meeting_count, empty(t("case.meetings.none"))),
-    part(t("case.records"), records, file.records, file.record_count, empty(t("case.empty"))),
-  ];
+    card(file.text && markdown(file.text), about, case_buttons(file, offers, page)),
+    partners_section(file, found, timeline.answers),
+    el("div", { class: "columns even" }, records_section(file, page), timeline.node),
+  );
 }
 
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
-  const { main, fields, signal } = page,
-    { name } = fields;
-  if (!name) return put(main, list(await told("case list", {}, signal)));
-  const file = await told("case show", { name }, signal);
-  put(main, dossier(file, (await told("hit offers", { name }, signal)).cases, page));
+  if (page.fields.name) return page.fields.record ? record_page(page) : case_page(page);
+  put(page.main, list(await told("case list", {}, page.signal)));
 }

@@ -4,6 +4,7 @@ import { day_end, explained, label_choice, labels, name_props } from "./agency.j
 import { button, check, dialog, field, toast } from "./forms.js";
 import { filter_text } from "./newest.js";
 import { address, badge, card, distance, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
+import { group_plan } from "./tasks.js";
 import { t, t_or } from "./words.js";
 
 const send = async (name, body) => (await explained("groups", request(name, body))).documents[0];
@@ -191,6 +192,7 @@ async function one_show(page) {
   const namesake = await send("group show", { name: group.name }).catch(() => null);
   const { buttons, remove } = changes(group, namesake?.id === group.id ? group.name : group.id, page);
   const community = await send("group directory", { name: group.id });
+  const plan = await group_plan(group, page);
   const about = facts([
     [t("label"), tlp(group.tlp_max)],
     [t("groups.starts"), when(group.starts)],
@@ -209,6 +211,7 @@ async function one_show(page) {
       about,
       group.change_waiting ? el("p", {}, badge(t("groups.waiting"), "warn")) : null,
     ),
+    plan,
     section(t("groups.members"), community.community ? directory(community.directory, remove) : members(group, remove)),
     el("p", {}, objects_link(group)),
   );

@@ -11,8 +11,10 @@ import { t, t_or } from "./words.js";
 const TONES = { hit: "bad", "no-hit": "good", "not-answered": "warn", waiting: "info" };
 const PAUSE_MS_MAX = 120000;
 
+const case_link = (name) => el("a", { href: address("cases", { name }) }, foreign(name, 64));
+
 // A hit only says that the partner knows the value. The request that asks for more is drafted by the node.
-function hits_table(hits) {
+export function hits_table(hits, with_cases = true) {
   const follow = async (hit) => {
     const id = await ask_partner({ ...hit, kind: hit.request_kind, about: hit.value });
     if (!id) return;
@@ -22,7 +24,7 @@ function hits_table(hits) {
   const columns = [
     { head: t("correct.value"), cell: (hit) => el("span", { class: "value" }, foreign(hit.value, 120)), class: "name" },
     { head: t("agency"), cell: (hit) => foreign(hit.agency, 80), class: "name" },
-    { head: t("hits.case"), cell: (hit) => foreign(hit.case, 64) },
+    with_cases && { head: t("hits.case"), cell: (hit) => case_link(hit.case) },
     { head: t("hits.grade"), cell: (hit) => t_or("hits.grade." + hit.grade, hit.grade) },
     { head: t("time"), cell: (hit) => when(hit.found), class: "tight" },
     may("requests") && {
@@ -51,7 +53,7 @@ function answers(question) {
   ].slice(0, question.unanswered.length > 0 ? 3 : 2);
   const values = foreign(question.values.map((each) => each.value).join(", "), 400);
   return [
-    el("p", {}, t("hits.case"), " ", el("strong", {}, foreign(question.case)), " · ", when(question.asked), " · ", values),
+    el("p", {}, t("hits.case"), " ", case_link(question.case), " · ", when(question.asked), " · ", values),
     ...question.skipped.map((each) =>
       el("p", { class: "problem" }, t("hits.skipped"), " ", foreign(each.value), ": ", foreign(each.why)),
     ),

@@ -1,6 +1,7 @@
 // photograph: a published file as a picture. The node sends only JPEG and PNG, which are painted on a canvas: the picture has no
 // address, and so stands in no cache or history.
 import { ask } from "./ask.js";
+import { file_of_id, published } from "./attached.js";
 import { button } from "./forms.js";
 import { el, foreign, plain, put, tlp } from "./show.js";
 import { link_to, title_of } from "./terms.js";
@@ -27,6 +28,8 @@ function figure(file, signal) {
   const say = (text) => put(place, el("p", { class: "quiet" }, text));
   const load = async () => {
     const answer = await ask("photograph", { id: file.id, author: file.sources.length === 1 ? file.sources[0] : "" }, signal);
+    if (["other", "large"].includes(answer.state))
+      source.replaceWith(file_of_id(file.id, published(file.sources.length === 1 ? file.sources[0] : "", signal)));
     if (answer.state !== "shown") return say(t("photograph." + answer.state));
     const canvas = await painted(answer, title_of(file)).catch(() => null);
     if (!canvas) return say(t("photograph.damaged"));

@@ -2,13 +2,16 @@
 // conversation, and `about` begins a new request.
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
+import { file_fields, file_of_id, published } from "./attached.js";
 import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { holdings, no_record, police_notice } from "./holdings.js";
+import { moment_field } from "./moment.js";
 import { object_link } from "./object.js";
 import { permissions } from "./permissions.js";
 import { new_object, one_sent } from "./sending.js";
-import { address, badge, card, distance, el, empty, foreign, head, plain, put, section, style, tlp, when } from "./show.js";
-import { t, t_or } from "./words.js";
+import { address, badge, card, deadline, el, empty, foreign, head, plain, put, section, style, tlp, when } from "./show.js";
+import { joined } from "./terms.js";
+import { sentence, t, t_or } from "./words.js";
 
 await style("act.css");
 
@@ -29,24 +32,63 @@ const WORDS_BYTES_MAX = 512; // INQUIRY_WORD_BYTES_MAX
 const ANSWER_BYTES_MAX = 8192; // INQUIRY_TEXT_BYTES_MAX
 const NOTE = "x-comity-note";
 const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
-const TITLES_MAX = 10;
+const ATTACHED_MAX = 4; // INQUIRY_ATTACHED_MAX
+const TIE_REQUEST = 1; // enum case_tie_kind
+const TITLES_MAX = 10,
+  FILES_MAX = 20;
 const DAY_MS = 24 * 3600 * 1000;
 
-const of_us = (row) => row.direction === "asked of us";
-const is_open = (row) => OPEN.includes(row.state);
+export const of_us = (row) => row.direction === "asked of us";
+export const is_open = (row) => OPEN.includes(row.state);
+
+// --- cases: a request is filed here, under its id, so no case's name travels with it ---
+
+async function case_choice(chosen, required = false) {
+  // Where the policy asks for a reason, the user may decline to give one.
+  const listed = may("cases") && may("records") ? await told("case list").catch(() => null) : null,
+    names = (listed?.cases ?? []).filter((each) => each.state === "open").map((each) => [each.name, plain(each.name, 64)]);
+  const node = names.length > 0 && choice(t("requests.case"), "case", [["", "–"], ...names], chosen, t("requests.case.note"));
+  if (node) node.querySelector("select").required = required;
+  return node;
+}
+
+const file_under = (name, id) => request("case tie", { name, kind: TIE_REQUEST, id });
+
+function cases_line(row, page) {
+  const node = el("p", { class: "quiet" });
+  const file = async () => {
+    const list = await case_choice("", true);
+    if (!list) throw new Error(t("hits.no.case"));
+    if (await dialog(t("requests.file"), list, t("case.tie.go"), (values) => file_under(values.case, row.id))) await page.reload();
+  };
+  const draw = ({ cases }) => {
+    const links = cases.map(({ name }) => el("a", { href: address("cases", { name }) }, t("case"), " ", foreign(name, 64)));
+    put(node, joined([...links, may("cases") && button(t("requests.file"), file, "link")], " · "));
+  };
+  told("case having", { name: row.id }, page.signal).then(draw, (error) => put(node, error.name !== "AbortError" && error.message));
+  return node;
+}
 
 // --- asking ---
 
 /**
  * Asks a partner. Resolves to the new request's id, or to undefined.
- * @param {Record<string, string>} given agency, kind, about, text, purpose, legal_basis, tlp
+ * @param {Record<string, string>} given agency, kind, about, text, purpose, legal_basis, tlp, case
  */
 export async function ask_partner(given) {
   const { agencies } = await told("reach partners");
   if (agencies.length === 0) throw new Error(t("requests.no.partner"));
   const numbered = (names, prefix) => names.map((name, at) => [String(at + 1), t(prefix + name)]);
+  const due = moment_field(t("requests.deadline"), { name: "deadline" }, t("requests.deadline.note")),
+    files = file_fields({ required: false, most: ATTACHED_MAX });
+  const partner = choice(
+    t("requests.to"),
+    "asked",
+    [["", "–"], ...agencies.map((each) => [each.agency, plain(each.agency, 80)])],
+    given.agency,
+  );
   const fields = [
-    choice(t("requests.to"), "asked", [["", "–"], ...agencies.map((each) => [each.agency, plain(each.agency, 80)])], given.agency),
+    partner,
     field(t("requests.about"), { name: "about", value: given.about ?? "", class: "value" }, t("requests.about.note")),
     area(t("requests.question"), { name: "text", value: given.text ?? "", required: true, maxlength: 2000 }),
     el(
@@ -57,24 +99,40 @@ export async function ask_partner(given) {
       field(t("requests.purpose"), { name: "purpose", value: given.purpose ?? "", maxlength: 64 }),
       field(t("requests.basis"), { name: "basis", value: given.legal_basis ?? "", maxlength: 64 }),
     ),
+    due.node,
     label_choice(given.tlp),
+    await case_choice(given.case),
+    files.node,
   ];
-  fields[0].querySelector("select").required = true;
-  return dialog(t("requests.new"), fields, t("requests.send"), async (values) => {
-    const about = values.about.trim();
-    const sent = await told("request send", {
+  partner.querySelector("select").required = true;
+  const send = (values, about = values.about.trim()) =>
+    told("request send", {
       asked: values.asked,
       tlp: labels.indexOf(values.tlp) + 1,
       "inquiry.kind": Number(values.kind),
       "inquiry.urgency": Number(values.urgency),
+      "inquiry.deadline_ms": due.value(),
       "inquiry.about": about === "" ? 0 : /^[a-z0-9-]+--[0-9a-f-]{36}$/.test(about) ? 1 : 2,
       "inquiry.about_text": about,
       "inquiry.text": values.text,
       "inquiry.purpose": values.purpose,
       "inquiry.legal_basis": values.basis,
+      "inquiry.attached": files.ids(),
     });
-    return sent.id;
+  // The request names its files, which follow under its conditions of use. If one is refused, the form is sent again for the rest.
+  /** @type {any} */
+  let sent = null;
+  await dialog(t("requests.new"), fields, t("requests.send"), async (values, form) => {
+    sent ??= await send(values);
+    try {
+      if (values.case) await file_under(values.case, sent.id);
+      await files.send({ to: sent.asked, marks: sent.marks });
+    } catch (error) {
+      for (const each of form.querySelectorAll("input, textarea, select")) each["disabled"] = !/^(case|file_)/.test(each["name"]);
+      throw new Error(t("requests.sent.but", { why: error.message }));
+    }
   });
+  return sent?.id;
 }
 
 // --- answering ---
@@ -103,6 +161,19 @@ function answer_dialog(row, page) {
   return words_dialog(t("requests.answer"), t("requests.your.answer"), t("requests.send"), submit, question(row, page), most);
 }
 
+// The files go first, under the request's conditions of use, and the reply names them.
+function files_dialog(row, page) {
+  const files = file_fields(),
+    words = area(t("requests.file.words"), { name: "reason", rows: 2 });
+  const submit = async ({ reason }) => {
+    if (bytes_in(reason) > WORDS_BYTES_MAX) throw new Error(t("requests.too.long", { count: WORDS_BYTES_MAX }));
+    const { asker, copy, marks } = await told("request asker", { id: row.id }),
+      objects = await files.send({ to: asker, marks, answers: copy });
+    return request("request tell", { id: row.id, state: ANSWERED, reason, objects });
+  };
+  return dialog(t("requests.answer.file"), [question(row, page), files.node, words], t("requests.send"), submit);
+}
+
 function request_buttons(row, page) {
   const { id } = row,
     tell = (state, reason = "") => request("request tell", { id, state, reason });
@@ -115,7 +186,8 @@ function request_buttons(row, page) {
   const none = () => no_record(row, page, () => tell(ANSWERED, NO_RECORD));
   return [
     does(t("requests.answer"), () => answer_dialog(row, page), "main"),
-    may("share") && button(t("requests.answer.file"), () => (location.hash = address("share", { answer: id }))),
+    may("share") && does(t("requests.answer.file"), () => files_dialog(row, page)),
+    may("share") && button(t("requests.answer.objects"), () => (location.hash = address("share", { answer: id }))),
     does(t("requests.no.record"), none),
     row.state === "acknowledged" && does(t("requests.take"), async () => (await request("request show", { id })) && tell(IN_WORK)),
     does(t("requests.extend"), () => words_dialog(t("requests.extend"), t("act.reason"), t("requests.send"), extend, days)),
@@ -127,16 +199,22 @@ function request_buttons(row, page) {
 
 const found = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 120));
 
+function file_part(id, author, row, at, page) {
+  if (!page.fields.id) return el("a", { href: address("requests", { id: row.id }) }, t("type.file"));
+  return at < FILES_MAX ? file_of_id(id, published(author, page.signal)) : object_link(id, false, page.signal);
+}
+
 // A long answer is a note. It is read when its conversation is opened.
 function answer_part(id, row, at, page) {
   const titled = page.fields.id && at < TITLES_MAX;
+  const author = of_us(row) ? page.user.agency : row.agency;
+  if (id.startsWith("file--")) return file_part(id, author, row, at, page);
   if (!id.startsWith(NOTE + "--")) return object_link(id, titled, page.signal);
   const node = el(
     "span",
     { class: "words" },
     el("a", { href: titled ? address("search", { value: id }) : address("requests", { id: row.id }) }, t("requests.read")),
   );
-  const author = of_us(row) ? page.user.agency : row.agency;
   const show = ({ objects }) => {
     const text = objects.find((each) => each.object.id === id && each.author === author)?.object.description;
     if (typeof text === "string") put(node, foreign(text, ANSWER_BYTES_MAX));
@@ -153,18 +231,47 @@ const message = (ours, who, moment, ...content) =>
     content,
   );
 
+// The node's line of conditions (condition_table.c) is English, and repeats purpose and legal basis in short.
+function grounds_of(row) {
+  const clause = (text) => {
+    const [, name, rest] = /^(data|purpose|basis|keep until) (.*)$/s.exec(text) ?? [];
+    if (name === "data") return joined(rest.split(", ").map((each) => t_or("condition." + each.split(" ")[0], each)));
+    if (name === "keep until") return [t("condition.retain_until"), " ", when(rest)];
+    if (name === "purpose") return rest !== row.purpose && [t("condition.purposes"), " ", foreign(rest)];
+    return name === "basis" ? !row.legal_basis.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)] : foreign(text);
+  };
+  return [
+    row.purpose && [t("condition.purposes"), " ", foreign(row.purpose)],
+    row.legal_basis && [t("condition.legal_basis"), " ", foreign(row.legal_basis)],
+    ...(row.conditions?.split("; ") ?? []).map(clause),
+  ].filter(Boolean);
+}
+
 function question(row, page) {
-  const grounds = [row.purpose, row.legal_basis, row.conditions].filter(Boolean).join(" · ");
+  const grounds = grounds_of(row);
+  const attached = (id, at) => el("p", {}, file_part(id, of_us(row) ? row.agency : page.user.agency, row, at, page));
   return message(
     !of_us(row),
     of_us(row) ? row.agency : t("requests.from.to", { from: page.user.agency, to: row.agency }),
     row.asked,
     el("p", { class: "words" }, row.text ? foreign(row.text, 600) : t("requests.no.text")),
-    grounds ? el("p", {}, el("small", {}, foreign(grounds))) : null,
+    row.attached?.map(attached),
+    grounds.length > 0 && el("p", {}, el("small", {}, joined(grounds, " · "))),
   );
 }
 
-function state_badge(row) {
+/** @param {any} row of "request list" */
+export const request_title = (row) => [
+  t_or("request.kind." + row.kind, row.kind),
+  row.about ? [": ", foreign(row.about, 120)] : null,
+];
+
+/** @param {any} row of "request list" */
+export const answer_words = (row) =>
+  row.reason ? el("p", { class: "words" }, row.reason === NO_RECORD ? t("requests.no.record") : foreign(row.reason, 600)) : null;
+
+/** @param {any} row of "request list" */
+export function state_badge(row) {
   if (row.dropped) return badge(t("requests.dropped"), "bad");
   const state = row.state === "acknowledged" && row.seen ? "seen" : row.state;
   const tone = row.overdue || state === "refused" ? "bad" : state === "answered" ? "good" : is_open(row) ? "info" : "";
@@ -175,13 +282,16 @@ function conversation(row, page) {
   const [asker, asked] = of_us(row) ? [row.agency, page.user.agency] : [page.user.agency, row.agency];
   const cancelled = row.state.startsWith("cancel");
   const kind = t_or("request.kind." + row.kind, row.kind);
+  // An answer from the command line also names the parts of its files.
+  const has_file = row.objects.some((id) => id.startsWith("file--")),
+    objects = row.objects.filter((id) => !has_file || !id.startsWith("artifact--"));
   const reply = [
-    row.reason ? el("p", { class: "words" }, row.reason === NO_RECORD ? t("requests.no.record") : foreign(row.reason, 600)) : null,
-    row.objects.length > 0 &&
+    answer_words(row),
+    objects.length > 0 &&
       el(
         "ul",
-        { class: row.objects.length === 1 ? "plain" : null },
-        row.objects.map((id, at) => el("li", {}, answer_part(id, row, at, page))),
+        { class: objects.length === 1 ? "plain" : null },
+        objects.map((id, at) => el("li", {}, answer_part(id, row, at, page))),
       ),
   ].filter(Boolean);
   return card(
@@ -192,13 +302,14 @@ function conversation(row, page) {
       tlp(row.tlp ?? "TLP:AMBER"),
       row.urgency !== "normal" && is_open(row) ? badge(t_or("request.pressing." + row.urgency, row.urgency), "warn") : null,
       state_badge(row),
-      is_open(row) ? el("span", { class: "quiet" }, t("due", { when: distance(row.deadline) })) : null,
+      is_open(row) ? el("span", { class: "quiet" }, sentence("due", { when: deadline(row.deadline) })) : null,
     ),
     question(row, page),
     row.delay ? message(of_us(row), asked, null, el("p", { class: "words" }, t("requests.delay"), " ", foreign(row.delay))) : null,
     reply.length > 0 ? message(of_us(row) !== cancelled, cancelled ? asker : asked, row.changed, reply) : null,
     is_open(row) && of_us(row) && holdings(row, page),
     is_open(row) && may("requests") ? el("div", { class: "buttons" }, request_buttons(row, page)) : null,
+    page.fields.id && may("records") ? cases_line(row, page) : null,
   );
 }
 

@@ -1,0 +1,182 @@
+#include "node/engine/cases/case_notes.h"
+
+#include "gossip/codec/schema_table.h"
+#include "node/engine/cases/case_change.h"
+#include "node/engine/cases/case_show.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document_map.h"
+
+#include <stdio.h>
+
+#define TIMELINE_MAX   500 /* documents in one reply */
+#define TIMELINE_BYTES (4u << 20)
+
+SCHEMA(case_person, IS(1), STR(who, 1, PRINCIPAL_TEXT_BYTES), UINT(at_ms));
+SCHEMA(case_tie, IS(1), UINT(kind, CASE_TIE_REQUEST, CASE_TIE_GROUP), STR(id, 1, ITEM_ID_BYTES_MAX), STR(author, 0, 255),
+       RECORD(secrecy, secrecy), STR(by, 1, PRINCIPAL_TEXT_BYTES), UINT(at_ms));
+
+static enum err note_put(struct engine *engine, struct store_batch *batch, struct case_row row, const struct schema *schema,
+                         const void *note) {
+    struct buf body = {0};
+    enum err err = schema_write(&body, schema, note);
+    row.body = bytes_of_buf(&body);
+    if (err == OK) err = case_row_put(engine, batch, &row);
+    buf_free(&body);
+    return err;
+}
+
+static enum err note_store(struct engine *engine, struct client *client, struct case_row row, const struct schema *schema,
+                           const void *note) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    return batch ? case_commit(engine, client, batch, note_put(engine, batch, row, schema, note)) : ERR_MEMORY;
+}
+
+/* --- the owner --- */
+
+struct bytes case_owner(const struct engine *engine, const struct case_file *file) {
+    struct case_person owner;
+    struct case_row row;
+    return case_row_find(engine, file->id, NOTE_OWNER, NULL, &row) && case_person_read(&owner, row.body) ? owner.who : file->by;
+}
+
+enum err case_ask_assign(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_noted *ask = frame->record;
+    const struct users *users = accounts_users(engine);
+    struct case_row row = {.kind = NOTE_OWNER};
+    struct case_file file;
+    char who[PRINCIPAL_TEXT_BYTES];
+    struct buf document = {0};
+    enum err err = case_asked(engine, client, ask->name, &file);
+    if (err != OK) return err;
+    const struct user *user = users ? users_of_name(users, ask->note) : NULL;
+    if (!user || (user->rights & RIGHT_RECORDS) == 0 || user->label_max < file.tlp)
+        return server_refuse(client, ERR_RANGE,
+                             "no user of that name may see this case: its owner needs the right 'records' and the case's label");
+    snprintf(who, sizeof who, "user %s", user->name);
+    memcpy(row.case_id, file.id, CASE_ID_BYTES);
+    const struct case_person owner = {bytes_of_text(who), engine_wall_ms(engine)};
+    err = note_store(engine, client, row, case_person_schema(), &owner);
+    if (err != OK) return err;
+    document_map(&document, KEY("name", ask->name), KEY("owner", owner.who));
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- notes and files --- */
+
+bool case_entry_is(const struct item *item) {
+    return bytes_equal_text(item->type, "x-comity-note") || bytes_equal_text(item->type, "file");
+}
+
+enum err case_entered_put(struct engine *engine, struct store_batch *batch, const struct client *client,
+                          const struct case_row *record) {
+    struct case_row row = *record;
+    char who[PRINCIPAL_TEXT_BYTES];
+    principal_text(who, &client->principal);
+    row.kind = NOTE_ENTERED;
+    row.about = bytes_of(record->key, CASE_KEY_BYTES);
+    return note_put(engine, batch, row, case_person_schema(), &(struct case_person){bytes_of_text(who), engine_wall_ms(engine)});
+}
+
+bool case_entered_of(const struct engine *engine, const struct case_row *record, struct case_person *out) {
+    struct case_row row;
+    return case_row_find(engine, record->case_id, NOTE_ENTERED, record->key, &row) && case_person_read(out, row.body);
+}
+
+/* --- ties --- */
+
+static bool tie_shown(const struct engine *engine, const struct client *client, const struct case_row *row, struct case_tie *out) {
+    return case_tie_read(out, row->body) && secrecy_shown(engine, &client->principal, &out->secrecy);
+}
+
+static bool tie_find(const struct engine *engine, const struct client *client, const struct case_file *file, struct bytes id,
+                     struct case_row *out) {
+    struct case_tie tie;
+    uint8_t key[CASE_KEY_BYTES];
+    own_record_key(key, id);
+    return case_row_find(engine, file->id, NOTE_TIE, key, out) && tie_shown(engine, client, out, &tie);
+}
+
+enum err case_tie_add(struct engine *engine, struct client *client, const struct frame *frame, const struct case_file *file,
+                      struct case_tie tie) {
+    struct case_row row = {.kind = NOTE_TIE}, held;
+    char by[PRINCIPAL_TEXT_BYTES];
+    if (file->state != CASE_OPEN) return server_refuse(client, ERR_DENIED, "the case is closed: open it again first");
+    memcpy(row.case_id, file->id, CASE_ID_BYTES);
+    own_record_key(row.key, tie.id);
+    if (case_row_find(engine, file->id, NOTE_TIE, row.key, &held)) return server_counts(client, frame->tag, NULL, 0);
+    principal_text(by, &client->principal);
+    tie.by = bytes_of_text(by);
+    tie.at_ms = engine_wall_ms(engine);
+    const enum err err = note_store(engine, client, row, case_tie_schema(), &tie);
+    return err == OK ? server_counts(client, frame->tag, NULL, 0) : err;
+}
+
+enum err case_tie_remove(struct engine *engine, struct client *client, const struct frame *frame, const struct case_file *file,
+                         struct bytes id) {
+    struct case_row row;
+    if (!tie_find(engine, client, file, id, &row)) return server_refuse(client, ERR_NOT_FOUND, "that is not filed under this case");
+    struct store_batch *batch = store_batch_new(engine->store);
+    const enum err err =
+        batch ? case_commit(engine, client, batch, case_row_remove(engine, batch, file->id, NOTE_TIE, row.key)) : ERR_MEMORY;
+    return err == OK ? server_counts(client, frame->tag, NULL, 0) : err;
+}
+
+enum err case_ask_having(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct bytes id = ((const struct ask_named *)frame->record)->name;
+    struct document_rows cases = {0};
+    struct buf document = {0};
+    struct case_file file;
+    struct case_row row;
+    for (size_t at = 0; case_next(engine, &at, &file);) {
+        const struct secrecy secrecy = case_secrecy(&file);
+        if (secrecy_shown(engine, &client->principal, &secrecy) && tie_find(engine, client, &file, id, &row))
+            document_row(&cases, KEY("name", file.name));
+    }
+    document_map(&document, KEY("cases", &cases));
+    buf_free(&cases.values);
+    return server_document(client, frame->tag, &document);
+}
+
+/* --- the timeline --- */
+
+static void tie_put(struct buf *out, const struct case_tie *tie) {
+    static const char *const kinds[] = {"", "request", "publication", "group"};
+    document_map(out, KEY("author", tie->author), KEY("by", tie->by), KEY("entered_ms", tie->at_ms), KEY("id", tie->id),
+                 KEY("tie", kinds[tie->kind]));
+}
+
+enum err case_ask_timeline(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct case_rows *rows = case_rows_of(engine);
+    struct buf document = {0};
+    struct own_record record;
+    struct case_file file;
+    struct case_tie tie;
+    uint64_t counts[2] = {0}, bytes = 0;
+    enum err err = case_asked(engine, client, ((const struct ask_named *)frame->record)->name, &file);
+    for (size_t i = rows->count; err == OK && i-- > 0;) {
+        const struct case_row *row = &rows->entries[i].row;
+        if (!rows->entries[i].encoded || row->body.size == 0 || memcmp(row->case_id, file.id, CASE_ID_BYTES) != 0) continue;
+        const bool tied = row->kind == NOTE_TIE && tie_shown(engine, client, row, &tie);
+        if (!tied &&
+            !(row->kind == CASE_ROW_RECORD && own_record_shown(engine, client, row, &record) && case_entry_is(&record.item)))
+            continue;
+        const bool left_out = counts[0] == TIMELINE_MAX || bytes > TIMELINE_BYTES;
+        counts[left_out]++;
+        if (left_out) continue;
+        buf_clear(&document);
+        if (tied)
+            tie_put(&document, &tie);
+        else
+            own_record_whole_put(&document, engine, client, row, &record);
+        bytes += document.size;
+        err = buf_result(&document);
+        if (err == OK) server_answer(client, FRAME_ANSWER_DOCUMENT, frame->tag, bytes_of_buf(&document));
+    }
+    buf_free(&document);
+    if (err != OK) return err;
+    case_look_note(engine, client, file.name, counts[0]);
+    return server_counts(client, frame->tag, counts, 2);
+}

@@ -1,0 +1,48 @@
+/* case_notes: what makes a case a workplace: its owner, who entered a note or file, and the requests, publications and groups that
+   belong to it. Each is a row of the case (case_rows.h), so it stays within the agency and is erased with the case. Nodes of
+   earlier releases keep and pass on such rows without reading them. gossip/AGENCY.md 5 */
+#ifndef NODE_CASE_NOTES_H
+#define NODE_CASE_NOTES_H
+
+#include "node/engine/cases/cases.h"
+
+struct frame;
+
+enum {
+    NOTE_OWNER = 32, /* a struct case_person; the key is zeros */
+    NOTE_ENTERED,    /* a struct case_person; the key is that of the record, which the row is about */
+    NOTE_TIE,        /* a struct case_tie; the key is own_record_key of its id */
+};
+
+struct case_person {
+    struct bytes who; /* as principal_text writes it */
+    uint64_t at_ms;
+};
+SCHEMA_FOR(case_person);
+
+/* The request or object itself never names the case. */
+struct case_tie {
+    enum case_tie_kind kind;
+    struct bytes id, author; /* `author`: of a publication, as this node names it */
+    struct secrecy secrecy;  /* of what is tied, which the tie outlives */
+    struct bytes by;
+    uint64_t at_ms;
+};
+SCHEMA_FOR(case_tie);
+
+/* The person to whom the case was assigned, or else the one who opened it. Valid until the next change of any row. */
+struct bytes case_owner(const struct engine *engine, const struct case_file *file);
+
+/* Is it a note or a file, and so part of the case's timeline? */
+bool case_entry_is(const struct item *item);
+enum err case_entered_put(struct engine *engine, struct store_batch *batch, const struct client *client,
+                          const struct case_row *record) MUST_USE;
+bool case_entered_of(const struct engine *engine, const struct case_row *record, struct case_person *out);
+
+/* These two answer the client's request once the change is on disk. `tie` gets its person and time. */
+enum err case_tie_add(struct engine *engine, struct client *client, const struct frame *frame, const struct case_file *file,
+                      struct case_tie tie) MUST_USE;
+enum err case_tie_remove(struct engine *engine, struct client *client, const struct frame *frame, const struct case_file *file,
+                         struct bytes id) MUST_USE;
+
+#endif

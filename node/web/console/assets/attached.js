@@ -1,0 +1,142 @@
+// attached: any file as it is, such as a PDF. The node does not read it, so the user chooses its label. A file that is stored here
+// is only ever saved to the user's disk: no page shows it.
+import { labels, reasoned, told } from "./act.js";
+import { ask, asker } from "./ask.js";
+import { download } from "./files.js";
+import { button, choice, field } from "./forms.js";
+import { el, foreign, plain, put, tlp } from "./show.js";
+import { patiently } from "./terms.js";
+import { locale, t } from "./words.js";
+
+const BYTES_MAX = 32 * 1024 * 1024; // FILE_PARTS_BYTES_MAX
+const PARTS_MAX = 256; // FILE_OBJECT_PARTS_MAX
+
+// --- attaching ---
+
+function base64url(file) {
+  const reader = new FileReader();
+  reader.readAsDataURL(new Blob([file]));
+  return new Promise((resolve, reject) => {
+    reader.onerror = () => reject(new Error(t("file.unreadable", { name: plain(file.name, 80) })));
+    reader.onload = () => {
+      const text = String(reader.result).split(",")[1];
+      resolve(text.replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", ""));
+    };
+  });
+}
+
+/**
+ * Fields for files and their label, of which none is chosen at first. `ids` checks the files and gives their ids beforehand. `send`
+ * sends those that have not gone yet, so that a form can be sent again after a refusal.
+ * @param {{required?: boolean, most?: number, least?: string}} options `least`: the least restrictive label that is offered
+ */
+export function file_fields({ required = true, most = 20, least = labels[0] } = {}) {
+  const own = labels.slice(labels.indexOf(least), labels.indexOf(asker.user.label) + 1),
+    options = own.map((label) => [label, label + " – " + t("act.label." + labels.indexOf(label))]);
+  const picking = field(t("file.choose"), { type: "file", multiple: true, required }, t("file.choose.note", { count: most })),
+    labelling = choice(t("file.label"), "file_tlp", [["", "–"], ...options], "", t("file.label.note")),
+    naming = field(t("file.about"), { name: "file_about", maxlength: 120, autocomplete: "off" }, t("file.about.note"));
+  const picker = picking.querySelector("input"),
+    label = labelling.querySelector("select");
+  let files = [];
+  const changed = () => {
+    files = [...picker.files].map((file) => ({ file, uuid: crypto.randomUUID(), sent: false }));
+    label.required = required || files.length > 0;
+    labelling.hidden = naming.hidden = !label.required;
+  };
+  picker.addEventListener("change", changed);
+  changed();
+  const ids = () => {
+    if (files.length > most) throw new Error(t("file.too.many", { count: most }));
+    for (const { file } of files)
+      if (file.size === 0 || file.size > BYTES_MAX)
+        throw new Error(t(file.size === 0 ? "file.empty" : "file.large", { name: plain(file.name, 80) }));
+    return files.map((each) => "file--" + each.uuid);
+  };
+  /** @param {Record<string, string>} where the further fields of api/file */
+  const send = async (where) => {
+    const all = ids(),
+      about = naming.querySelector("input").value.trim();
+    for (const each of files.filter((one) => !one.sent)) {
+      const { file, uuid } = each;
+      await reasoned("file", { ...where, name: file.name, uuid, tlp: label.value, about, content: await base64url(file) });
+      each.sent = true;
+    }
+    return all;
+  };
+  return { node: [picking, labelling, naming], picker, ids, send };
+}
+
+// --- saving ---
+
+/** @typedef {(id: string) => Promise<{object: any, tlp: string} | undefined>} Reader gets a file object, or one of its parts */
+
+/** Reads what this author has published. @param {string} author empty: any @param {AbortSignal} signal @returns {Reader} */
+export const published = (author, signal) => async (id) => {
+  const { objects } = await patiently(() => ask("search", { value: id }, signal)),
+    found = objects.find((each) => each.object.id === id && (!author || each.author === author));
+  author ||= found?.author;
+  return found;
+};
+
+/** Reads the records of a case. @param {string} name @param {AbortSignal} signal @returns {Reader} */
+export const recorded = (name, signal) => (id) =>
+  patiently(() => told("case record", { name, note: id }, signal)).then(
+    (record) => ({ object: JSON.parse(record.text), tlp: record.tlp }),
+    (error) => (error.code === "ERR_NOT_FOUND" ? undefined : Promise.reject(error)),
+  );
+
+/** Has this file object a content, or does it only describe a file, such as a malware sample? @param {any} object */
+export const has_content = (object) => Array.isArray(object.x_comity_parts) && object.x_comity_parts.length > 0;
+
+async function save(object, read) {
+  const parts = [];
+  let size = 0;
+  for (const id of object.x_comity_parts.slice(0, PARTS_MAX)) {
+    const part = String(id).startsWith("artifact--") && (await read(id));
+    if (!part) throw new Error(t("file.incomplete"));
+    try {
+      parts.push(Uint8Array.from(atob(part.object.payload_bin), (each) => each.charCodeAt(0)));
+    } catch {
+      throw new Error(t("file.damaged"));
+    }
+    if ((size += parts.at(-1).length) > BYTES_MAX) throw new Error(t("file.damaged"));
+  }
+  const content = await new Blob(parts).arrayBuffer(),
+    digest = new Uint8Array(await crypto.subtle.digest("SHA-256", content));
+  const hash = Array.from(digest, (each) => each.toString(16).padStart(2, "0")).join("");
+  if (hash !== object.hashes?.["SHA-256"]) throw new Error(t("file.damaged"));
+  download(plain(object.name, 255) || "file", content, "application/octet-stream");
+}
+
+function size_text(bytes) {
+  const [unit, each] = bytes < 1e6 ? ["kilobyte", 1e3] : ["megabyte", 1e6];
+  return new Intl.NumberFormat(locale, { style: "unit", unit, maximumFractionDigits: 1 }).format(Math.max(0.1, bytes / each));
+}
+
+/** A file's name, size and label, with the button that saves it. @param {{object: any, tlp: string}} file @param {Reader} read */
+export function file_line({ object, tlp: label }, read) {
+  const saves = has_content(object) && button(t("file.download"), () => save(object, read));
+  if (saves) saves.ariaLabel = t("file.download") + ": " + plain(object.name, 120);
+  return el(
+    "span",
+    { class: "attached" },
+    el("strong", {}, foreign(object.name ?? t("type.file"), 120)),
+    Number.isFinite(object.size) && el("span", { class: "quiet" }, size_text(object.size)),
+    tlp(label),
+    saves,
+  );
+}
+
+/** The same for a file that is known by its id. @param {string} id @param {Reader} read */
+export function file_of_id(id, read) {
+  const node = el("span", {}, t("type.file")),
+    again = () => button(t("again"), load, "link");
+  const load = () =>
+    read(id).then(
+      (file) => put(node, file ? file_line(file, read) : [t("file.absent"), " ", again()]),
+      () => put(node, t("file.unread"), " ", again()),
+    );
+  load();
+  return node;
+}

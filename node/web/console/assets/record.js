@@ -1,0 +1,211 @@
+// record: a case's own records: the forms that add and correct them, and the page of one record.
+import { may, reasoned, request, told } from "./act.js";
+import { file_fields, file_line, has_content, recorded } from "./attached.js";
+import { area, button, check, dialog, field, toast } from "./forms.js";
+import { status_badges } from "./object.js";
+import { new_object } from "./sending.js";
+import { address, badge, card, el, facts, foreign, head, person, put, tlp, when } from "./show.js";
+import { title_of, type_name } from "./terms.js";
+import { t, t_or } from "./words.js";
+
+/** @typedef {import("./app.js").Page} Page */
+
+const NOTE = "x-comity-note";
+const PERSON = ["full_name", "date_of_birth", "phone", "passport", "iban", "plate"]; // columns of a table of persons
+const NAMES = ["full_name", "first_name", "middle_name", "last_name", "alias"];
+const ROLES = ["witness", "victim", "minor"];
+
+const field_name = (name) => t_or("person.field." + name, name);
+const roles_of = (record) => record.role?.split(", ") ?? [];
+
+/** Whether somebody is a witness, victim or minor. @param {any} record */
+export const role_badges = (record) => roles_of(record).map((role) => [" ", badge(t_or("person.role." + role, role), "warn")]);
+
+/** @param {{case: string, id: string}} record */
+export const record_address = (record) => address("cases", { name: record.case, record: record.id });
+
+/** The record's fields, each with its values. @returns {Map<string, string[]>} */
+function fields_of(record) {
+  const found = new Map();
+  for (const { field: name, value } of record.fields) found.set(name, [...new Set([...(found.get(name) ?? []), value])]);
+  return found;
+}
+
+// --- forms: each has its fields, and makes the text that the node reads ---
+
+function table_text(cells) {
+  const quoted = (text) => '"' + text.trim().replaceAll('"', '""') + '"';
+  return Object.keys(cells).join(",") + "\n" + Object.values(cells).map(quoted).join(",") + "\n";
+}
+
+function person_form(known = new Map(), roles = []) {
+  const named = NAMES.some((name) => name !== "alias" && known.has(name)),
+    shown = [...new Set([...NAMES.filter((name) => known.has(name)), ...PERSON.slice(named ? 1 : 0), ...known.keys()])];
+  const input = (name) => {
+    const value = known.get(name)?.join("; ") ?? "",
+      born = name === "date_of_birth";
+    const props = { name, value, autocomplete: "off", required: name === "full_name", placeholder: name === "phone" && "+43 …" };
+    return field(
+      field_name(name),
+      { ...props, type: born && /^(\d+-\d+-\d+)?$/.test(value) && "date" },
+      born && t("person.born.note"),
+    );
+  };
+  const boxes = ROLES.map((name) => check(t("person.role." + name), { name, checked: roles.includes(name) })),
+    note = el("small", {}, t("person.roles.note"));
+  // The empty columns go too: a name alone would not look like a table of persons.
+  const text_of = (typed) => {
+    const cells = Object.fromEntries(shown.map((name) => [name === "value" ? "person_email" : name, typed[name]]));
+    return { text: table_text({ ...cells, role: ROLES.filter((name) => typed[name]).join(", ") }), personal: "yes" };
+  };
+  const protection = el("fieldset", { class: "recipients" }, el("legend", {}, t("person.roles")), el("div", {}, boxes), note);
+  return { fields: [shown.map(input), protection], text_of };
+}
+
+function value_form(record, name, value) {
+  const personal = record.personal ? "yes" : "";
+  return {
+    fields: field(field_name(name), { name: "text", value, required: true, class: "value", autocomplete: "off" }),
+    text_of: ({ text }) => ({ text: name === "value" ? text : table_text({ [name]: text, description: "" }), personal }),
+  };
+}
+
+function note_form(object, more = null) {
+  const text_of = ({ text, personal = "" }) => {
+    if (!text.trim()) throw new Error(t("case.note.empty"));
+    return { text: JSON.stringify({ ...object, modified: new Date().toISOString(), description: text }), personal };
+  };
+  const text = area(t("case.note.text"), { name: "text", value: object.description, required: true, rows: 7, maxlength: 16000 });
+  return { fields: [text, more], text_of };
+}
+
+// A case with these three is kept for work on persons.
+const personal_box = (file) =>
+  check(t("case.personal"), { name: "personal", checked: Boolean(file.purpose && file.legal_basis && file.retain_until) });
+
+// The node's words for these two refusals name options of its commands.
+function explained(error) {
+  if (error.message.includes("which need a purpose")) throw new Error(t("case.grounds.lacking"));
+  throw error.message.includes("--personal") ? new Error(t("case.personal.lacking")) : error;
+}
+
+// --- adding ---
+
+async function records_add(file, title, { fields, text_of }, page) {
+  const submit = (values) => reasoned("records", { case: file.name, tlp: file.tlp, ...text_of(values) }).catch(explained);
+  const done = await dialog(title, fields, t("case.add"), submit);
+  if (!done) return;
+  toast(t("case.added", { count: done.added, known: done.known }));
+  await page.reload();
+}
+
+async function files_add(file, page) {
+  const files = file_fields({ least: file.tlp }),
+    submit = ({ personal = "" }) => files.send({ case: file.name, personal }).catch(explained);
+  await dialog(t("case.add.file"), [files.node, personal_box(file)], t("case.add"), submit);
+  await page.reload(); // also after a refusal, some may have been added
+}
+
+/** @param {any} file the case @param {Page} page */
+export function adding_buttons(file, page) {
+  const adds = (key, form, kind = undefined) => button(t(key), () => records_add(file, t(key), form(), page), kind);
+  const values_form = () => ({
+    fields: [
+      area(t("case.values"), { name: "text", required: true, class: "value", rows: 6 }, t("case.values.note")),
+      personal_box(file),
+    ],
+    text_of: (values) => values,
+  });
+  return [
+    adds("case.add.person", person_form, "main"),
+    adds("case.add.values", values_form),
+    adds("case.add.note", () => note_form(new_object(NOTE), personal_box(file))),
+    button(t("case.add.file"), () => files_add(file, page)),
+  ];
+}
+
+// --- one record ---
+
+// Null: the record is a file, or says more than a form can hold.
+function correction_form(record, object, known) {
+  const [name, values] = [...known][0] ?? [];
+  if (record.type === NOTE) return note_form(object);
+  if (record.type === "identity" && NAMES.some((each) => known.has(each))) return person_form(known, roles_of(record));
+  return record.type !== "file" && known.size === 1 && values.length === 1 ? value_form(record, name, values[0]) : null;
+}
+
+function amending_buttons(record, object, known, page) {
+  const correct = async () => {
+    const { fields, text_of } = correction_form(record, object, known);
+    const submit = (values) =>
+      reasoned("records", { case: record.case, tlp: record.tlp, corrects: record.id, ...text_of(values) }).catch(explained);
+    const done = await dialog(
+      t("record.correct"),
+      [fields, el("p", { class: "quiet" }, t("record.correct.note"))],
+      t("record.save"),
+      submit,
+    );
+    if (!done) return;
+    toast(t("record.corrected"));
+    if (done.id === record.id) await page.reload();
+    else location.replace(record_address({ ...record, id: done.id }));
+  };
+  const remove = async () => {
+    const fields = [el("p", {}, el("strong", {}, foreign(title_of(record)))), el("p", {}, t("record.remove.note"))],
+      submit = () => request("case remove", { name: record.case, note: record.id });
+    if (!(await dialog(t("record.remove"), fields, t("record.remove"), submit, { kind: "danger" }))) return;
+    toast(t("record.removed"));
+    location.replace(address("cases", { name: record.case }));
+  };
+  return [
+    correction_form(record, object, known) && button(t("record.correct"), correct),
+    button(t("record.remove"), remove, "danger"),
+  ];
+}
+
+/** The fields `name` and `record` name the case and the record. @param {Page} page */
+export async function record_page(page) {
+  const { name, record: id } = page.fields;
+  const record = await told("case record", { name, note: id }, page.signal).catch((error) => {
+    throw error.code === "ERR_NOT_FOUND" ? new Error(t("record.gone")) : error;
+  });
+  const object = JSON.parse(record.text ?? "{}"),
+    known = fields_of(record),
+    is_person = record.type === "identity" && NAMES.some((each) => known.has(each));
+  const looked_up = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 200));
+  const plain_fields = [...NAMES, "date_of_birth", "place_of_birth", "nationality", "gender"];
+  const particulars = [...known].map(([key, values]) => [
+    field_name(key),
+    values.map((value) => el("div", {}, plain_fields.includes(key) ? foreign(value) : looked_up(value))),
+  ]);
+  const role = roles_of(record).map((each) => t_or("person.role." + each, each)),
+    back = el("a", { href: address("cases", { name }) }, t("case"), " ", foreign(name));
+  put(
+    page.main,
+    el(
+      "div",
+      { class: "title" },
+      el("p", { class: "eyebrow" }, back),
+      head(foreign(title_of(record), 200), tlp(record.tlp), role_badges(record), status_badges(record)),
+    ),
+    card(
+      has_content(object) && el("p", {}, file_line({ object, tlp: record.tlp }, recorded(name, page.signal))),
+      typeof object.description === "string" && el("p", { class: "words" }, foreign(object.description, 16000)),
+      facts([
+        [t("kind"), is_person ? t("person") : type_name(record.type)],
+        [t("person.roles"), role.join(", ") || (is_person && t("record.no.role"))],
+        ...particulars,
+        [t("file.about"), object.x_comity_about && foreign(object.x_comity_about)],
+      ]),
+      facts([
+        [t("record.entered"), record.by && [when(record.entered), " · ", person(record.by)]],
+        [t("modified"), when(record.changed)],
+        [t("conditions"), record.personal && t("condition.personal")],
+        [t("case.until"), record.retain_until && when(record.retain_until)],
+      ]),
+      may("amend")
+        ? el("div", { class: "buttons" }, amending_buttons(record, object, known, page))
+        : may("cases") && el("p", { class: "quiet" }, t("record.lacking")),
+    ),
+  );
+}

@@ -1,0 +1,199 @@
+/* console_file: attaches any file to a case, or sends it to one partner, as `comity case add --file` and `comity publish --file`
+   do. The node does not read the file, so the user must give its label.
+
+   Fields: name; content (base64url, without padding); tlp; uuid (random, for the file object's id); about (the person in the file);
+   personal. Then either `case`; or `to`, marks (encoded, in hexadecimal) and answers (the id of a request's copy).
+   Response: {id}. A partner gets the whole file or nothing. */
+#include "node/web/console/console_act.h"
+
+#include "node/base/clock.h"
+#include "node/control/fetch_wire.h"
+#include "node/control/items_body.h"
+#include "node/control/requests_cases.h"
+#include "node/control/requests_publish.h"
+#include "node/formats/intake.h"
+#include "node/formats/json/document_map.h"
+#include "node/formats/stix/file_bundle.h"
+
+#include <sodium.h>
+#include <stdio.h>
+
+#define NAME_BYTES_MAX 255
+#define FRAME_BYTES    (768 * 1024)
+
+struct attaching {
+    struct console_ask *ask;
+    struct buf *out;
+    struct link *link;
+    struct bytes case_name; /* empty: the file goes to a partner */
+    struct intake_options options;
+    struct marks marks;
+    uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
+    struct buf frame, item;
+    uint32_t frame_count;
+    char refusal[600]; /* the first reason for which an object was refused */
+};
+
+static bool refuse(struct attaching *attaching, enum err err, const char *text) {
+    if (attaching->ask->status == 0) console_refuse(attaching->ask, attaching->out, console_status(err), err, text);
+    return false;
+}
+
+/* --- the form --- */
+
+static bool marks_take(struct attaching *attaching, bool personal) {
+    const struct bytes digits = console_field(attaching->ask, "marks");
+    struct marks *marks = &attaching->marks;
+    if (digits.size > 2 * sizeof attaching->encoded || !hex_decode(attaching->encoded, digits.size / 2, digits) ||
+        marks_decode(marks, bytes_of(attaching->encoded, digits.size / 2)) != OK)
+        return refuse(attaching, ERR_FORMAT, "the conditions of use cannot be read");
+    marks->group = bytes_of(NULL, 0);
+    marks->personal |= personal;
+    if (!marks_empty(marks)) attaching->options.marks = marks;
+    return true;
+}
+
+static bool form_take(struct attaching *attaching, struct file_bundle *file) {
+    const struct console_ask *ask = attaching->ask;
+    *file = (struct file_bundle){.name = console_text(ask, "name"),
+                                 .about = console_text(ask, "about"),
+                                 .answers = console_text(ask, "answers"),
+                                 .now_ms = attaching->options.now_ms};
+    if (!tlp_parse(&attaching->options.tlp, console_text(ask, "tlp")) || attaching->options.tlp == TLP_NONE)
+        return refuse(attaching, ERR_RANGE, "choose a label for the file: the node does not read it");
+    if (file->name.size == 0 || file->name.size > NAME_BYTES_MAX || file->about.size > FILE_ABOUT_BYTES_MAX)
+        return refuse(attaching, ERR_RANGE, "a file's name has 1 to 255 bytes, and the name of the person in it at most 256");
+    if (!uuid_parse(file->uuid, console_text(ask, "uuid"))) return refuse(attaching, ERR_FORMAT, "uuid: give a random UUID");
+    if ((attaching->case_name.size > 0) == (console_text(ask, "to").size > 0))
+        return refuse(attaching, ERR_FORMAT, "name either a case or a recipient");
+    return marks_take(attaching, file->about.size > 0 || console_field(ask, "personal").size > 0);
+}
+
+static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
+    const struct bytes text = console_field(attaching->ask, "content");
+    const size_t room = text.size / 4 * 3 + 3;
+    struct buf content = {0};
+    uint8_t *place = buf_grow(&content, room);
+    size_t size = 0;
+    if (place && sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL,
+                                   sodium_base64_VARIANT_URLSAFE_NO_PADDING) != 0)
+        refuse(attaching, ERR_FORMAT, "the file's content did not arrive whole: attach it again");
+    else if (place && (size == 0 || size > FILE_PARTS_BYTES_MAX))
+        refuse(attaching, ERR_RANGE, size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
+    file.content = bytes_of(place, size);
+    if (place && attaching->ask->status == 0) file_bundle_write(out, &file, id);
+    buf_free(&content);
+    if (!place || out->failed) refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
+    return attaching->ask->status == 0;
+}
+
+/* --- the engine --- */
+
+static void refusal_keep(struct attaching *attaching, struct bytes reason) {
+    if (!attaching->refusal[0])
+        snprintf(attaching->refusal, sizeof attaching->refusal, "%.*s", (int)reason.size, (const char *)reason.data);
+}
+
+static enum err part_take(void *context, const struct frame *frame) {
+    struct pack_reader reader = pack_reader_of(frame->body);
+    struct told_item told;
+    if (frame->type != FRAME_ANSWER_ITEMS) return OK;
+    for (uint32_t left = pack_read_array(&reader); left > 0 && schema_next(&told, told_item_schema(), &reader); left--)
+        if (told.err != OK && (told.err != ERR_EXISTS || bytes_equal_text(told.rule, CONTROL_RULE_RECALLED)))
+            refusal_keep(context, told.reason.size > 0 ? told.reason : bytes_of_text(err_text((enum err)told.err)));
+    return OK;
+}
+
+static bool engine_ask(struct attaching *attaching, const struct link_question *question) {
+    struct link_question asked = *question;
+    struct link_end end;
+    asked.part = part_take;
+    asked.context = attaching;
+    return attaching->ask->status == 0 && console_link_ask(attaching->ask, attaching->link, &asked, &end, attaching->out);
+}
+
+static bool frame_send(struct attaching *attaching) {
+    const struct ask_case_add added = {attaching->case_name, {attaching->frame_count, bytes_of_buf(&attaching->frame)}};
+    const bool sent = attaching->case_name.size > 0
+                          ? engine_ask(attaching, QUESTION_OF(CASE, ask_case_add, &added))
+                          : engine_ask(attaching, &(struct link_question){.type = FRAME_ASK_ITEMS, .body = &attaching->frame});
+    buf_clear(&attaching->frame);
+    attaching->frame_count = 0;
+    return sent;
+}
+
+/* The engine checks the user's right here, before the content is decoded. */
+static bool begin(struct attaching *attaching) {
+    struct buf recipients = {0};
+    if (attaching->case_name.size > 0) return frame_send(attaching);
+    pack_write_str(&recipients, console_text(attaching->ask, "to"));
+    const struct ask_publish asked = {.tlp = attaching->options.tlp,
+                                      .recipients = {1, bytes_of_buf(&recipients)},
+                                      .exit = POLICY_CONSOLE,
+                                      .labels = FETCH_LABELS_ALL,
+                                      .scope.any = true};
+    const bool open = engine_ask(attaching, QUESTION_OF(PUBLISH, ask_publish, &asked)) &&
+                      engine_ask(attaching, QUESTION(PUBLICATION, ask_verb, asked_text("whole")));
+    buf_free(&recipients);
+    return open;
+}
+
+/* Other users share the connection, so the parts must not wait there for a commit. Opening a dry run drops them. */
+static void abandon(struct attaching *attaching) {
+    const struct ask_publish asked = {.to_all = true, .exit = POLICY_CONSOLE, .labels = FETCH_LABELS_ALL, .scope.any = true};
+    struct link_end end;
+    (void)!link_ask(attaching->link, QUESTION_OF(LINT, ask_publish, &asked, .part = part_take, .context = attaching), &end);
+}
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct attaching *attaching = context;
+    enum err err;
+    (void)place;
+    if (attaching->frame.size > FRAME_BYTES && !frame_send(attaching)) return ERR_CLOSED;
+    if (attaching->case_name.size > 0) {
+        buf_clear(&attaching->item);
+        err = item_encode(&attaching->item, item);
+        pack_write_bin(&attaching->frame, bytes_of_buf(&attaching->item));
+    } else {
+        err = items_body_put(&attaching->frame, 0, item, bytes_of(NULL, 0), bytes_of(NULL, 0));
+    }
+    attaching->frame_count++;
+    return err == OK ? buf_result(&attaching->frame) : err;
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    (void)place;
+    (void)id;
+    refusal_keep(context, bytes_of_text(reason));
+}
+
+static bool deliver(struct attaching *attaching, struct bytes bundle) {
+    const enum err err = intake_read(&attaching->options, intake_input_of(&bundle), NULL);
+    if (err != OK) return refuse(attaching, err, err_text(err));
+    if (!attaching->refusal[0] && !frame_send(attaching)) return false;
+    if (attaching->refusal[0]) return refuse(attaching, ERR_DENIED, attaching->refusal);
+    return attaching->case_name.size > 0 || engine_ask(attaching, &(struct link_question){.type = FRAME_ASK_COMMIT});
+}
+
+void console_file_attach(struct console_ask *ask, struct buf *out) {
+    struct attaching attaching = {.ask = ask, .out = out, .case_name = console_text(ask, "case")};
+    struct file_bundle file;
+    struct buf bundle = {0};
+    char id[FILE_ID_BYTES];
+    attaching.options = (struct intake_options){
+        .format = INTAKE_STIX, .now_ms = clock_wall_ms(), .context = &attaching, .accept = on_accept, .refuse = on_refuse};
+    memcpy(attaching.options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
+    if (!form_take(&attaching, &file)) return;
+    attaching.link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
+    const bool begun = begin(&attaching);
+    if (begun && bundle_make(&attaching, file, &bundle, id) && deliver(&attaching, bytes_of_buf(&bundle))) {
+        struct json_out json = json_out_of(out);
+        json_out_map(&json, KEY("id", (const char *)id));
+    } else if (begun && attaching.case_name.size == 0) {
+        abandon(&attaching);
+    }
+    console_link_give(ask, attaching.link, out);
+    buf_free(&bundle);
+    buf_free(&attaching.frame);
+    buf_free(&attaching.item);
+}

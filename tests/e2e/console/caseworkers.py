@@ -1,0 +1,59 @@
+"""caseworkers: what the stories about cases share: nodes whose console shows own records, and the steps of a case's pages."""
+import base64
+import datetime
+import os
+import uuid
+
+import web
+from lib import must
+
+RECORDS = "version: 1\nown: {police: yes}\nexits: {console: {own_records: yes}}\n"
+GROUNDS = ("--purpose", "investigation", "--legal-basis", "Art. 3", "--retain-until", "90d")
+PDF = b"%PDF-1.4\n\xe2\xe3\xcf\xd3\0<script>document.title='taken'</script>\n" + bytes(range(256)) * 1200  # three parts
+
+
+def prepare(node, policy=RECORDS, second_factor="optional"):
+    """Before the node is started."""
+    web.enable(node)
+    web.configure(node, "web.second_factor", second_factor)
+    with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
+        file.write(policy)
+
+
+def attach(asker, content, **fields):
+    """As a page sends a file."""
+    return asker("file", **{"name": "order.pdf", "uuid": str(uuid.uuid4()), "tlp": "TLP:AMBER",
+                            "content": base64.urlsafe_b64encode(content).rstrip(b"="), **fields})
+
+
+def day(days):
+    return (datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=days)).strftime("%Y-%m-%d")
+
+
+def control(page, label):
+    """The field of the open dialog whose label begins so."""
+    return must(lambda: page.driver.execute_script(
+        """return [...document.querySelectorAll("dialog[open] label")].find(
+            (each) => each.innerText.trim().startsWith(arguments[0]))?.control""", label), 20, "a field '%s'" % label, page.text)
+
+
+def put(page, label, value):
+    """For dates and times, which every locale types in another way, and for very long lists."""
+    page.driver.execute_script("""arguments[0].value = arguments[1];
+        arguments[0].dispatchEvent(new Event("input", {bubbles: true}))""", control(page, label), value)
+
+
+def submit(page, text):
+    """Presses the dialog's button, and waits until the dialog has closed."""
+    page.click(text, "dialog .buttons")
+    must(lambda: not page.all("dialog[open]"), 30, "'%s' is done" % text, page.text)
+
+
+def downloaded(page, place, name):
+    """Presses the file's button, and returns what the browser saves."""
+    folder = place.path("downloads-" + uuid.uuid4().hex)
+    page.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": folder})
+    must(lambda: page.all("button[aria-label='Download: %s']" % name), 20, name + " is offered", page.text)[0].click()
+    must(lambda: os.path.exists(os.path.join(folder, name)), 20, "and saved", page.text)
+    with open(os.path.join(folder, name), "rb") as file:
+        return file.read()
