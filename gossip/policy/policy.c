@@ -155,6 +155,7 @@ static void allow(struct verdict *out, const struct policy_object *object, const
     case POLICY_TAXII:
     case POLICY_LIVE:
     case POLICY_HOOK:
+    case POLICY_ONEWAY:
     case POLICY_CONSOLE:
         allowed(out, policy_exit_name(reader->exit), CARRIAGE_RELAY, "within this exit's limits, and no rule forbids it");
         break;

@@ -11,7 +11,7 @@ static const char *const exit_names[POLICY_EXIT_END] = {
     [POLICY_LIST] = "export-list", [POLICY_BLOCKING] = "export-blocking",
     [POLICY_TAXII] = "taxii",      [POLICY_LIVE] = "live",
     [POLICY_HOOK] = "hook",        [POLICY_CONSOLE] = "console",
-    [POLICY_METRICS] = "metrics",
+    [POLICY_METRICS] = "metrics",  [POLICY_ONEWAY] = "oneway",
 };
 
 const char *policy_exit_name(enum policy_exit exit) { return (unsigned)exit < POLICY_EXIT_END ? exit_names[exit] : NULL; }
@@ -38,6 +38,7 @@ void policy_settings_default(struct policy_settings *out) {
     out->exits[POLICY_LIST].pap_max = PAP_AMBER;
     out->exits[POLICY_HOOK].pap_max = PAP_AMBER;
     out->exits[POLICY_METRICS].closed = true;
+    out->exits[POLICY_ONEWAY].closed = true;
     out->labels[TLP_RED].named = true;
     out->catalogues.count = 1;
     memcpy(out->catalogues.names[0], POLICY_MITRE, sizeof POLICY_MITRE);

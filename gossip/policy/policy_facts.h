@@ -30,7 +30,8 @@ enum policy_exit {
     POLICY_HOOK = 11,    /* a program that is called with the object */
     POLICY_CONSOLE = 12, /* the operator's web page */
     POLICY_METRICS = 13, /* figures for monitoring: never an object */
-    POLICY_EXIT_END = 14
+    POLICY_ONEWAY = 14,  /* parcels for a node behind a data diode or an air gap */
+    POLICY_EXIT_END = 15
 };
 
 /* "publish", "export-blocking", ...; null for an unknown number. */
@@ -54,6 +55,7 @@ struct policy_exit_limits {
     bool world;            /* whoever comes can read it: TLP:CLEAR only */
     bool own_records;      /* the agency's own records, and matters about them, may pass; of the console and of hooks only */
     bool own_records_said; /* the file has that setting, which earlier releases refuse */
+    bool said;             /* the file names this exit; kept only of one that earlier releases refuse */
     enum tlp label_max;    /* the most restrictive label that passes */
     enum pap pap_max;      /* likewise; of POLICY_BLOCKING never above PAP:GREEN */
 };

@@ -49,7 +49,8 @@ bool rule_iep_actions(struct policy_question *question) {
 /* Files and programs carry it where this node encrypts nothing. */
 bool rule_iep_encrypt(struct policy_question *question) {
     enum policy_exit exit = question->reader->exit;
-    bool open = exit == POLICY_STIX || exit == POLICY_LIST || exit == POLICY_BLOCKING || exit == POLICY_HOOK;
+    bool open =
+        exit == POLICY_STIX || exit == POLICY_LIST || exit == POLICY_BLOCKING || exit == POLICY_HOOK || exit == POLICY_ONEWAY;
     return question->marks->iep.encrypt == IEP_MUST && open &&
            policy_deny(question, "its IEP policy requires encryption in transit, and what leaves by %s is not encrypted",
                        policy_exit_name(exit));

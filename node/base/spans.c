@@ -16,6 +16,10 @@ static size_t place(const struct spans *spans, uint64_t number) {
     return BISECT(i, 0, spans->count, spans->list[i].until < number);
 }
 
+bool spans_equal(const struct spans *a, const struct spans *b) {
+    return a->count == b->count && (a->count == 0 || memcmp(a->list, b->list, a->count * sizeof *a->list) == 0);
+}
+
 bool spans_has(const struct spans *spans, uint64_t number) {
     size_t at = place(spans, number + 1);
     return at < spans->count && spans->list[at].from <= number;
@@ -80,4 +84,37 @@ enum err spans_remove(struct spans *spans, uint64_t from, uint64_t until) {
         }
     }
     return OK;
+}
+
+static enum err take_over(struct spans *out, struct spans *made, enum err err) {
+    spans_free(err == OK ? out : made);
+    if (err == OK) *out = *made;
+    return err;
+}
+
+enum err spans_select(struct spans *out, const struct spans *all, const struct spans *other, bool inside) {
+    struct spans made = {0};
+    enum err err = OK;
+    for (size_t i = 0, k = 0; i < all->count; i++)
+        for (struct span rest = all->list[i]; err == OK && rest.from < rest.until;) {
+            while (k < other->count && other->list[k].until <= rest.from) k++;
+            const bool within = k < other->count && other->list[k].from <= rest.from;
+            const uint64_t edge = k == other->count ? UINT64_MAX : within ? other->list[k].until : other->list[k].from;
+            const uint64_t until = edge < rest.until ? edge : rest.until;
+            if (within == inside) err = spans_add(&made, rest.from, until);
+            rest.from = until;
+        }
+    return take_over(out, &made, err);
+}
+
+enum err spans_join(struct spans *spans, const struct spans *more) {
+    struct spans made = {0};
+    enum err err = OK;
+    if (more->count == 0) return OK;
+    for (size_t i = 0, k = 0; err == OK && (i < spans->count || k < more->count);) {
+        const bool own = k == more->count || (i < spans->count && spans->list[i].from < more->list[k].from);
+        const struct span next = own ? spans->list[i++] : more->list[k++];
+        err = spans_add(&made, next.from, next.until);
+    }
+    return take_over(spans, &made, err);
 }

@@ -136,6 +136,10 @@ enum err answer_read(struct answer_reader *reader, struct bytes body) {
     if (answer->counted && !told_counted_read(&told, body)) return ERR_FORMAT;
     answer->cursor = told.cursor, answer->arrived_ms = told.arrived_ms, answer->tlp = told.tlp;
     answer->author = told.author, answer->agency_id = told.agency_id, answer->via = told.via;
+    const size_t prefix = strlen(ANSWER_LINK_PREFIX);
+    const bool carried = told.via.size > prefix && memcmp(told.via.data, ANSWER_LINK_PREFIX, prefix) == 0;
+    answer->link = carried ? bytes_of(told.via.data + prefix, told.via.size - prefix) : bytes_of(NULL, 0);
+    if (carried) answer->via = bytes_of(NULL, 0);
     answer->sightings = told.sightings, answer->voice = told.voice;
     answer->verdict = told.verdict;
     answer->trust = answer->counted && pack_read_array(&fields) > told_counted_schema()->least ? told.trust : 100;
@@ -149,7 +153,7 @@ enum err answer_of_item(struct answer_reader *reader, uint64_t cursor, struct by
     struct answer *answer = &reader->answer;
     answer->cursor = cursor;
     answer->author = author;
-    answer->agency_id = answer->via = bytes_of(NULL, 0);
+    answer->agency_id = answer->via = answer->link = bytes_of(NULL, 0);
     answer->arrived_ms = arrived_ms;
     answer->tlp = tlp;
     answer->counted = false;
@@ -235,6 +239,7 @@ void answer_json(struct buf *out, const struct answer *answer) {
     if (answer->via.size > 0) {
         json_out_keys(&json, KEY("via", answer->via));
     }
+    if (answer->link.size > 0) json_out_keys(&json, KEY("link", answer->link));
     if (answer->counted) sightings_json(&json, answer);
     verdict_json(&json, answer->verdict.value);
     status_json(&json, answer->status);
@@ -355,6 +360,9 @@ void answer_block(struct buf *out, const struct answer *answer) {
     char moment[MOMENT_TEXT_BYTES];
     put_safe(out, "author", answer->author);
     if (answer->via.size > 0) put_safe(out, "via", answer->via);
+    if (answer->link.size > 0)
+        buf_put_format(out, "%-9s the one-way link %.*s; the author is the outer node's word\n", "came by", (int)answer->link.size,
+                       (const char *)answer->link.data);
     put_safe(out, "label", bytes_of_text(tlp_name(answer->tlp)));
     if (item->marks.size > 0 && marks_decode(&marks, item->marks) == OK) conditions_each(&marks, put_condition, out);
     put_safe(out, "title", bytes_of_text(TITLE_OF(item)));

@@ -37,6 +37,8 @@ struct evidence_told {
 };
 SCHEMA_FOR(evidence_told);
 
+#define ANSWER_LINK_PREFIX "link:" /* in `via`, before the name of a one-way link; no agency's name has a colon */
+
 /* The body of an ANSWER_OBJECT frame. The struct has two encodings: told_object, and told_counted, which adds the sightings and the
    author's reliability. */
 struct told_object {
@@ -66,7 +68,8 @@ struct answer {
     struct item item;
     /* name of the agency that re-shared the object to this node; empty: the object's author published it to this node directly */
     struct bytes via;
-    bool counted; /* the engine sent the object's sightings, so the member `sightings` is filled in */
+    struct bytes link; /* name of the one-way link by which it came; the author is then the outer node's word. Empty: none */
+    bool counted;      /* the engine sent the object's sightings, so the member `sightings` is filled in */
     struct sightings_told sightings;
     enum sightings_to sightings_to; /* who may learn of sightings of the object, as set by its author */
     /* trust: the author's reliability in percent (100 if the engine sent none). voice: the number of the author's faction, whose
@@ -122,7 +125,7 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via", "sightings",
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via", "link", "sightings",
    "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* Appends the object as several lines for a person to read. */

@@ -12,7 +12,7 @@ static bool sound(const void *record) {
     return !question->stored || (question->subscription.size > 0 && !question->fresh);
 }
 
-SCHEMA_WITH(fetch_question, 8, sound, STR(subscription), UINT(exit, 0, POLICY_EXIT_END - 1), STR(who), UINT(labels), UINT(limit),
+SCHEMA_WITH(fetch_question, 8, sound, STR(subscription), UINT(exit, 0, POLICY_METRICS), STR(who), UINT(labels), UINT(limit),
             BOOL(stored), UINT(at.cursor), UINT(at.gone), STR(filter, 0, FILTER_BYTES_MAX), BOOL(as_objects), BOOL(scope.only),
             OWN(scope, scope), BOOL(fresh), UINT(kind, 0, FETCH_KIND_SUBSCRIPTION - 1), BIN(terms, 0, FETCH_TERMS_BYTES),
             BOOL(keeps));

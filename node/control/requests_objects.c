@@ -13,8 +13,8 @@ SCHEMA_SHORT(ask_feed, 6, NULL, UINT(after), BOOL(follow), STR_OR_NIL(type, 0, I
              STR_OR_NIL(author), UINT(limit), UINT(exit, POLICY_LOCAL, POLICY_CONSOLE), STR(filter, 0, FILTER_BYTES_MAX),
              STR(subscription), UINT(rules, 0, 3));
 SCHEMA_SHORT(ask_page, 9, NULL, UINT(after), UINT(after_us), UINT(labels), UINT(versions), UINT(limit),
-             UINT(exit, POLICY_LOCAL + 1, POLICY_EXIT_END - 1), STR(who, 0, TOKENS_NAME_BYTES_MAX),
-             STRS(types, 0, ITEM_TYPE_BYTES_MAX), STRS(ids, 0, ITEM_ID_BYTES_MAX), BOOL(scope.only), OWN(scope, scope));
+             UINT(exit, POLICY_LOCAL + 1, POLICY_METRICS), STR(who, 0, TOKENS_NAME_BYTES_MAX), STRS(types, 0, ITEM_TYPE_BYTES_MAX),
+             STRS(ids, 0, ITEM_ID_BYTES_MAX), BOOL(scope.only), OWN(scope, scope));
 SCHEMA(told_page_end, UINT(count), UINT(after), BOOL(more));
 SCHEMA(ask_why, STR(id, 0, ITEM_ID_BYTES_MAX), STR(to));
 SCHEMA(ask_meant, STR(text, 1, ITEM_VALUE_BYTES_MAX), UINT(from), RECORDS_BEHIND(values, observable));

@@ -56,6 +56,9 @@
 #include "node/engine/admin/sso_logins.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/observed/retro.h"
+#include "node/engine/oneway/inward.h"
+#include "node/engine/oneway/oneway.h"
+#include "node/engine/oneway/outward.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/recall/visibility.h"
@@ -267,6 +270,22 @@ static const struct module list[] = {
      .work = groups_pump,
      .arrived = groups_arrived,
      .matters = group_matters},
+    {.name = "carried names", STATE(carried), .free = carried_free},
+    {.name = "links that lead in",
+     STATE(inward),
+     .load = inward_load,
+     .free = inward_free,
+     .work = inward_work,
+     .matters = oneway_matters,
+     CLIENT(inward_client),
+     .left = inward_left},
+    {.name = "links that lead out",
+     STATE(outward),
+     .load = outward_load,
+     .free = outward_free,
+     .work = outward_work,
+     .withdrawn = outward_withdrawn,
+     .recalled = outward_recalled},
     {.name = "ends of groups", STATE(group_errands), .free = group_errands_free},
     {.name = "post status",
      STATE(post_store),

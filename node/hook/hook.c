@@ -63,18 +63,18 @@ static bool report_send(struct hooks *hooks) {
 
 /* --- start --- */
 
-/* The folder that a hook writes into. */
+/* The folder that a hook writes into, or reads parcels from. */
 static void folder_of(const struct hook *hook, char out[static HOOK_PATH_BYTES_MAX + 1]) {
     char copy[HOOK_PATH_BYTES_MAX + 1];
-    snprintf(copy, sizeof copy, "%s", hook->file);
-    snprintf(out, HOOK_PATH_BYTES_MAX + 1, "%s", hook->format->folder ? hook->file : dirname(copy));
+    snprintf(copy, sizeof copy, "%s", hook->parcels ? hook->parcels : hook->file);
+    snprintf(out, HOOK_PATH_BYTES_MAX + 1, "%s", hook->parcels || hook->format->folder ? copy : dirname(copy));
 }
 
 /* Zeros where there is none. */
 static struct hook_folder folder_now(const struct hook *hook) {
     char folder[HOOK_PATH_BYTES_MAX + 1];
     struct stat facts;
-    if (!hook->file) return (struct hook_folder){0};
+    if (!hook->file && !hook->parcels) return (struct hook_folder){0};
     folder_of(hook, folder);
     if (stat(folder, &facts) != 0 || !S_ISDIR(facts.st_mode)) return (struct hook_folder){0};
     return (struct hook_folder){.device = facts.st_dev, .number = facts.st_ino};
@@ -94,15 +94,17 @@ static enum err sandbox_close(struct hooks *hooks, char why[static 256]) {
     static char texts[HOOKS_MAX][HOOK_PATH_BYTES_MAX + 1];
     const char *folders[HOOKS_MAX];
     size_t count = 0;
+    uint64_t read_only = 0;
     for (size_t i = 0; i < hooks->file.count; i++) {
         hooks->folders[i] = folder_now(&hooks->file.hooks[i]);
-        if (!hooks->file.hooks[i].file) continue;
+        if (!hooks->file.hooks[i].file && !hooks->file.hooks[i].parcels) continue;
+        read_only |= (uint64_t)hooks->file.hooks[i].inward << count;
         folder_of(&hooks->file.hooks[i], texts[count]);
         folders[count] = texts[count];
         count++;
     }
     suffixes_open();
-    return sandbox_enter_folders(ROLE_HOOK, folders, count, why);
+    return sandbox_enter_mixed(ROLE_HOOK, folders, count, read_only, why);
 }
 
 static bool settings_take(struct hooks *hooks) {
@@ -130,7 +132,7 @@ static bool locks_make(struct hooks *hooks) {
 static void *work_main(void *context) {
     struct hook_work *work = context;
     struct hooks *hooks = work->hooks;
-    work->hook->file ? hook_view_main(work) : hook_command_main(work);
+    work->hook->parcels ? hook_parcels_main(work) : work->hook->file ? hook_view_main(work) : hook_command_main(work);
     uint64_t one = 1;
     pthread_mutex_lock(&hooks->lock);
     hooks->ended++;
@@ -144,7 +146,7 @@ static void place_name(struct hook_work *work) {
     const struct hook *hook = work->hook;
     if (!hook->file && hook->subscription)
         snprintf(work->place, sizeof work->place, "%s", hook->subscription);
-    else if (!hook->file)
+    else if (!hook->file && !hook->parcels)
         snprintf(work->place, sizeof work->place, HOOK_PLACE_PREFIX "%s", hook->name);
 }
 

@@ -13,7 +13,7 @@ static void hook_put(struct buf *out, const struct hook_work *work) {
     uint64_t now_ms = clock_monotonic_ms();
     if (work->last_ms > 0) moment_text(last, work->last_ms);
     document_map(out, KEY("answered", work->answered), KEY("calls", work->calls), KEY("calls_failed", work->calls_failed),
-                 KEY("kind", work->hook->file ? "file" : "command"), KEY("last", last), KEY("name", work->hook->name),
+                 KEY("kind", hook_kind(work->hook)), KEY("last", last), KEY("name", work->hook->name),
                  KEY("objects", work->objects), KEY("problem", work->problem),
                  KEY("retry_s", work->next_ms > now_ms ? (work->next_ms - now_ms + 999) / 1000 : 0), KEY("running", work->running),
                  KEY("subscription", work->place), KEY("withdrawals", work->withdrawals), KEY("writings", work->writings));

@@ -81,7 +81,8 @@ uint64_t hook_failed(struct hook_work *work, uint64_t asked, const char *why);
 /* Counts, behind the lock. */
 void hook_count(struct hook_work *work, uint64_t *counter, uint64_t more);
 
-/* --- hook_command.c, hook_view.c --- */
+/* --- hook_command.c, hook_view.c, hook_parcels.c --- */
+void hook_parcels_main(struct hook_work *work);
 void hook_command_main(struct hook_work *work);
 void hook_view_main(struct hook_work *work);
 

@@ -59,7 +59,7 @@ void hook_succeeded(struct hook_work *work, uint64_t asked, uint64_t held) {
     work->problem[0] = 0;
     work->next_ms = 0;
     work->last_ms = clock_wall_ms();
-    if (work->hook->file) work->objects = held;
+    if (work->hook->file || work->hook->parcels) work->objects = held;
     if (asked > work->answered) work->answered = asked;
     tell(hooks);
     pthread_mutex_unlock(&hooks->lock);

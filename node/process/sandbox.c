@@ -402,11 +402,16 @@ enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) {
 }
 
 enum err sandbox_enter_folders(enum role role, const char *const *folders, size_t count, char why[static 256]) {
+    return sandbox_enter_mixed(role, folders, count, calls_out(role) ? UINT64_MAX : 0, why);
+}
+
+enum err sandbox_enter_mixed(enum role role, const char *const *folders, size_t count, uint64_t read_only, char why[static 256]) {
     struct landlock_path paths[FOLDERS_MAX];
     const char *failed;
     if (count > FOLDERS_MAX) return ERR_TOO_BIG;
     for (size_t i = 0; i < count; i++)
-        paths[i] = (struct landlock_path){folders[i], LANDLOCK_READ | (calls_out(role) ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
+        paths[i] =
+            (struct landlock_path){folders[i], LANDLOCK_READ | (read_only >> i & 1 ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
     if (role == ROLE_ENGINE && count == 1) count = engine_paths(paths);
     limits_set(role);
     if (prctl(PR_SET_DUMPABLE, 0) != 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {

@@ -7,6 +7,7 @@
 #include "node/base/role.h"
 
 #include <stddef.h>
+#include <stdint.h>
 
 /* The folders in DIR that the engine may write, if they exist when it enters. Null ends them. For single files: scribe.h. */
 extern const char *const sandbox_engine_folders[];
@@ -20,6 +21,9 @@ enum err sandbox_enter(enum role role, const char *dir, char why[static 256]) MU
    reads). A missing folder stays inaccessible.
    ERR_TOO_BIG: too many folders. */
 enum err sandbox_enter_folders(enum role role, const char *const *folders, size_t count, char why[static 256]) MUST_USE;
+/* The same, where folder n is only read if bit n of `read_only` is set. */
+enum err sandbox_enter_mixed(enum role role, const char *const *folders, size_t count, uint64_t read_only,
+                             char why[static 256]) MUST_USE;
 
 /* The kernel's Landlock ABI version, for the status; 0 without Landlock. */
 int sandbox_landlock_abi(void);

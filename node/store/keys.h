@@ -322,6 +322,14 @@
 /* per question id: the case that this node asked it for, and a hash of its points */
 #define META_HIT_ASKED         "secret/~asked/"
 
+/* --- One-way links (oneway/) --- */
+#define META_OUTWARD           "secret/outward/"          /* per name: the keys of a link that leads out, and its last parcel */
+#define META_OUTWARD_SETS      "secret/~outward/"         /* per name: the cursors that have left by that link */
+/* per keyed hash of an object's id: the link by which it had left when it was withdrawn here */
+#define META_OUTWARD_LEFT      "secret/~crossed/"
+#define META_INWARD            "secret/inward/"           /* per name: the keys of a link that leads in, and its newest parcel */
+#define META_INWARD_SETS       "secret/~inward/"          /* per name: that link's inventory, and where its objects are stored */
+
 /* --- Cases (cases/) --- */
 /* followed by a serial number; stores a case, an own record or a note that lies with a case. The name sorts just before
    META_LINK_STATEMENT, so that one short range of files is rewritten when a row is erased from both */

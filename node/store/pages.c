@@ -84,7 +84,7 @@ static enum err head_read(struct page_head *out, struct bytes key, struct bytes 
     struct cursor cursor = cursor_of(value);
     if (key.size != PAGES_KEY_BYTES || layout_read(out, head_layout(), &cursor) != OK) return ERR_CORRUPT;
     out->cursor = get_be64(key.data) - out->item_count + 1;
-    out->arrived_ms = out->added_us / 1000;
+    out->arrived_ms = store_carried(out->node_id) ? out->expires_ms : out->added_us / 1000;
     out->rank = (struct rank){0};
     return out->item_count > 0 && out->cursor < UINT64_MAX - out->item_count ? OK : ERR_CORRUPT;
 }

@@ -107,6 +107,15 @@ struct page_head {
     struct rank rank;
 };
 
+/* Objects that came by a one-way link have no log. Their pages bear a made-up node id, which begins with this text; a real one is a
+   hash. Such a page has no expiry either: `expires_ms` keeps its `arrived_ms`, which is the arrival at the outer node. */
+#define STORE_CARRIED_PREFIX "one-way link"
+static inline bool store_carried(const uint8_t node_id[static NODE_ID_BYTES]) {
+    return memcmp(node_id, STORE_CARRIED_PREFIX, sizeof STORE_CARRIED_PREFIX - 1) == 0;
+}
+/* Marks the store with a format that releases without such pages refuse. */
+void store_batch_format_carried(struct store_batch *batch);
+
 /* Adds a page: seals `packed` (a block frame, not compressed again). Its items' terms follow through store_batch_terms, in the same
    batch. head->cursor is store_cursor_next, or a little more. ERR_RANGE: a cursor that was given before, no items or too many. */
 enum err store_batch_page(struct store_batch *batch, const struct page_head *head, struct bytes packed) MUST_USE;

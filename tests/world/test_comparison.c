@@ -451,6 +451,8 @@ static bool refused_here(const struct request *request) {
     if (is(request, "hit ask") || is(request, "hit show")) return true;
     /* A comment has a random id. "comment plan" makes the same decisions, and test_comments.c the comments. */
     if (is(request, "comment add") || is(request, "comment accept")) return true;
+    /* Only a hook of a one-way link gets a parcel; test_oneway.c has its ceiling. */
+    if (is(request, "parcel next")) return true;
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
            is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||

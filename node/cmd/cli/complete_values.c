@@ -188,7 +188,7 @@ static void offer_choices(struct complete *complete, struct bytes name) {
 }
 
 static void offer_exits(struct complete *complete) {
-    for (int exit = POLICY_LOCAL; exit < POLICY_EXIT_END; exit++)
+    for (int exit = POLICY_LOCAL; exit <= POLICY_METRICS; exit++)
         complete_offer(complete, bytes_of_text(policy_exit_name((enum policy_exit)exit)), "exit");
 }
 

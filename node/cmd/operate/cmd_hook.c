@@ -37,6 +37,11 @@ static const char *hook_problem(const struct hook *hook, char why[static 256]) {
     static struct program_paths paths;
     struct stat facts;
     char folder[HOOK_PATH_BYTES_MAX + 1], copy[HOOK_PATH_BYTES_MAX + 1];
+    if (hook->parcels && (stat(hook->parcels, &facts) != 0 || !S_ISDIR(facts.st_mode) ||
+                          access(hook->parcels, (hook->inward ? R_OK : W_OK) | X_OK) != 0)) {
+        snprintf(why, 256, "%.180s: not a folder that this user can %s", hook->parcels, hook->inward ? "read" : "write to");
+        return why;
+    }
     if (hook->file) {
         snprintf(copy, sizeof copy, "%s", hook->file);
         snprintf(folder, sizeof folder, "%s", hook->format->folder ? hook->file : dirname(copy));
@@ -54,12 +59,17 @@ static const char *hook_problem(const struct hook *hook, char why[static 256]) {
 
 static void hook_print(struct buf *out, struct json_out *json, const struct hook *hook, const char *problem) {
     if (!json) {
-        buf_put_format(out, "%s: %s %s%s%s\n", hook->name, hook->file ? hook->format->name : "calls",
-                       hook->file ? hook->file : hook->command.words[0], problem ? ": " : "", problem ? problem : "");
+        buf_put_format(out, "%s: %s %s%s%s\n", hook->name,
+                       hook->parcels ? (hook->inward ? "parcels from" : "parcels to")
+                       : hook->file  ? hook->format->name
+                                     : "calls",
+                       hook->parcels ? hook->parcels
+                       : hook->file  ? hook->file
+                                     : hook->command.words[0],
+                       problem ? ": " : "", problem ? problem : "");
         return;
     }
-    json_out_map(json, KEY("name", hook->name), KEY("kind", hook->file ? "file" : "command"),
-                 KEY("problem", problem ? problem : ""));
+    json_out_map(json, KEY("name", hook->name), KEY("kind", hook_kind(hook)), KEY("problem", problem ? problem : ""));
 }
 
 static enum outcome check_print(const struct invocation *invocation, const struct hook_file *hooks) {

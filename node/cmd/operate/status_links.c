@@ -98,7 +98,7 @@ void status_links(struct bytes document, status_say *wrong, void *context) {
     if (document_flag(document, "moved") && document_number(document, "uptime_s") > MOVED_S)
         wrong(context, "partners know a different address for this node than comity.yaml has, and there is no ops key here to "
                        "update it: `comity node renew`");
-    if (document_uint(&pinned, document, "agencies_pinned") && pinned == 0)
+    if (document_uint(&pinned, document, "agencies_pinned") && pinned == 0 && document_count(document, "oneway_in") == 0)
         wrong(context,
               document_number(document, "strangers_refused") > 0
                   ? "no partner is pinned here, and connections were refused for that: `comity trust add CARD --as NAME` pins one"

@@ -9,6 +9,7 @@
 #include "node/engine/admin/hooks.h"
 #include "node/engine/query/subscriptions.h"
 #include "node/engine/query/watch.h"
+#include "node/engine/oneway/oneway.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -153,7 +154,7 @@ static void hook_read(void *context, struct bytes document) {
     uint64_t last_ms = 0;
     if (views->count == HOOKS_MAX) return;
     struct hook_view *view = &views->list[views->count++];
-    *view = (struct hook_view){.file = bytes_equal_text(document_string(document, "kind"), "file")};
+    *view = (struct hook_view){.file = !bytes_equal_text(document_string(document, "kind"), "command")};
     text_cut_copy(view->name, sizeof view->name, document_string(document, "name"));
     text_cut_copy(view->subscription, sizeof view->subscription, document_string(document, "subscription"));
     view->failing = document_string(document, "problem").size > 0;
@@ -212,4 +213,5 @@ void metrics_consumers(struct engine *engine, struct metrics *out) {
     live_put(engine, out);
     hooks_put(engine, out);
     fetcher_metrics(engine, out);
+    oneway_metrics(engine, out);
 }

@@ -129,6 +129,7 @@ enum salvage_answer rebuild_source_find(void *context, struct salvage_block *out
     uint64_t cursor;
     uint32_t items;
     out->time_ms = 0;
+    if (store_carried(out->node_id)) return SALVAGE_GONE; /* they come again by rotation */
     for (uint64_t seq = out->seq;; seq = row.recall.replacement) {
         /* A replacement with pages of its own has all that is left. */
         if (seq != out->seq && store_block(source->store, out->node_id, seq, &cursor, &items)) return SALVAGE_HERE;

@@ -25,6 +25,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/query/watch.h"
 #include "node/engine/ownlog/slots.h"
+#include "node/engine/oneway/oneway.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -251,7 +252,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     store_counts(engine->store, &counts);
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     uint64_t now_ms = engine_wall_ms(engine);
-    pack_write_map(&body, 64);
+    pack_write_map(&body, 66);
     document_keys(&body, KEY("agency", engine->own_name), KEY("agencies_pinned", gossip_agency_count(engine->gossip) - 1),
                   KEY("agencies_split", agencies_split(engine)), KEY("awaits_admission", awaits_admission(engine)),
                   KEY("caught_up", gossip_caught_up(engine->gossip)),
@@ -279,6 +280,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     document_put_hex(&body, "node", engine->node_id, NODE_ID_BYTES);
     put_notices(engine, &body);
     put_notice_times(engine, &body);
+    oneway_status(engine, &body);
     document_keys(&body, KEY("outbox", outbox_of(engine)->items), KEY("pages", counts.pages));
     put_released(engine, &body);
     document_keys(&body, KEY("payload_bytes", counts.payload_bytes), KEY("payloads", counts.payloads),

@@ -10,6 +10,7 @@
 #include "node/engine/exchange/traces.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/exchange.h"
+#include "node/engine/runtime/carried.h"
 
 #include <assert.h>
 #include <string.h>
@@ -233,6 +234,9 @@ void topic_foresee(const struct engine *engine, const struct item *item, void *r
 enum err topic_say(struct engine *engine, struct store_batch *batch, struct topic_said *said) {
     const struct topic *topic;
     struct ledger_basis cause = {0};
+    const bool unreachable = carried_only(engine, said->to);
+    if (unreachable && (!said->stays_inside || said->over_link)) return said->stays_inside ? OK : ERR_UNKNOWN_AUTHOR;
+    if (unreachable) said->to = engine->agency_id;
     enum err err = !batch ? ERR_MEMORY : said->marks ? topic_gate(engine, said, &cause) : OK;
     const struct statement statement = {.type = said->type,
                                         .schema = message_of(engine, bytes_of_text(said->type), &topic)->schema(),

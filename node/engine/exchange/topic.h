@@ -191,6 +191,8 @@ struct topic_said {
     uint64_t kept_until_ms;
     /* the message refers only to the recipient's own content, so it does not count as a disclosure in the ledger */
     bool known_there;
+    /* if only a one-way link has named the recipient, this agency keeps the message to itself; others cannot be sent then */
+    bool stays_inside;
     /* receives the message's encoded marks, as they were sent; the caller frees the buffer, even after an error */
     struct buf encoded;
 };

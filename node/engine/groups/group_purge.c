@@ -192,7 +192,7 @@ void groups_arrived(struct engine *engine, struct store_batch *batch, const stru
     if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) encoded = original.marks;
     if (encoded.size == 0 || marks_decode(&marks, encoded) != OK || marks.group.size == 0) return;
     struct group_known *known = groups_find(engine, marks.group.data);
-    if (known && known->over) late(engine, batch, known, object->cursor);
+    if (known && known->over && !known->carried) late(engine, batch, known, object->cursor);
 }
 
 static void over(struct engine *engine, struct group_known *known) {
@@ -213,7 +213,8 @@ void groups_pump(struct engine *engine) {
         /* A purge cannot be undone, so an expired group waits for a confirmed clock. A closed group does not wait. */
         uint64_t now_ms = clock_erase_ms(engine);
         for (size_t i = 0; i < groups->count; i++)
-            if (!groups->list[i]->over && group_phase(groups->list[i], now_ms) == ROSTER_OVER) over(engine, groups->list[i]);
+            if (!groups->list[i]->over && !groups->list[i]->carried && group_phase(groups->list[i], now_ms) == ROSTER_OVER)
+                over(engine, groups->list[i]);
         groups->look_due_ms = monotonic_ms + PURGE_EVERY_MS;
     }
     bool busy = false;

@@ -527,6 +527,7 @@ void group_copies(const struct engine *engine, const struct copy_visitor *visito
         const struct group_known *known = groups_of(engine)->list[i];
         const struct group *group = known->group;
         struct buf saved = {0};
+        if (known->carried) continue;
         if (group_unconfirmed(known, engine_wall_ms(engine))) continue; /* a sibling would take its members for the present ones */
         if (group) copy_tell(visitor, false, group->roster.originator, bytes_of(NULL, 0), bytes_of_buf(&group->first));
         /* For all other groups the versions are enough. */

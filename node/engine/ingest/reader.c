@@ -117,6 +117,17 @@ static uint64_t added_at(struct engine *engine, uint64_t arrived_ms, uint32_t co
     return first_us;
 }
 
+enum err reader_page(struct engine *engine, struct store_batch *batch, struct page_head *page, uint64_t now_ms, struct bytes packed,
+                     struct bytes plain) {
+    page->added_us = added_at(engine, now_ms, page->item_count);
+    const enum err err = store_batch_page(batch, page, packed);
+    if (err != OK) return err;
+    const uint64_t over_ms = frame_terms(engine, batch, page, plain);
+    labels_go_on(engine, page->cursor + page->item_count);
+    if (over_ms != 0) store_batch_due_page(batch, over_ms > now_ms ? over_ms : now_ms, page->cursor);
+    return OK;
+}
+
 enum err reader_pages(struct engine *engine, struct store_batch *batch, const struct page_head *head, const struct block *block) {
     struct page_head page = *head;
     uint64_t first = 0, holder = 0;
@@ -128,14 +139,10 @@ enum err reader_pages(struct engine *engine, struct store_batch *batch, const st
         if (page.cursor == 0) page.cursor = 1; /* in a feed request, 0 means "from the beginning" */
         if (first == 0) first = page.cursor;
         page.item_count = frame.item_count;
-        page.added_us = added_at(engine, head->arrived_ms, frame.item_count);
         page.plain_bytes = frame.plain_bytes;
         page.rank = rank_of_note(block_note_of(frame.packed));
-        enum err err = store_batch_page(batch, &page, frame.packed);
+        enum err err = reader_page(engine, batch, &page, head->arrived_ms, frame.packed, block_frame_plain(block, i));
         if (err != OK) return err;
-        uint64_t over_ms = frame_terms(engine, batch, &page, block_frame_plain(block, i));
-        labels_go_on(engine, page.cursor + page.item_count);
-        if (over_ms != 0) store_batch_due_page(batch, over_ms > page.arrived_ms ? over_ms : page.arrived_ms, page.cursor);
         page.item_first += frame.item_count;
     }
     if (pages) store_batch_block(batch, head->node_id, head->seq, first, page.item_first), recall_came(engine, head);

@@ -56,6 +56,9 @@ void reader_truncate(struct engine *engine, const uint8_t *node_id, uint64_t seq
 /* Drops the waiting payloads of agencies that were unpinned. After a new pin they arrive again, and would be stored twice. */
 void reader_work(struct engine *engine);
 void reader_count_load(struct engine *engine); /* once the store is open */
+/* Adds one page and its terms to a batch, and tells the modules. `page` has all but `added_us`, which is set from `now_ms`. */
+enum err reader_page(struct engine *engine, struct store_batch *batch, struct page_head *page, uint64_t now_ms, struct bytes packed,
+                     struct bytes plain) MUST_USE;
 /* Adds the pages and terms of an opened or closed block to a batch. `head` gives author, seq, expiry; cursors are assigned here. */
 enum err reader_pages(struct engine *engine, struct store_batch *batch, const struct page_head *head,
                       const struct block *block) MUST_USE;

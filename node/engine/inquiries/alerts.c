@@ -65,7 +65,7 @@ const struct topic topic_alerts = {
 
 static struct topic_said receipt_said(const struct alert_receipt *receipt, enum tlp tlp) {
     return (struct topic_said){
-        .type = ALERT_RECEIPT_TYPE, .message = receipt, .to = receipt->author, .tlp = tlp, .over_link = true};
+        .type = ALERT_RECEIPT_TYPE, .message = receipt, .to = receipt->author, .tlp = tlp, .over_link = true, .stays_inside = true};
 }
 
 static void alert_receive(struct engine *engine, struct store_batch *batch, const uint8_t author[static AGENCY_ID_BYTES],

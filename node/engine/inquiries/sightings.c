@@ -239,7 +239,8 @@ enum err sighting_count(struct engine *engine, const struct object_view *view, e
                               .tlp = view->item.tlp,
                               .uuid = uuid,
                               .marks = &marks,
-                              .known_there = true};
+                              .known_there = true,
+                              .stays_inside = true};
     const uint64_t now_ms = engine_wall_ms(engine);
     const bool counted = kind != SIGHTING_OPINION;
     memcpy(sighting->author, view->author, AGENCY_ID_BYTES);

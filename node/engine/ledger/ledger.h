@@ -177,6 +177,8 @@ void ledger_sign(struct engine *engine);
 /* Appends an array of salted hashes of the ids and values of the block's items that hold personal or police data. Returns how many
    hashes did not fit. */
 uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block);
+/* The same of items that stand as in a frame of a block. */
+uint64_t ledger_values_of_frame(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], struct bytes plain);
 /* Adds a ledger row of this kind with these details to `batch`, and frees `details`. */
 void ledger_row_put(struct engine *engine, struct store_batch *batch, enum disclosure_kind kind, struct buf *details,
                     const uint8_t salt[static DISCLOSURE_SALT_BYTES]);

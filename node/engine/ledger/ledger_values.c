@@ -127,19 +127,31 @@ size_t ledger_values_count(const struct item *item) {
     return marking.count;
 }
 
-uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block) {
+static void frame_mark(struct marking *marking, struct bytes plain) {
     struct item item;
+    struct bytes encoded;
+    for (struct cursor walk = cursor_of(plain); block_frame_next(&walk, &encoded);)
+        if (item_decode(&item, encoded) == OK) item_mark(marking, &item);
+}
+
+static uint64_t marks_put(struct buf *out, struct marking *marking) {
+    pack_write_array(out, marking->count);
+    buf_put(out, bytes_of_buf(marking->out));
+    out->failed |= marking->out->failed || marking->failed;
+    buf_free(marking->out);
+    return marking->left_out;
+}
+
+uint64_t ledger_values_put(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], const struct block *block) {
     struct buf marks = {0};
     struct marking marking = {.salt = salt, .out = &marks};
-    for (size_t i = 0; i < block_frame_count(block); i++) {
-        struct cursor walk = cursor_of(block_frame_plain(block, i));
-        struct bytes encoded;
-        while (block_frame_next(&walk, &encoded))
-            if (item_decode(&item, encoded) == OK) item_mark(&marking, &item);
-    }
-    pack_write_array(out, marking.count);
-    buf_put(out, bytes_of_buf(&marks));
-    out->failed |= marks.failed || marking.failed;
-    buf_free(&marks);
-    return marking.left_out;
+    for (size_t i = 0; i < block_frame_count(block); i++) frame_mark(&marking, block_frame_plain(block, i));
+    return marks_put(out, &marking);
+}
+
+uint64_t ledger_values_of_frame(struct buf *out, const uint8_t salt[static DISCLOSURE_SALT_BYTES], struct bytes plain) {
+    struct buf marks = {0};
+    struct marking marking = {.salt = salt, .out = &marks};
+    frame_mark(&marking, plain);
+    return marks_put(out, &marking);
 }

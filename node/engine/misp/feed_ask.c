@@ -8,6 +8,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/engine/runtime/carried.h"
 
 #include <string.h>
 
@@ -52,7 +53,7 @@ enum err misp_view_read(struct misp_view *out, struct engine *engine, struct cli
         return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
     if (choice->subscription.size > 0 && !principal_takes(engine, client, choice->subscription, POLICY_LIST))
         return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    if (out->from_set && !engine_agency_of_name(engine, choice->author, out->from))
+    if (out->from_set && !carried_author_of_name(engine, choice->author, out->from))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
     if (choice->type.size > 0) memcpy(out->type, choice->type.data, choice->type.size);
     enum err err = choice->subscription.size > 0 ? selection_subscription(engine, client, choice->subscription, &subscription) : OK;

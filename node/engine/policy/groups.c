@@ -203,6 +203,7 @@ SCHEMA(group_row, IS(1), BOOL(roster), FIXED(introducer), FIXED(told), BOOL(over
 enum err group_keep(struct store_batch *batch, const struct group_known *known) {
     char key[STORE_META_KEY_BYTES_MAX + 1];
     struct buf value = {0}, part = {0};
+    if (known->carried) return OK;
     enum err err = known->group ? group_save(&part, known->group) : membership_save(&part, &known->membership);
     struct group_row row = {.roster = known->group != NULL, .over = known->over, .purge_from = known->purge_from};
     row.pass_cursor = known->pass_cursor;

@@ -34,7 +34,8 @@ struct group_known {
        (`group` is null). If it does, this field holds only the notice of the group's end that the admins may have sent to this
        agency as a former member. */
     struct membership membership;
-    uint64_t left_ms;                        /* when this agency left, even if the admins do not know yet; 0: it has not left */
+    bool carried;     /* only a one-way link has named it (oneway/inward.h): it has no members, and is stored with that link */
+    uint64_t left_ms; /* when this agency left, even if the admins do not know yet; 0: it has not left */
     uint8_t agreement_id[HASH_BYTES];        /* the sharing agreement linked to the group; zeros: none */
     char case_ref[MARKS_NAME_BYTES_MAX + 1]; /* the case reference linked to the group; "": none */
     uint64_t linked_ms;                      /* when an admin last set the linked agreement or case; 0: never */

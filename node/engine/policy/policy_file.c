@@ -65,7 +65,9 @@ static bool exits_whole(struct yaml_tree *tree, const struct yaml_node *map, voi
                             "PAP:AMBER or PAP:RED data is never exported to blocking rules; write PAP:GREEN or PAP:CLEAR");
 }
 
-#define EXIT(key, exit) OWN(key, exits[exit], .read = exit_read, .write = exit_write, .any = true)
+static const struct policy_exit_limits oneway_defaults = {.closed = true, .label_max = TLP_AMBER_STRICT, .pap_max = PAP_RED};
+
+#define EXIT(key, exit, ...) OWN(key, exits[exit], .read = exit_read, .write = exit_write, .any = true, __VA_ARGS__)
 static YAML_TABLE(exits_table, policy_settings, "exit", exits_whole,
                   {
                       EXIT("publish", POLICY_PUBLISH),
@@ -80,6 +82,8 @@ static YAML_TABLE(exits_table, policy_settings, "exit", exits_whole,
                       EXIT("live", POLICY_LIVE),
                       EXIT("hook", POLICY_HOOK),
                       EXIT("console", POLICY_CONSOLE),
+                      EXIT("oneway", POLICY_ONEWAY, .said_at = offsetof(record, exits[POLICY_ONEWAY].said),
+                           .defaults = &oneway_defaults),
                   });
 
 static YAML_TABLE(label_table, policy_label, "setting of a label", NULL,
@@ -383,6 +387,7 @@ const char *policy_file_beyond(const struct policy_settings *settings, uint32_t 
         if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
     if (settings->trust_rules_said && !(features & FEATURE_RULES)) return "trust_rules";
     if (settings->stale.given && !(features & FEATURE_STALE)) return "stale_after";
+    if (settings->exits[POLICY_ONEWAY].said && !(features & FEATURE_0_5_0)) return "oneway";
     return NULL;
 }
 

@@ -85,6 +85,7 @@ static void exit_back(struct policy_exit_limits *now, const struct policy_exit_l
     BACK(permission, own_records);
     BACK(label_limit, label_max);
     BACK(pap_limit, pap_max);
+    now->said &= before->said || !now->closed;
 }
 
 static void label_back(struct policy_label *now, const struct policy_label *before, const struct policy_label *after) {

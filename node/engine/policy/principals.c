@@ -192,6 +192,10 @@ static const struct hook *hook_of(const struct principals *principals, struct by
     return NULL;
 }
 
+const struct hook *principals_hook(const struct engine *engine, struct bytes name) {
+    return principals_of(engine) ? hook_of(principals_of(engine), name) : NULL;
+}
+
 static void reader_take(struct principal *out, enum principal_role role, struct bytes name, unsigned labels,
                         enum policy_exit exit) {
     *out = (struct principal){.role = role, .labels = labels, .group_labels = labels, .exits = 1u << exit, .scope.any = true};

@@ -22,6 +22,8 @@ void principals_clients(struct engine *engine, struct buf *told);
 /* Called when the parent starts a hook process: takes the hooks' rights from these settings
    (node/hook/settings/hook_settings.h). */
 void principals_hooks(struct engine *engine, struct bytes settings);
+/* The running hook of this name; null: none. */
+const struct hook *principals_hook(const struct engine *engine, struct bytes name);
 
 struct token;
 void principal_of_token(struct engine *engine, struct principal *out, const struct token *token);

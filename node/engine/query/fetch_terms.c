@@ -7,6 +7,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/runtime/carried.h"
 
 static void text_put(struct buf *out, const char *text) {
     buf_put_text(out, text);
@@ -19,6 +20,7 @@ static void names_put(const struct engine *engine, struct buf *out) {
         buf_put_raw(out, engine->names[i].agency_id, AGENCY_ID_BYTES);
         text_put(out, engine->names[i].name);
     }
+    for (size_t i = 0; i < carried_of(engine)->author_count; i++) text_put(out, carried_of(engine)->authors[i].name);
 }
 
 LAYOUT_OF(fetch_group, policy_group, U8(label_max), U64(starts_ms), U64(ends_ms), FLAG(closed), FLAG(member));

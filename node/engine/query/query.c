@@ -17,6 +17,7 @@
 #include "node/control/answer.h"
 #include "node/control/verdict_told.h"
 #include "node/formats/stix/particular_terms.h"
+#include "node/engine/runtime/carried.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -40,6 +41,9 @@ static void body_put(struct engine *engine, struct buf *body, const struct objec
                                .verdict = view->verdict,
                                .status = status};
     if (view->via) told.via = bytes_of_text(engine_agency_name(engine, view->via));
+    char via[sizeof ANSWER_LINK_PREFIX + CARRIED_NAME_BYTES];
+    const char *link = carried_link_name(engine, view->head.node_id);
+    if (link) told.via = bytes_of(via, (size_t)snprintf(via, sizeof via, ANSWER_LINK_PREFIX "%s", link));
     if (!counted) {
         told_object_write(body, &told);
         return;
@@ -142,7 +146,7 @@ enum err query_feed(struct engine *engine, struct client *client, const struct f
                                 .exit = ask->exit ? ask->exit : POLICY_LOCAL,
                                 .rules = ask->rules,
                                 .tlp_max = ask->tlp_max};
-    if (feed->from_set && !engine_agency_of_name(engine, ask->author, feed->from))
+    if (feed->from_set && !carried_author_of_name(engine, ask->author, feed->from))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
     struct subscription *subscription = NULL;
     enum err err = ask->subscription.size > 0 ? selection_subscription(engine, client, ask->subscription, &subscription) : OK;

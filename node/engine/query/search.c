@@ -8,6 +8,7 @@
 #include "node/engine/query/turns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/runtime/carried.h"
 
 #include <string.h>
 
@@ -117,7 +118,7 @@ enum err query_search(struct engine *engine, struct client *client, const struct
 enum err query_get(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_get *ask = frame->record;
     struct search_reply *reply = search_reply_of(client);
-    if (ask->author.data && !engine_agency_of_name(engine, ask->author, reply->author))
+    if (ask->author.data && !carried_author_of_name(engine, ask->author, reply->author))
         return server_refuse(client, ERR_NOT_FOUND, "no agency is pinned under that name; `comity trust list` shows who is");
     reply->author_named = ask->author.data != NULL;
     reply->kind = SEARCH_ID;

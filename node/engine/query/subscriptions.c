@@ -81,8 +81,8 @@ enum err subscription_insert(struct engine *engine, struct subscription **made) 
 
 /* --- on disk --- */
 
-SCHEMA(kept_subscription, STR(name), STR(filter, 0, FILTER_BYTES_MAX), UINT(tlp_max, 0, TLP_RED),
-       UINT(exit, 0, POLICY_EXIT_END - 1), UINT(created_ms));
+SCHEMA(kept_subscription, STR(name), STR(filter, 0, FILTER_BYTES_MAX), UINT(tlp_max, 0, TLP_RED), UINT(exit, 0, POLICY_METRICS),
+       UINT(created_ms));
 
 static void key_of(char out[static KEY_BYTES], const char *prefix, uint64_t number) {
     snprintf(out, KEY_BYTES, "%s%016llx", prefix, (unsigned long long)number);

@@ -222,13 +222,15 @@ void ending_follows(struct engine *engine, struct store_batch *batch, const stru
         lost_end_renew(engine, batch, object);
     if (passed_on && share_read(&facts, &inside, item->text) != OK) return;
     if (passed_on) secondhand_leaves(engine, batch, &facts, inside.id, object->cursor);
-    if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0) return; /* it has moved, or has an end already */
+    const bool carried = store_carried(object->head->node_id);
+    if (cause == TOMBSTONE_RECALL && ending->recall_written_ms == 0 && !carried) return; /* it has moved, or has an end already */
     if (passed_on) item = &inside;
     if (statement_is(item->type)) return;
     const struct stored_versions stored = stored_rivals(engine, item->id);
     const struct stored_version *found = stored_at(stored, item->modified_ms, object->cursor);
     const size_t before = ending->uncovered.size;
     if (found && found->current) others_list(&ending->uncovered, stored, found);
+    if (carried) return; /* the link's inventory alone says which version is to be here */
     const bool expires = cause == TOMBSTONE_EXPIRY || cause == TOMBSTONE_RETENTION;
     const bool awaits = (stored.count == 0 || (found && found->current)) && !passed_on && older_may_come(engine, object);
     if (stored.err == OK && ending->uncovered.size == before && !awaits) return;

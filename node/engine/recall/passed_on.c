@@ -11,11 +11,20 @@
 
 #define CLOCKS_MS 60000 /* by which the clock of the own node that recalled a copy may differ */
 
+static void row_put(struct engine *engine, struct store_batch *batch, const char *prefix, const uint8_t *node_id, uint64_t block) {
+    char name[RECALL_META_BYTES];
+    recall_meta_name(name, prefix, node_id, block);
+    meta_numbers_put(batch, name, (uint64_t[]){engine_wall_ms(engine), 0}, 2);
+}
+
 void passed_on_await(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                      uint64_t block) {
-    char name[RECALL_META_BYTES];
-    recall_meta_name(name, META_PASSED_ON, node_id, block);
-    meta_numbers_put(batch, name, (uint64_t[]){engine_wall_ms(engine), 0}, 2);
+    row_put(engine, batch, META_PASSED_ON, node_id, block);
+}
+
+void passed_on_unconfirmed(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                           uint64_t block) {
+    row_put(engine, batch, META_PASSED_ON_DOUBT, node_id, block);
 }
 
 /* A row that cannot be read counts. */

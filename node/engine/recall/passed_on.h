@@ -19,6 +19,9 @@ void passed_on_await(struct engine *engine, struct store_batch *batch, const uin
 void passed_on_recalled(struct engine *engine);
 /* Call when the recall of copies that was made at this time is over, and a reader may still have one. */
 void passed_on_doubt(struct engine *engine, uint64_t recalled_ms);
+/* Call when an object of the block has gone where no receipt can come from. */
+void passed_on_unconfirmed(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
+                           uint64_t block);
 /* How far the readers of this agency's copies have come: withdrawn, erased or doubted. */
 enum recall_state passed_on_readers(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t block);
 /* What the author is told of a block that is erased here. */

@@ -18,7 +18,9 @@
 #include "node/formats/values/stixid.h"
 #include "node/engine/recall/awaited.h"
 #include "node/engine/recall/inherited.h"
+#include "node/engine/runtime/carried.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define UNFINISHED_ROWS_MAX 1000
@@ -230,9 +232,14 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     struct buf body = {0};
     enum err err = id.size > 0 ? object_put(&status, id, &recall) : unfinished_put(&status);
     if (err == OK) err = buf_result(&status.rows);
+    struct carried_left left;
+    char oneway[sizeof left.link + 64] = "";
+    if (id.size > 0 && carried_left_get(engine, id, &left) == OK)
+        snprintf(oneway, sizeof oneway, "left by the one-way link %s; " CARRIED_UNCONFIRMED, left.link);
     if (err == OK) {
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
-                     KEY_IF(status.not_asked > 0, KEY("nodes_not_asked", status.not_asked)), KEY("reason", status.reason),
+                     KEY_IF(status.not_asked > 0, KEY("nodes_not_asked", status.not_asked)),
+                     KEY_IF(oneway[0], KEY("oneway", oneway)), KEY("reason", status.reason),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),
                      KEY("since_ms", status.since_ms), KEY("waiting", status.waiting));
         server_document(client, frame->tag, &body);

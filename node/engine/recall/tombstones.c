@@ -134,7 +134,8 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
     marks.group = bytes_of(NULL, 0);
     struct policy_object object = {.tlp = item->tlp, .id = item->id, .type = item->type, .marks = &marks, .foreign = foreign};
     if (item->marks.size == 0 || marks_empty(&marks)) object.marks = NULL;
-    for (int exit = POLICY_LOCAL; exit <= POLICY_CONSOLE; exit++) {
+    for (int exit = POLICY_LOCAL; exit < POLICY_EXIT_END; exit++) {
+        if (engine->policy.exits[exit].closed) continue;
         policy_context_fill(&facts, engine, (enum policy_exit)exit, NULL);
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);
         policy_decide(&verdict, &object, &reading->reader, &reading->context);
@@ -261,7 +262,8 @@ void tombstones_fence(struct engine *engine, struct store_batch *batch, unsigned
     uint64_t number = tombstones_number(gone);
     for (int exit = 0; exit < POLICY_EXIT_END; exit++)
         if ((exits >> exit) & 1) gone->fences[exit] = number;
-    meta_numbers_put(batch, META_FENCES, gone->fences, POLICY_EXIT_END);
+    /* A one-way link needs no fence of its own, and 0.4.0 takes a longer row for damage. */
+    meta_numbers_put(batch, META_FENCES, gone->fences, POLICY_ONEWAY);
 }
 
 bool tombstones_fenced(const struct tombstones *gone, enum policy_exit exit, uint64_t at) {

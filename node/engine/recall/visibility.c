@@ -41,7 +41,7 @@ struct visibility_group {
 LAYOUT_OF(visibility_group, visibility_group, FIXED(id), FLAG(member), U32(removed), U64(newest_ms));
 
 void visibility_exits(struct buf *out, const struct policy_exit_limits exits[static POLICY_EXIT_END]) {
-    for (int exit = 0; exit < POLICY_EXIT_END; exit++) schema_write(out, visibility_exit_schema(), &exits[exit]);
+    for (int exit = 0; exit <= POLICY_METRICS; exit++) schema_write(out, visibility_exit_schema(), &exits[exit]);
 }
 
 enum err visibility_read(struct visibility *out, struct bytes value) {

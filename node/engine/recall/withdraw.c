@@ -159,6 +159,7 @@ static enum err row_for_change(struct engine *engine, const uint8_t *node_id, ui
 void withdraw_bar(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES],
                   const uint8_t agency_id[static AGENCY_ID_BYTES], uint64_t block, const struct recall *of_block) {
     struct recall marks = *of_block, *marked = &marks;
+    if (store_carried(node_id)) return; /* it has no payload */
     while (block != 0 && marked->map_bytes > 0) {
         struct recall_row row;
         bool recalled = row_for_change(engine, node_id, block, &row) == OK;

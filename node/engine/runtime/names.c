@@ -1,6 +1,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/formats/json/document_map.h"
+#include "node/engine/runtime/carried.h"
 
 #include <string.h>
 
@@ -29,6 +30,8 @@ const char *engine_agency_name(const struct engine *engine, const uint8_t agency
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0) return engine->own_name;
     for (size_t i = 0; i < engine->name_count; i++)
         if (memcmp(engine->names[i].agency_id, agency_id, AGENCY_ID_BYTES) == 0) return engine->names[i].name;
+    const char *carried = carried_author_name(engine, agency_id);
+    if (carried) return carried;
     return list_is_author(agency_id) ? list_author_name(engine, agency_id) : CONTROL_NAMELESS;
 }
 
@@ -50,7 +53,7 @@ bool engine_agency_of_name(const struct engine *engine, struct bytes name, uint8
 }
 
 struct document_key agency_key(const struct engine *engine, const char *key, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
-    const bool named = engine_agency(engine, agency_id) || list_is_author(agency_id);
+    const bool named = engine_agency(engine, agency_id) || list_is_author(agency_id) || carried_author_name(engine, agency_id);
     return named ? KEY(key, engine_agency_name(engine, agency_id)) : KEY_HEX(key, agency_id, AGENCY_ID_BYTES);
 }
 

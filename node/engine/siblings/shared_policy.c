@@ -23,6 +23,7 @@
    file has a setting that the release refuses. It then sees too high a count, and ignores the file. */
 #define BEYOND_0_2_0 0x80
 #define BEYOND_0_3_0 0x40
+#define BEYOND_0_4_0 0x20
 
 struct told_policy {
     size_t count;
@@ -31,7 +32,7 @@ struct told_policy {
 
 static bool told_read(struct told_policy *out, struct bytes text) {
     struct cursor in = cursor_of(text);
-    out->count = cursor_u8(&in) & (BEYOND_0_3_0 - 1);
+    out->count = cursor_u8(&in) & (BEYOND_0_4_0 - 1);
     out->before = cursor_take(&in, out->count * HASH_BYTES);
     out->file = cursor_take(&in, in.left);
     return !in.failed && out->count <= BEFORE_MAX;
@@ -123,7 +124,8 @@ static unsigned beyond_flags(struct bytes file) {
     char message[POLICY_FILE_ERROR_MAX];
     if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return 0;
     const unsigned flags = (policy_file_beyond(&settings, 0) ? BEYOND_0_2_0 : 0u) |
-                           (policy_file_beyond(&settings, FEATURES_0_3_0) ? BEYOND_0_3_0 : 0u);
+                           (policy_file_beyond(&settings, FEATURES_0_3_0) ? BEYOND_0_3_0 : 0u) |
+                           (policy_file_beyond(&settings, FEATURES_HERE & ~FEATURE_0_5_0) ? BEYOND_0_4_0 : 0u);
     policy_file_free(&settings);
     return flags;
 }

@@ -10,6 +10,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
+#include "node/engine/runtime/carried.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -145,31 +146,46 @@ static size_t row_find(const struct records *rows, const uint8_t *node_id, uint6
     return SIZE_MAX;
 }
 
-void renewal_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+void renewals_raise(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
+                    uint64_t seq, const struct buf *later) {
     struct records *rows = &renewals_of(engine)->rows;
-    struct renewal renewal;
     struct renewal_row row;
-    struct buf minutes = {0};
+    struct buf minutes = {.failed = later->failed};
     uint32_t oldest = UINT32_MAX; /* of the times that are replaced */
-    if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
-    const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
-    const size_t at = row_find(rows, seen->node_id, renewal.seq, &row);
+    const size_t at = row_find(rows, node_id, seq, &row);
     if (at != SIZE_MAX) buf_put(&minutes, row.minutes);
-    zeros_append(&minutes, renewal.items.size * 8 * TIME_BYTES);
-    for (size_t i = 0; i < 8 * renewal.items.size && !minutes.failed; i++) {
-        uint8_t *time = minutes.data + i * TIME_BYTES;
-        if (!(renewal.items.data[i / 8] >> i % 8 & 1) || get_be32(time) >= minute) continue;
-        if (get_be32(time) < oldest) oldest = get_be32(time);
-        put_be32(time, minute);
+    zeros_append(&minutes, later->size);
+    for (size_t i = 0; i < later->size && !minutes.failed; i += TIME_BYTES) {
+        const uint32_t before = get_be32(minutes.data + i), minute = get_be32(later->data + i);
+        if (before >= minute) continue;
+        if (before < oldest) oldest = before;
+        put_be32(minutes.data + i, minute);
     }
-    if (oldest != UINT32_MAX) stale_renewed(engine, seen->node_id, renewal.seq, oldest * MINUTE_MS);
-    row = (struct renewal_row){.seq = renewal.seq, .minutes = bytes_of_buf(&minutes)};
-    memcpy(row.node_id, seen->node_id, NODE_ID_BYTES);
-    const struct records_cause cause = {seen->agency_id, records_any_may_go, NULL};
-    const enum err err = minutes.failed ? ERR_MEMORY : records_keep(rows, batch, at, renewal_row_schema(), &row, &cause);
-    if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = renewal.seq;
+    enum err err = minutes.failed ? ERR_MEMORY : OK;
+    if (err == OK && oldest != UINT32_MAX) {
+        stale_renewed(engine, node_id, seq, oldest * MINUTE_MS);
+        row = (struct renewal_row){.seq = seq, .minutes = bytes_of_buf(&minutes)};
+        memcpy(row.node_id, node_id, NODE_ID_BYTES);
+        const struct records_cause cause = {agency_id, records_any_may_go, NULL};
+        err = records_keep(rows, batch, at, renewal_row_schema(), &row, &cause);
+        if (err == OK && at == SIZE_MAX) rows->rows[rows->count - 1].mark = seq;
+    }
     if (err == ERR_MEMORY) engine_fail(engine, "out of memory for a renewal");
     buf_free(&minutes);
+}
+
+void renewal_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
+    struct renewal renewal;
+    struct buf minutes = {0};
+    uint64_t first;
+    uint32_t items;
+    if (!renewal_read(&renewal, seen->item->text) || renewal.seq >= seen->seq) return;
+    const uint32_t minute = (uint32_t)((renewal.listed_ms < seen->arrived_ms ? renewal.listed_ms : seen->arrived_ms) / MINUTE_MS);
+    for (size_t i = 0; i < 8 * renewal.items.size; i++) buf_put_u32(&minutes, renewal.items.data[i / 8] >> i % 8 & 1 ? minute : 0);
+    renewals_raise(engine, batch, seen->agency_id, seen->node_id, renewal.seq, &minutes);
+    buf_free(&minutes);
+    if (carried_of(engine)->renewed && store_block(engine->store, seen->node_id, renewal.seq, &first, &items))
+        carried_of(engine)->renewed(engine, (struct span){first, first + items}, renewal.items, minute * MINUTE_MS);
 }
 
 uint64_t renewals_last_ms(const struct engine *engine, const struct object_view *view) {

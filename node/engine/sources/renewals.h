@@ -27,6 +27,9 @@ void renewals_note(struct engine *engine, const struct publication *publication)
    collected the objects. */
 void renewals_send(struct engine *engine);
 statement_handler renewal_take;
+/* Takes the times in `later`, which are as in struct renewal_row, where they are later than those known of that block. */
+void renewals_raise(struct engine *engine, struct store_batch *batch, const uint8_t *agency_id, const uint8_t *node_id,
+                    uint64_t seq, const struct buf *later);
 /* When the object's author last renewed it, by publishing it again unchanged; 0: never. */
 uint64_t renewals_last_ms(const struct engine *engine, const struct object_view *view);
 

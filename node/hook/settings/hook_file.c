@@ -162,16 +162,57 @@ static YAML_TABLE(file_table, hook, "line in a hook that writes a file", hook_wh
                       OF_EVERY_HOOK,
                   });
 
+static bool parcels_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
+    const struct hook *hook = record;
+    return hook->keep_ms >= hook->heartbeat_ms ||
+           yaml_tree_refuse_key(tree, map, "keep: the folder would be empty between two heartbeats; keep parcels longer");
+}
+
+static YAML_TABLE(outward_table, hook, "line in a hook that writes parcels", parcels_whole,
+                  {
+                      TEXT("parcels-to", parcels, .read = path_read),
+                      LABEL("max-label", label_max, .needed = "TLP:GREEN"),
+                      TEXT("filter", filter, .read = filter_read),
+                      FLAG("personal-data", personal, "no", "yes"),
+                      FLAG("encrypt", clear, "yes", "no"),
+                      OWN("mode", mode, .read = mode_read),
+                      DURATION("interval", interval_ms, SECOND_MS, 30 * DAY_MS),
+                      DURATION("heartbeat", heartbeat_ms, SECOND_MS, 30 * DAY_MS),
+                      DURATION("repeat", repeat_ms, SECOND_MS, 3650 * DAY_MS),
+                      DURATION("keep", keep_ms, SECOND_MS, 3650 * DAY_MS),
+                  });
+
+static YAML_TABLE(inward_table, hook, "line in a hook that reads parcels", NULL,
+                  {
+                      TEXT("parcels-from", parcels, .read = path_read),
+                      DURATION("interval", interval_ms, SECOND_MS, DAY_MS),
+                  });
+
+static bool parcels_read(struct yaml_tree *tree, const struct yaml_node *node, struct hook *hook, bool inward) {
+    *hook = (struct hook){.name = node->key,
+                          .line = node->key_line,
+                          .inward = inward,
+                          .mode = 0640,
+                          .interval_ms = inward ? 10 * SECOND_MS : MINUTE_MS,
+                          .heartbeat_ms = 15 * MINUTE_MS,
+                          .repeat_ms = 7 * DAY_MS,
+                          .keep_ms = 8 * DAY_MS};
+    return yaml_table_read(tree, node, inward ? inward_table() : outward_table(), hook);
+}
+
 static bool hook_read(struct yaml_tree *tree, const struct yaml_node *node, void *row) {
     static const char known[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_";
     size_t size = strlen(node->key);
     if (size == 0 || size > HOOK_NAME_BYTES_MAX || strspn(node->key, known) != size)
         return yaml_tree_refuse_key(tree, node, "a hook's name has 1 to %d letters, digits, '-' and '_'", HOOK_NAME_BYTES_MAX);
     if (!yaml_tree_want(tree, node, YAML_MAP)) return false;
+    const bool inward = yaml_tree_find(node, "parcels-from");
+    if (inward || yaml_tree_find(node, "parcels-to")) return parcels_read(tree, node, row, inward);
     bool file = yaml_tree_find(node, "file");
     if (file == (yaml_tree_find(node, "command") != NULL))
         return yaml_tree_refuse_key(tree, node,
-                                    "either a command or a file: write one of \"command: [PROGRAM, ...]\" and \"file: PATH\"");
+                                    "either a command or a file: write one of \"command: [PROGRAM, ...]\" and \"file: PATH\"; a "
+                                    "one-way link has parcels-to or parcels-from");
     *(struct hook *)row = (struct hook){.name = node->key,
                                         .line = node->key_line,
                                         .batch = 1000,
@@ -210,7 +251,9 @@ static YAML_TABLE(hooks_table, hook_file, "line", hooks_whole,
                       OWNS("hooks", hooks, count, .each = YAML_MAP, .any = true, .read = hook_read, .needed = "{NAME: ...}"),
                   });
 
-enum policy_exit hook_exit(const struct hook *hook) { return hook->file ? export_exit(hook->format) : POLICY_HOOK; }
+enum policy_exit hook_exit(const struct hook *hook) {
+    return hook->parcels ? POLICY_ONEWAY : hook->file ? export_exit(hook->format) : POLICY_HOOK;
+}
 
 enum err hook_file_parse(struct hook_file *out, struct bytes yaml, const char *file_name, const char *dir) {
     out->count = 0;

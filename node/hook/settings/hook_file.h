@@ -47,6 +47,12 @@ struct hook {
     unsigned kinds;       /* of values; 0: all */
     unsigned mode;        /* of the file */
     uint64_t interval_ms; /* between two writings, at least */
+    /* of a one-way link, which has neither file nor command; `labels` is 0, for it gets no object but in a parcel */
+    const char *parcels;                       /* the folder; null: it is no such hook */
+    bool inward;                               /* it reads the folder; else it writes there */
+    bool personal;                             /* personal and police data may leave */
+    bool clear;                                /* parcels are not encrypted */
+    uint64_t heartbeat_ms, repeat_ms, keep_ms; /* between two parcels at most; in which all objects go again; of the files */
     /* of whatever is called */
     struct hook_words runs, reads, writes; /* other paths that the program may run, read, and write below */
     bool network;
@@ -60,6 +66,7 @@ struct hook_file {
     size_t count;
 };
 
+static inline const char *hook_kind(const struct hook *hook) { return hook->parcels ? "parcels" : hook->file ? "file" : "command"; }
 /* Of a hook: the exit that the policy is asked about. */
 enum policy_exit hook_exit(const struct hook *hook);
 

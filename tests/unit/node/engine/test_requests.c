@@ -77,18 +77,19 @@ static const struct {
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
     {BY_HOOKS, ",watch,hook attach,hook tell,"},
-    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,news list,news read,"},
+    {BY_HOOK, ",blocklist,take,taken,subscription add,subscription show,matter list,matter show,misp feed,news list,news "
+              "read,parcel next,parcel put,parcel settle,"},
     {BY_READER, FOR_READERS},
     {BY_ANALYST, FOR_READERS FOR_ANALYSTS},
     {BY_OFFICER, FOR_READERS FOR_ANALYSTS FOR_OFFICERS},
-    {BY_OPERATOR, FOR_READERS FOR_ANALYSTS FOR_OFFICERS},
+    {BY_OPERATOR, FOR_READERS FOR_ANALYSTS FOR_OFFICERS "parcel status,"},
     {0, ","},
 };
 /* Internal requests of the processes, which a command line user may not make. */
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
-    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,";
+    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

@@ -384,11 +384,11 @@ static void test_formats(void **state) {
     fixture_expect_all(f);
     assert_int_equal(format_of(f), 4);
     assert_false(store_is_newer(f->options.path, why));
-    format_set(f, 5);
+    format_set(f, 6);
     assert_true(store_is_newer(f->options.path, why));
     assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
-    assert_non_null(strstr(why, "format 5"));
-    assert_int_equal(format_of(f), 5);
+    assert_non_null(strstr(why, "format 6"));
+    assert_int_equal(format_of(f), 6);
 }
 
 /* The index of an earlier release lacks the terms of identifiers. Here it lacks everything, and its mark says that it is whole. */
@@ -418,9 +418,9 @@ static void test_format_with_another_family(void **state) {
         rocksdb_create_column_family(f->store->rocks.db, f->store->rocks.options, "later", &error);
     assert_null(error);
     rocksdb_column_family_handle_destroy(later);
-    format_set(f, 5);
+    format_set(f, 6);
     assert_int_equal(fixture_try_open(f, why, sizeof why), ERR_VERSION);
-    assert_non_null(strstr(why, "format 5"));
+    assert_non_null(strstr(why, "format 6"));
 }
 
 /* Dropping the index and making it again finds the same. */

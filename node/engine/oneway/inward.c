@@ -1,0 +1,228 @@
+/* The links that lead in: their keys and state. inward_take.c reads the parcels. */
+#include "node/engine/oneway/inward.h"
+
+#include "crypto/secret.h"
+#include "gossip/codec/schema_table.h"
+#include "node/control/requests_parcels.h"
+#include "node/engine/exchange/reply.h"
+#include "node/engine/oneway/oneway.h"
+#include "node/engine/runtime/records.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <stdio.h>
+#include <sys/param.h>
+
+#define TAG_BYTES (NODE_ID_BYTES - (sizeof STORE_CARRIED_PREFIX - 1)) /* of a link's id, in the node id of its pages */
+
+SCHEMA(inward_row, IS(1), RECORD(key, link_key), UINT(trusted_ms), UINT(silent_ms), UINT(series), UINT(number), UINT(written_ms),
+       UINT(heartbeat_ms), UINT(heard_ms), UINT(settled), UINT(blocks), BOOL(removed));
+
+/* What changes with every parcel. The large sets are stored apart, and only when they change. */
+struct inward_stored {
+    struct inward_row row;
+    struct bytes seen, names, former_names;
+};
+SCHEMA_FOR(inward_stored);
+SCHEMA(inward_stored, RECORD(row, inward_row), BIN(seen), BIN(names), BIN(former_names));
+
+struct inward_link *inward_find(const struct engine *engine, struct bytes name) {
+    struct inward *inward = inward_of(engine);
+    for (size_t i = 0; i < inward->count; i++)
+        if (bytes_equal_text(name, inward->links[i].row.key.name)) return &inward->links[i];
+    return NULL;
+}
+
+void inward_node_id(uint8_t out[static NODE_ID_BYTES], const struct inward_link *link) {
+    memcpy(out, STORE_CARRIED_PREFIX, NODE_ID_BYTES - TAG_BYTES);
+    memcpy(out + NODE_ID_BYTES - TAG_BYTES, link->row.key.link, TAG_BYTES);
+}
+
+void inward_keep(struct engine *engine, struct store_batch *batch, const struct inward_link *link, bool sets) {
+    struct buf value = {0}, seen = {0};
+    parcel_cursors_write(&seen, &link->seen);
+    inward_stored_write(&value, &(struct inward_stored){link->row, bytes_of_buf(&seen), bytes_of_buf(&link->names),
+                                                        bytes_of_buf(&link->former_names)});
+    value.failed |= seen.failed || link->names.failed || link->former_names.failed;
+    buf_free(&seen);
+    oneway_row_put(engine, batch, META_INWARD, link->row.key.name, &value);
+    store_batch_format_carried(batch); /* each time, for a repair writes the usual format */
+    if (!sets) return;
+    oneway_set_write(&value, &link->inventory);
+    oneway_set_write(&value, &link->former);
+    for (size_t i = 0; i < INWARD_CAUSES; i++) oneway_set_write(&value, &link->leaving[i]);
+    placement_write(&value, &link->placed);
+    oneway_row_put(engine, batch, META_INWARD_SETS, link->row.key.name, &value);
+}
+
+enum err inward_series_end(struct inward_link *link) {
+    const enum err err = placement_inner(&link->placed, &link->former);
+    if (err != OK) return err;
+    buf_put(&link->former_names, bytes_of_buf(&link->names));
+    buf_clear(&link->names);
+    placement_free(&link->placed);
+    spans_free(&link->inventory);
+    spans_free(&link->seen);
+    link->row.series = link->row.number = link->row.written_ms = link->row.settled = 0;
+    return OK;
+}
+
+/* Finds the link's pages when nothing says where they are, as after a repair that has lost its rows. */
+static enum err pages_adopt(struct engine *engine, struct inward_link *link) {
+    struct page_head head;
+    uint8_t node_id[NODE_ID_BYTES];
+    enum err err = inward_series_end(link);
+    inward_node_id(node_id, link);
+    for (uint64_t cursor = 1; err == OK && (err = store_page_head(engine->store, cursor, &head)) == OK;) {
+        cursor = head.cursor + head.item_count;
+        if (memcmp(head.node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        link->row.blocks = MAX(link->row.blocks, head.seq);
+        err = spans_add(&link->former, head.cursor, cursor);
+    }
+    return err == ERR_NOT_FOUND ? OK : err;
+}
+
+/* --- the module --- */
+
+static enum err sets_load(struct engine *engine, struct inward_link *link) {
+    struct buf sets = {0};
+    enum err err = oneway_row_get(engine, META_INWARD_SETS, link->row.key.name, &sets);
+    struct cursor in = cursor_of(bytes_of_buf(&sets));
+    if (err == OK) err = oneway_set_read(&link->inventory, &in);
+    if (err == OK) err = oneway_set_read(&link->former, &in);
+    for (size_t i = 0; err == OK && i < INWARD_CAUSES; i++) err = oneway_set_read(&link->leaving[i], &in);
+    if (err == OK) err = placement_read(&link->placed, cursor_take(&in, in.left));
+    buf_free(&sets);
+    return err == ERR_NOT_FOUND ? pages_adopt(engine, link) : err;
+}
+
+static enum err link_load(void *context, const char *key, struct bytes value) {
+    struct inward *inward = inward_of(context);
+    struct inward_stored stored;
+    (void)key;
+    if (inward->count == CARRIED_LINKS_MAX || !inward_stored_read(&stored, value)) return ERR_CORRUPT;
+    struct inward_link *link = &inward->links[inward->count++];
+    link->row = stored.row;
+    buf_put(&link->names, stored.names);
+    buf_put(&link->former_names, stored.former_names);
+    const enum err err = parcel_cursors_read(&link->seen, stored.seen);
+    return err == OK ? sets_load(context, link) : err;
+}
+
+enum err inward_load(struct engine *engine) {
+    const enum err err = meta_load(engine->store, META_INWARD, link_load, engine);
+    if (err == OK) inward_names_apply(engine);
+    return err;
+}
+
+static void link_free(struct inward *inward, struct inward_link *link) {
+    spans_free(&link->seen);
+    buf_free(&link->names);
+    buf_free(&link->former_names);
+    spans_free(&link->inventory);
+    placement_free(&link->placed);
+    spans_free(&link->former);
+    for (size_t i = 0; i < INWARD_CAUSES; i++) spans_free(&link->leaving[i]);
+    *link = inward->links[--inward->count];
+    secret_wipe(&inward->links[inward->count], sizeof *link);
+}
+
+void inward_free(struct engine *engine) {
+    while (inward_of(engine)->count > 0) link_free(inward_of(engine), inward_of(engine)->links);
+}
+
+void inward_left(struct engine *engine, struct client *client) {
+    (void)engine;
+    buf_free(&inward_client_of(client)->file);
+}
+
+/* --- requests --- */
+
+void inward_drop(struct engine *engine, struct store_batch *batch, struct inward_link *link) {
+    oneway_row_erase(batch, META_INWARD, link->row.key.name);
+    oneway_row_erase(batch, META_INWARD_SETS, link->row.key.name);
+    link_free(inward_of(engine), link);
+    inward_names_apply(engine);
+}
+
+static enum err keep_now(struct engine *engine, const struct inward_link *link) {
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    oneway_row_erase(batch, META_INWARD, link->row.key.name); /* an earlier secret */
+    inward_keep(engine, batch, link, true);
+    inward_names_apply(engine);
+    return oneway_commit(engine, batch);
+}
+
+enum err inward_remove(struct engine *engine, struct inward_link *link) {
+    enum err err = inward_series_end(link);
+    if (err == OK) err = spans_join(&link->leaving[INWARD_RECALLED], &link->former);
+    if (err != OK) return err;
+    spans_free(&link->former);
+    link->leaving_at[INWARD_RECALLED] = 0;
+    link->row.removed = true;
+    engine_wake_at(engine, 0);
+    return keep_now(engine, link);
+}
+
+/* Sets *out to the link that the key belongs to, or to null for a new one. */
+static enum err key_judge(struct engine *engine, struct client *client, const struct link_key *key, struct inward_link **out) {
+    struct inward *inward = inward_of(engine);
+    *out = NULL;
+    for (size_t i = 0; i < inward->count; i++)
+        if (memcmp(inward->links[i].row.key.link, key->link, TAG_BYTES) == 0) *out = &inward->links[i];
+    if (memcmp(key->agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
+        return server_refuse(client, ERR_DENIED,
+                             "this key file is of this agency itself. The inner node needs keys of its own, from `comity init`");
+    if (*out && (*out)->row.removed) return server_refuse(client, ERR_BUSY, "the link is still being removed; try again");
+    if (*out && key->made_ms < (*out)->row.key.made_ms)
+        return server_refuse(
+            client, ERR_DENIED,
+            "a later key of this link is trusted already. To replace that, run `comity parcel key NAME --new` outside");
+    if (!*out && inward_find(engine, bytes_of_text(key->name)))
+        return server_refuse(client, ERR_EXISTS,
+                             "another link is called %s here: give this one a name with --as, or first `comity parcel remove %s`",
+                             key->name, key->name);
+    if (!*out && inward->count == CARRIED_LINKS_MAX)
+        return server_refuse(client, ERR_LIMIT, "at most %d links lead into a node: `comity parcel remove NAME` ends one",
+                             CARRIED_LINKS_MAX);
+    return OK;
+}
+
+/* Whoever had the old key may have written any series and number, so a new key begins without either. */
+static enum err key_take(struct engine *engine, struct inward_link **link, struct link_key *key, bool *replaced) {
+    struct inward *inward = inward_of(engine);
+    const bool known = *link != NULL;
+    if (known) memcpy(key->name, (*link)->row.key.name, sizeof key->name);
+    if (!known) *link = &inward->links[inward->count++];
+    *replaced = known && memcmp((*link)->row.key.public_key, key->public_key, sizeof key->public_key) != 0;
+    (*link)->row.key = *key;
+    if (known && !*replaced) return OK;
+    (*link)->row.trusted_ms = (*link)->row.heard_ms = engine_wall_ms(engine);
+    const enum err err = known ? inward_series_end(*link) : pages_adopt(engine, *link);
+    if (err != OK && !known) link_free(inward, *link);
+    return err;
+}
+
+enum err inward_ask_trust(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_parcel_trust *ask = frame->record;
+    struct inward_link *link;
+    struct link_key key;
+    char mark[LINK_KEY_MARK_BYTES];
+    bool replaced;
+    enum err err = link_key_file_read(&key, ask->file);
+    if (err != OK) return server_refuse(client, ERR_RANGE, "this is no key file of a one-way link (%s)", err_text(err));
+    if (!link_name_valid(ask->name))
+        return server_refuse(client, ERR_RANGE, "a link's name has 1 to %d letters, digits, '-' and '_'", LINK_NAME_BYTES_MAX);
+    snprintf(key.name, sizeof key.name, "%.*s", (int)ask->name.size, (const char *)ask->name.data);
+    err = key_judge(engine, client, &key, &link);
+    if (err == OK) err = key_take(engine, &link, &key, &replaced);
+    secret_wipe(&key, sizeof key);
+    if (err == OK && ask->silent_ms != 0) link->row.silent_ms = ask->silent_ms;
+    if (err == OK) err = keep_now(engine, link);
+    if (err != OK) return err;
+    link_key_mark(mark, &link->row.key);
+    return reply(client, frame, KEY("agency", link->row.key.agency), KEY("key", mark), KEY("link", link->row.key.name),
+                 KEY("replaced", replaced));
+}

@@ -1,0 +1,193 @@
+#include "node/engine/oneway/stock.h"
+
+#include "crypto/units.h"
+#include "node/engine/objects/stored.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
+#include "node/engine/query/fetch.h"
+#include "node/engine/recall/visibility.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/about.h"
+#include "node/hook/settings/hook_file.h"
+
+#define TURN_ITEMS 8192
+#define WHOLE_MS   HOUR_MS
+
+/* --- the gate --- */
+
+enum err gate_open(struct gate *out, struct engine *engine, struct client *client, const struct hook *hook) {
+    const struct bytes filter = bytes_of_text(hook->filter ? hook->filter : "");
+    *out = (struct gate){.hook = hook, .scope.any = true};
+    const enum err err = selection_read(&out->selection, client, NULL, filter);
+    if (err != OK) return err;
+    out->selection.labels = selection_labels(hook->label_max);
+    if (out->selection.asked) {
+        out->selection.asked_names = group_owner_hook(bytes_of_text(hook->name), filter);
+        group_names_filter(engine, out->selection.asked_names, out->selection.asked, false);
+    }
+    sight_open(&out->sight, engine, POLICY_ONEWAY, out->selection.labels, &out->scope);
+    return OK;
+}
+
+void gate_close(struct gate *gate) { selection_free(&gate->selection); }
+
+bool gate_is_personal(const struct item *item) {
+    struct marks marks;
+    if (item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.personal || marks.police)) return true;
+    if (bytes_equal_text(item->type, "identity") && jsonpick_has(item->text, "identity_class", "individual")) return true;
+    return about_person(item->type, item->text);
+}
+
+bool gate_passes(const struct gate *gate, const struct object_view *view) {
+    return sight_allows(&gate->sight, view) && (gate->hook->personal || !gate_is_personal(&view->item)) &&
+           selection_matches(&gate->selection, &gate->sight, view) && !versions_superseded(gate->sight.engine, view);
+}
+
+/* Changes with everything that decides about all objects alike. */
+static uint64_t gate_terms(const struct gate *gate) {
+    struct engine *engine = gate->sight.engine;
+    const struct fetch_state take = {.exit = POLICY_ONEWAY, .selection = gate->selection, .scope = gate->scope};
+    uint8_t hash[HASH_BYTES], numbers[17];
+    put_be64(numbers, fetch_terms(engine, &take, NULL));
+    put_be64(numbers + 8, engine->facts_changes);
+    numbers[16] = gate->hook->personal;
+    hash_of(hash, "comity-oneway-terms", bytes_of(numbers, sizeof numbers),
+            bytes_of_text(gate->hook->filter ? gate->hook->filter : ""));
+    return get_be64(hash);
+}
+
+/* --- the inventory --- */
+
+static size_t id_place(const struct buf *ids, const uint8_t *id) {
+    for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES)
+        if (memcmp(ids->data + at, id, AGENCY_ID_BYTES) == 0) return at / AGENCY_ID_BYTES;
+    return SIZE_MAX;
+}
+
+size_t stock_author(const struct stock *stock, const uint8_t author[static AGENCY_ID_BYTES]) {
+    return id_place(&stock->authors, author);
+}
+
+static enum err id_note(struct buf *ids, const uint8_t *id) {
+    if (id_place(ids, id) == SIZE_MAX) buf_put_raw(ids, id, AGENCY_ID_BYTES);
+    return buf_result(ids);
+}
+
+static enum err judge(struct stock *stock, const struct gate *gate, const struct object_view *view) {
+    struct marks marks;
+    fetch_until_object(&stock->until_ms, &view->item, gate->sight.facts.context.now_ms);
+    if (!gate_passes(gate, view)) return OK;
+    enum err err = id_note(&stock->authors, view->author);
+    const bool marked = view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK;
+    if (err == OK && marked && marks.group.size == MARKS_GROUP_BYTES) err = id_note(&stock->groups, marks.group.data);
+    return err == OK ? spans_add(&stock->inventory, view->cursor, view->cursor + 1) : err;
+}
+
+/* A new version takes out the one that counted, whether or not it may leave itself. */
+static enum err replaced_drop(struct stock *stock, struct engine *engine, struct bytes id) {
+    const struct stored_versions stored = stored_rivals(engine, id);
+    enum err err = stored.err;
+    for (size_t i = 0; err == OK && i < stored.count; i++)
+        if (!stored.list[i].current) err = spans_remove(&stock->inventory, stored.list[i].cursor, stored.list[i].cursor + 1);
+    return err;
+}
+
+static enum err arrivals_take(struct stock *stock, const struct gate *gate, bool *done) {
+    struct walk walk = {.engine = gate->sight.engine, .depth = WALK_OBJECTS, .after = stock->after, .items_max = TURN_ITEMS};
+    struct object_view view;
+    enum err err = OK;
+    while (err == OK && walk_next(&walk, &view)) {
+        err = judge(stock, gate, &view);
+        if (err == OK && view.cursor > stock->stored) err = replaced_drop(stock, walk.engine, view.item.id);
+    }
+    const enum err read = walk_end(&walk);
+    stock->after = walk.after;
+    *done = walk.done;
+    return err != OK ? err : read;
+}
+
+struct following {
+    struct stock *stock;
+    const struct gate *gate;
+    size_t rows;
+    enum err err;
+};
+
+/* Another copy of a withdrawn object may count now. */
+static enum err successors_take(struct stock *stock, const struct gate *gate, struct bytes id) {
+    struct walk walk = {.engine = gate->sight.engine, .depth = WALK_CURRENT, .before = stock->after + 1};
+    struct object_view view;
+    enum err err = OK;
+    walk_find(&walk, found_id(id));
+    while (err == OK && walk_next(&walk, &view))
+        if (!spans_has(&stock->inventory, view.cursor)) err = judge(stock, gate, &view);
+    const enum err read = walk_end(&walk);
+    return err != OK ? err : read;
+}
+
+static bool on_gone(void *context, const struct tombstone_row *row) {
+    struct following *following = context;
+    struct stock *stock = following->stock;
+    const struct bytes id = bytes_of_text(row->id);
+    const bool expired = row->cause == TOMBSTONE_EXPIRY || row->cause == TOMBSTONE_RETENTION;
+    const bool hinted = (expired || row->cause == TOMBSTONE_ERASURE) && spans_has(&stock->inventory, row->cursor);
+    enum err err = hinted ? spans_add(expired ? &stock->expired : &stock->erased, row->cursor, row->cursor + 1) : OK;
+    if (err == OK) err = spans_remove(&stock->inventory, row->cursor, row->cursor + 1);
+    if (err == OK && !versions_single_id(following->gate->sight.engine, id)) err = successors_take(stock, following->gate, id);
+    stock->gone = row->number;
+    following->err = err;
+    return err == OK && ++following->rows < TURN_ITEMS;
+}
+
+static enum err withdrawals_take(struct stock *stock, const struct gate *gate, bool *done) {
+    struct following following = {stock, gate, 0, OK};
+    const uint64_t last = tombstones_of(gate->sight.engine)->last;
+    const enum err err = stock->gone < last ? tombstones_each(gate->sight.engine, stock->gone, on_gone, &following) : OK;
+    *done = following.rows < TURN_ITEMS;
+    if (*done) stock->gone = last;
+    return err != OK ? err : following.err;
+}
+
+/* Whatever resets the consumers of all exits also resets those of the local one. */
+static bool outdated(const struct stock *stock, const struct gate *gate, uint64_t terms) {
+    const struct engine *engine = gate->sight.engine;
+    const struct tombstones *gone = tombstones_of(engine);
+    return !stock->begun || terms != stock->terms || engine_monotonic_ms(engine) - stock->began_ms >= WHOLE_MS ||
+           (stock->until_ms != 0 && engine_wall_ms(engine) >= stock->until_ms) || stock->gone + 1 < gone->first ||
+           tombstones_fenced(gone, POLICY_LOCAL, stock->gone);
+}
+
+static void begin(struct stock *stock, const struct gate *gate, uint64_t terms) {
+    struct engine *engine = gate->sight.engine;
+    const struct selection unfiltered = {0}; /* the hourly reading follows a filter on age or score */
+    stock_free(stock);
+    *stock = (struct stock){.begun = true,
+                            .terms = terms,
+                            .gone = tombstones_of(engine)->last,
+                            .stored = store_cursor_end(engine->store) - (store_cursor_end(engine->store) > 0),
+                            .began_ms = engine_monotonic_ms(engine),
+                            .until_ms = fetch_until(&unfiltered, &gate->sight.facts, &gate->scope)};
+    versions_begin(engine);
+}
+
+enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current) {
+    const uint64_t terms = gate_terms(gate);
+    *current = false;
+    if (!visibility_settle(gate->sight.engine)) return OK;
+    if (outdated(stock, gate, terms)) begin(stock, gate, terms);
+    enum err err = arrivals_take(stock, gate, current);
+    if (err == OK && *current) err = withdrawals_take(stock, gate, current);
+    if (err == OK) return OK;
+    stock->begun = *current = false;
+    return err;
+}
+
+void stock_free(struct stock *stock) {
+    spans_free(&stock->inventory);
+    spans_free(&stock->erased);
+    spans_free(&stock->expired);
+    buf_free(&stock->authors);
+    buf_free(&stock->groups);
+    *stock = (struct stock){0};
+}

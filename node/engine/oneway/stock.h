@@ -1,0 +1,43 @@
+/* stock: the inventory of a link that leads out: the cursors of the current versions that may leave by it. It reads all objects at
+   first, when the terms change, and once an hour. In between it follows arrivals and the withdrawal list. It is never on disk. */
+#ifndef NODE_STOCK_H
+#define NODE_STOCK_H
+
+#include "node/base/spans.h"
+#include "node/engine/blocking/sight.h"
+#include "node/engine/query/selection.h"
+
+struct hook;
+
+/* What may leave by one hook. Valid for one round of the engine's loop. */
+struct gate {
+    const struct hook *hook;
+    struct scope scope;
+    struct selection selection;
+    struct sight sight;
+};
+/* An error comes with a message for the client. Release with gate_close. */
+enum err gate_open(struct gate *out, struct engine *engine, struct client *client, const struct hook *hook) MUST_USE;
+void gate_close(struct gate *gate);
+bool gate_passes(const struct gate *gate, const struct object_view *view); /* the view is a walk's: other pages are read */
+bool gate_is_personal(const struct item *item);
+
+struct stock {
+    bool begun;
+    uint64_t terms;
+    uint64_t after, gone; /* it has seen the objects up to this cursor, and the withdrawals up to this number */
+    uint64_t stored;      /* the last cursor when it began */
+    uint64_t began_ms;    /* monotonic */
+    uint64_t until_ms;    /* wall time at which a date changes a decision; 0: none does */
+    struct spans inventory;
+    struct spans erased, expired; /* of those that have left; the owner empties them */
+    struct buf authors, groups;   /* ids of those in the inventory, and of some that were since it began */
+};
+
+/* Does a bounded piece of work. *current: the inventory is now whole and up to date; nothing else may be sent, for the inner node
+   removes what it does not name. After an error it begins again. */
+enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current) MUST_USE;
+size_t stock_author(const struct stock *stock, const uint8_t author[static AGENCY_ID_BYTES]); /* its place; SIZE_MAX: none */
+void stock_free(struct stock *stock);
+
+#endif

@@ -1,0 +1,114 @@
+#include "node/engine/runtime/carried.h"
+
+#include "crypto/bisect.h"
+#include "gossip/codec/schema_table.h"
+#include "gossip/records/list_id.h"
+#include "node/engine/runtime/list_rows.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/store/keys.h"
+
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+
+SCHEMA_OF(carried_left, carried_left, CHARS(link), UINT(withdrawn_ms));
+
+void carried_free(struct engine *engine) {
+    free(carried_of(engine)->authors);
+    *carried_of(engine) = (struct carried){0};
+}
+
+/* --- authors --- */
+
+static size_t place_of(const struct carried *carried, const uint8_t *id) {
+    return BISECT(i, 0, carried->author_count, memcmp(carried->authors[i].id, id, AGENCY_ID_BYTES) < 0);
+}
+
+const char *carried_author_name(const struct engine *engine, const uint8_t id[static AGENCY_ID_BYTES]) {
+    const struct carried *carried = carried_of(engine);
+    const size_t at = carried ? place_of(carried, id) : 0;
+    if (!carried || at == carried->author_count) return NULL;
+    return memcmp(carried->authors[at].id, id, AGENCY_ID_BYTES) == 0 ? carried->authors[at].name : NULL;
+}
+
+bool carried_only(const struct engine *engine, const uint8_t id[static AGENCY_ID_BYTES]) {
+    return carried_author_name(engine, id) && !engine_agency(engine, id);
+}
+
+bool carried_author_of_name(const struct engine *engine, struct bytes name, uint8_t id[static AGENCY_ID_BYTES]) {
+    const struct carried *carried = carried_of(engine);
+    if (engine_agency_of_name(engine, name, id)) return true;
+    for (size_t i = 0; carried && i < carried->author_count; i++) {
+        if (!bytes_equal_text(name, carried->authors[i].name)) continue;
+        memcpy(id, carried->authors[i].id, AGENCY_ID_BYTES);
+        return true;
+    }
+    return false;
+}
+
+static bool name_taken(const struct engine *engine, const uint8_t *id, const char *name) {
+    const struct list_rows *lists = list_rows_of(engine);
+    uint8_t other[AGENCY_ID_BYTES];
+    for (size_t i = 0; i < lists->count; i++)
+        if (strcmp(lists->rows[i].author, name) == 0) return true;
+    return carried_author_of_name(engine, bytes_of_text(name), other) && memcmp(other, id, AGENCY_ID_BYTES) != 0;
+}
+
+void carried_author_note(struct engine *engine, const uint8_t id[static AGENCY_ID_BYTES], const char *name) {
+    struct carried *carried = carried_of(engine);
+    struct carried_author author;
+    char digits[9];
+    const size_t at = place_of(carried, id), prefix = strlen(LIST_AUTHOR_PREFIX);
+    const char *known = carried_author_name(engine, id);
+    if (known && strcmp(known, name) == 0) return;
+    const bool listed = list_is_author(id) && strncmp(name, LIST_AUTHOR_PREFIX, prefix) == 0;
+    const bool valid = trust_name_valid(listed ? name + prefix : name);
+    memcpy(author.id, id, AGENCY_ID_BYTES);
+    hex_encode(digits, bytes_of(id, 4));
+    if (valid && !name_taken(engine, id, name))
+        snprintf(author.name, sizeof author.name, "%s", name);
+    else
+        snprintf(author.name, sizeof author.name, "%.55s-%s", valid ? name : "agency", digits);
+    if (!known) {
+        if (carried->author_count == CARRIED_AUTHORS_MAX) return;
+        struct carried_author *grown =
+            array_room(carried->authors, carried->author_count, &carried->author_capacity, sizeof *grown);
+        if (!grown) return;
+        carried->authors = grown;
+        memmove(grown + at + 1, grown + at, (carried->author_count++ - at) * sizeof *grown);
+    }
+    carried->authors[at] = author;
+}
+
+/* --- links --- */
+
+const char *carried_link_name(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    if (!store_carried(node_id)) return NULL;
+    for (size_t i = 0; i < CARRIED_LINKS_MAX; i++)
+        if (memcmp(carried_of(engine)->links[i].node_id, node_id, NODE_ID_BYTES) == 0) return carried_of(engine)->links[i].name;
+    return "unknown"; /* a repair has lost the link's row */
+}
+
+static void left_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const struct engine *engine, struct bytes id) {
+    snprintf(out, STORE_META_KEY_BYTES_MAX + 1, META_OUTWARD_LEFT "%016" PRIx64, store_id_mark(engine->store, id));
+}
+
+void carried_left_put(struct engine *engine, struct store_batch *batch, struct bytes id, const char *link) {
+    char key[STORE_META_KEY_BYTES_MAX + 1];
+    struct carried_left left = {.withdrawn_ms = engine_wall_ms(engine)};
+    struct buf value = {0};
+    snprintf(left.link, sizeof left.link, "%s", link);
+    left_name(key, engine, id);
+    if (schema_write(&value, carried_left_schema(), &left) == OK) store_batch_meta(batch, key, bytes_of_buf(&value));
+    buf_free(&value);
+}
+
+enum err carried_left_get(struct engine *engine, struct bytes id, struct carried_left *out) {
+    char key[STORE_META_KEY_BYTES_MAX + 1];
+    struct buf value = {0};
+    left_name(key, engine, id);
+    enum err err = store_meta(engine->store, key, &value);
+    if (err == OK) err = schema_read(out, carried_left_schema(), bytes_of_buf(&value));
+    buf_free(&value);
+    return err;
+}
