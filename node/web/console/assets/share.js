@@ -237,6 +237,7 @@ export async function show(page) {
   const sent = async (answer) => {
     page.draft(null);
     result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));
+    if (fields.case) await (await import("./case_timeline.js")).file_shared(fields.case, answer);
   };
   const form = await sending({
     content,
