@@ -453,6 +453,8 @@ static bool refused_here(const struct request *request) {
     if (is(request, "comment add") || is(request, "comment accept")) return true;
     /* Only a hook of a one-way link gets a parcel; test_oneway.c has its ceiling. */
     if (is(request, "parcel next")) return true;
+    /* It must follow the opening of a publication at once; tests/e2e/console/test_cases.py has a user attach a file. */
+    if (is(request, "publication whole")) return true;
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
            is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||

@@ -3,7 +3,24 @@ import { may, request } from "./act.js";
 import { day_end, explained, label_choice, labels, name_props } from "./agency.js";
 import { button, check, dialog, field, toast } from "./forms.js";
 import { filter_text } from "./newest.js";
-import { address, badge, card, distance, el, empty, facts, foreign, head, plain, put, section, table, tlp, when } from "./show.js";
+import {
+  address,
+  badge,
+  card,
+  distance,
+  el,
+  empty,
+  facts,
+  foreign,
+  head,
+  plain,
+  problem,
+  put,
+  section,
+  table,
+  tlp,
+  when,
+} from "./show.js";
 import { group_plan } from "./tasks.js";
 import { t, t_or } from "./words.js";
 
@@ -192,7 +209,7 @@ async function one_show(page) {
   const namesake = await send("group show", { name: group.name }).catch(() => null);
   const { buttons, remove } = changes(group, namesake?.id === group.id ? group.name : group.id, page);
   const community = await send("group directory", { name: group.id });
-  const plan = await group_plan(group, page);
+  const plan = await group_plan(group, page).catch(problem);
   const about = facts([
     [t("label"), tlp(group.tlp_max)],
     [t("groups.starts"), when(group.starts)],
