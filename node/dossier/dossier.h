@@ -12,6 +12,7 @@
 
 #define DOSSIER_ENTRIES_MAX 20000 /* objects; a larger dossier has the newest, and says that it is cut */
 #define DOSSIER_HEADS_MAX   512   /* each report that the console's form writes has an object of its own for an actor */
+#define DOSSIER_OBJECT_TYPE "x-misp-object"
 
 /* In the order in which they are shown. */
 enum dossier_section {
@@ -22,6 +23,7 @@ enum dossier_section {
     DOSSIER_TECHNIQUE,
     DOSSIER_VALUE,
     DOSSIER_FILE,
+    DOSSIER_OBJECT, /* an object of a MISP event, which holds attributes together */
     DOSSIER_OTHER,
     DOSSIER_REMARK,  /* a note, an opinion or a sighting */
     DOSSIER_REPORT,  /* a report that the dossier lists */
@@ -35,7 +37,8 @@ const char *dossier_section_name(enum dossier_section section);
 /* What one agency says in one object, or in one of its tags. Views point into the dossier's arena. */
 struct dossier_entry {
     enum dossier_section section;
-    struct bytes id, type, title, author; /* `id` is empty if the entry comes from an object's tag */
+    struct bytes id, type, title, author; /* `id` is empty for a tag, and for an object of a MISP event */
+    struct bytes end;                     /* by which relationships name an entry without an id of its own */
     struct bytes key;                     /* entries of one section with one key are one part */
     /* the object's descriptive text: whole if the dossier is about this object, otherwise only its beginning */
     struct bytes text;
@@ -43,12 +46,14 @@ struct dossier_entry {
     const char *kind;   /* the kind of the object's first value; "": it has no value */
     /* for a technique: its number in a catalogue such as ATT&CK, and its tactics, separated by spaces */
     struct bytes code, tactics;
+    struct bytes template; /* of an object of a MISP event, such as "domain-ip"; its `code` is the template's category */
     struct bytes source, target; /* the ids that a relationship joins; its title is the verb */
     struct bytes json;           /* only for an object that the dossier is about: the object as answer_json writes it */
     enum tlp tlp;
     enum verdict_reason verdict;
     uint64_t cursor, modified_ms, seen, false_positive;
     bool own, revoked;
+    bool in_object; /* it is an attribute of an object of a MISP event */
     /* After merging: the number of its part; of a relationship, also those of the parts at its ends. Part 0 is the subject. */
     size_t part, from, to;
 };

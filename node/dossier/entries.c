@@ -6,7 +6,6 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define TITLE_BYTES  400
 #define TEXT_BYTES   400
 #define REMARK_BYTES 8000
 #define TITLE_VALUES 4
@@ -16,21 +15,21 @@ static const enum dossier_section sections[SUBJECT_CLASSES] = {
     [SUBJECT_CAMPAIGN] = DOSSIER_CAMPAIGN, [SUBJECT_MALWARE] = DOSSIER_MALWARE, [SUBJECT_TECHNIQUE] = DOSSIER_TECHNIQUE,
     [SUBJECT_OTHER] = DOSSIER_OTHER};
 
+enum dossier_section entries_section_of(enum subject_class class) { return sections[class]; }
+
 enum dossier_section entries_section(const struct dossier_object *object) {
     const struct item *item = &object->answer->item;
     const struct bytes type = item->type;
     if (object->subject->class != SUBJECT_NONE && !object->subject->event) return sections[object->subject->class];
     if (bytes_equal_text(type, "relationship")) return DOSSIER_RELATIONSHIP;
-    if (bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion") || bytes_equal_text(type, "sighting"))
-        return DOSSIER_REMARK;
+    if (subject_is_remark(type)) return DOSSIER_REMARK;
     if (bytes_equal_text(type, "file") || bytes_equal_text(type, "artifact")) return DOSSIER_FILE;
-    if (item->observable_count > 0 || bytes_equal_text(type, "indicator")) return DOSSIER_VALUE;
+    if (subject_is_indicator(item)) return DOSSIER_VALUE;
     const bool plumbing = bytes_equal_text(type, "marking-definition") || bytes_equal_text(type, "extension-definition");
     return plumbing || (bytes_equal_text(type, "observed-data") && !object->subject->event) ? DOSSIER_UNSHOWN : DOSSIER_OTHER;
 }
 
-/* Copies at most `most` bytes, ending with a whole character and, if the text is longer, an ellipsis. */
-static struct bytes kept(struct dossier *dossier, struct bytes text, size_t most) {
+struct bytes entries_kept(struct dossier *dossier, struct bytes text, size_t most) {
     if (text.size <= most) return arena_copy(&dossier->arena, text);
     while (most > 0 && (text.data[most] & 0xc0) == 0x80) most--;
     uint8_t *copy = arena_take(&dossier->arena, most + 3);
@@ -60,7 +59,7 @@ struct bytes entries_tactics(struct dossier *dossier, const struct dossier_objec
         if (phase.size > 0 && text.size > 0) buf_put_u8(&text, ' ');
         for (size_t i = 0; i < phase.size; i++) buf_put_u8(&text, phase.data[i] == ' ' ? '-' : phase.data[i]);
     }
-    const struct bytes tactics = kept(dossier, bytes_of_buf(&text), TEXT_BYTES);
+    const struct bytes tactics = entries_kept(dossier, bytes_of_buf(&text), TEXT_BYTES);
     buf_free(&text);
     return tactics;
 }
@@ -77,13 +76,13 @@ static struct bytes values_text(struct dossier *dossier, const struct item *item
     return values;
 }
 
-static struct bytes name_key(struct dossier *dossier, const struct dossier_entry *entry) {
+struct bytes entries_name_key(struct dossier *dossier, const struct dossier_entry *entry) {
     char room[SUBJECT_TERM_BYTES];
     const struct bytes term = subject_name_term(room, entry->code.size > 0 ? entry->code : entry->title);
     return term.size > 0 ? arena_copy(&dossier->arena, term) : entry->id;
 }
 
-static struct dossier_entry *entry_new(struct dossier *dossier, const struct answer *answer, enum dossier_section section) {
+struct dossier_entry *entries_new(struct dossier *dossier, const struct answer *answer, enum dossier_section section) {
     struct dossier_entry *grown = array_room(dossier->entries, dossier->count, &dossier->capacity, sizeof *grown);
     if (grown) dossier->entries = grown;
     if (!grown || dossier->count == DOSSIER_ENTRIES_MAX) {
@@ -112,7 +111,7 @@ static void head_fill(struct dossier *dossier, struct dossier_entry *entry, cons
 struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_object *object, enum dossier_section section) {
     const struct item *item = &object->answer->item;
     const enum dossier_section own = entries_section(object);
-    struct dossier_entry *entry = entry_new(dossier, object->answer, section);
+    struct dossier_entry *entry = entries_new(dossier, object->answer, section);
     if (!entry) return NULL;
     const struct bytes name = STRING_OF(object, "name"), values = values_text(dossier, item);
     struct bytes text = STRING_OF(object, "description", "content", "explanation");
@@ -123,46 +122,22 @@ struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_
     struct title title;
     if (entry->title.size == 0 && (own != DOSSIER_REMARK || section == DOSSIER_HEAD))
         entry->title = bytes_of_text(title_of(&title, item));
-    entry->title = kept(dossier, entry->title, TITLE_BYTES);
+    entry->title = entries_kept(dossier, entry->title, DOSSIER_TITLE_BYTES);
     if (text.size == 0 && own == DOSSIER_VALUE && values.size > 0) text = name;
     if (text.size == 0 && own == DOSSIER_FILE && name.size > 0) text = values;
-    entry->text = kept(dossier, text, section == DOSSIER_HEAD ? SIZE_MAX : section == DOSSIER_REMARK ? REMARK_BYTES : TEXT_BYTES);
+    entry->text = entries_kept(dossier, text, section == DOSSIER_HEAD ? SIZE_MAX : section == DOSSIER_REMARK ? REMARK_BYTES : TEXT_BYTES);
     if (item->observable_count > 0) entry->kind = observable_kind_name(item->observables[0].kind);
     if (item->observable_count == 1) entry->value = values;
     if (entry->value.size > 0 && own == DOSSIER_VALUE) entry->key = values;
-    entry->code = kept(dossier, object->subject->code, 32);
+    entry->code = entries_kept(dossier, object->subject->code, 32);
     if (own == DOSSIER_TECHNIQUE) entry->tactics = entries_tactics(dossier, object);
-    if (own >= DOSSIER_ACTOR && own <= DOSSIER_TECHNIQUE) entry->key = name_key(dossier, entry);
-    if (own == DOSSIER_RELATIONSHIP) entry->source = kept(dossier, STRING_OF(object, "source_ref"), ITEM_ID_BYTES_MAX);
-    if (own == DOSSIER_RELATIONSHIP) entry->target = kept(dossier, STRING_OF(object, "target_ref"), ITEM_ID_BYTES_MAX);
+    if (own >= DOSSIER_ACTOR && own <= DOSSIER_TECHNIQUE) entry->key = entries_name_key(dossier, entry);
+    if (own == DOSSIER_RELATIONSHIP) entry->source = entries_kept(dossier, STRING_OF(object, "source_ref"), ITEM_ID_BYTES_MAX);
+    if (own == DOSSIER_RELATIONSHIP) entry->target = entries_kept(dossier, STRING_OF(object, "target_ref"), ITEM_ID_BYTES_MAX);
     entry->verdict = object->answer->verdict.value;
     entry->seen = object->answer->sightings.counts[SIGHTING_SEEN];
     entry->false_positive = object->answer->sightings.counts[SIGHTING_FALSE_POSITIVE];
     entry->revoked = item->revoked;
     if (section == DOSSIER_HEAD) head_fill(dossier, entry, object);
     return entry;
-}
-
-void entries_tags_add(struct dossier *dossier, struct dossier_tags *tags, const struct dossier_object *object) {
-    for (uint32_t at = first_of(object, "labels"); at; at = jsontree_at(object->tree, at)->next) {
-        struct bytes name, code;
-        const enum subject_class class = subject_of_tag(jsontree_at(object->tree, at)->text, &name, &code);
-        bool known = class == SUBJECT_NONE;
-        for (size_t i = 0; i < tags->count && !known; i++) {
-            const struct dossier_entry *tag = &dossier->entries[tags->places[i]];
-            known =
-                bytes_equal(tag->title, name) && bytes_equal(tag->code, code) && bytes_equal(tag->author, object->answer->author);
-        }
-        if (known) continue;
-        struct dossier_entry *entry = tags->count < DOSSIER_ASKED_MAX ? entry_new(dossier, object->answer, sections[class]) : NULL;
-        dossier->cut |= !entry;
-        if (!entry) return;
-        tags->places[tags->count++] = dossier->count - 1;
-        entry->type = bytes_of_text(class == SUBJECT_ACTOR     ? "threat-actor"
-                                    : class == SUBJECT_MALWARE ? "malware"
-                                                               : "attack-pattern");
-        entry->title = kept(dossier, name, TITLE_BYTES);
-        entry->code = kept(dossier, code, 32);
-        entry->key = name_key(dossier, entry);
-    }
 }

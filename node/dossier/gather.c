@@ -25,6 +25,7 @@ struct gathering {
     size_t requests;
     size_t room; /* no request is sent once the dossier has so many entries */
     struct dossier_tags tags;
+    struct dossier_objects objects;
     /* Arrays of struct bytes. `names`: the index terms for the names of the dossier's subject; `wanted`: ids of objects still to
        fetch; `asked`: ids that were requested already. */
     struct buf names, wanted, asked;
@@ -110,7 +111,7 @@ static struct dossier_entry *head_add(struct gathering *gathering, const struct 
     if (!head) return NULL;
     const size_t place = gathering->places[gathering->heads++] = gathering->dossier->count - 1;
     list_add(gathering, &gathering->asked, head->id);
-    entries_tags_add(gathering->dossier, &gathering->tags, object);
+    entries_tags_add(gathering->dossier, &gathering->tags, object, bytes_of(NULL, 0));
     if (!object->subject->event) references_want(gathering, object);
     return &gathering->dossier->entries[place];
 }
@@ -171,8 +172,11 @@ static void attribute_take(struct gathering *gathering, const struct dossier_obj
         *head = event;
     }
     if (head && object->answer->tlp > head->tlp) head->tlp = object->answer->tlp;
-    entries_tags_add(gathering->dossier, &gathering->tags, object);
+    const size_t part = dossier->count;
     part_add(gathering, object, entries_section(object));
+    if (dossier->count == part) return;
+    entries_tags_add(dossier, &gathering->tags, object, dossier->entries[part].id);
+    entries_object_add(dossier, &gathering->objects, object, part);
 }
 
 static void referrer_take(struct gathering *gathering, const struct dossier_object *object) {
@@ -197,7 +201,7 @@ static void catalogue_take(struct gathering *gathering, const struct dossier_obj
         struct dossier_entry *tag = &gathering->dossier->entries[gathering->tags.places[i]];
         if (tag->section != entries_section(object) || tag->id.size > 0 || !bytes_equal(tag->key, key)) continue;
         tag->id = arena_copy(&gathering->dossier->arena, subject->id);
-        tag->tactics = entries_tactics(gathering->dossier, object);
+        if (tag->tactics.size == 0) tag->tactics = entries_tactics(gathering->dossier, object);
     }
 }
 

@@ -61,7 +61,7 @@ static const struct dossier_entry *end_find(const struct end *ends, size_t count
     return found ? found->entry : NULL;
 }
 
-static struct bytes sentence(struct dossier *dossier, struct bytes from, struct bytes verb, struct bytes to) {
+struct bytes entries_sentence(struct dossier *dossier, struct bytes from, struct bytes verb, struct bytes to) {
     struct buf text = {0};
     buf_put(&text, from);
     buf_put_u8(&text, ' ');
@@ -78,14 +78,16 @@ bool entries_merge(struct dossier *dossier) {
     struct end *ends = calloc(dossier->count, sizeof *ends);
     size_t count = 0;
     if (!ends) return false;
-    for (; count < dossier->count && dossier->entries[count].section != DOSSIER_RELATIONSHIP; count++)
-        ends[count] = (struct end){dossier->entries[count].id, &dossier->entries[count]};
+    for (; count < dossier->count && dossier->entries[count].section != DOSSIER_RELATIONSHIP; count++) {
+        const struct dossier_entry *entry = &dossier->entries[count];
+        ends[count] = (struct end){entry->end.size > 0 ? entry->end : entry->id, entry};
+    }
     qsort(ends, count, sizeof *ends, entries_bytes_compare);
     dossier->title = dossier->entries[0].title;
     for (struct dossier_entry *entry = dossier->entries; entry < dossier->entries + dossier->count; entry++) {
         const struct dossier_entry *from = end_find(ends, count, entry->source, entry->author),
                                    *to = end_find(ends, count, entry->target, entry->author);
-        if (entry == dossier->entries && from && to) dossier->title = sentence(dossier, from->title, entry->title, to->title);
+        if (entry == dossier->entries && from && to) dossier->title = entries_sentence(dossier, from->title, entry->title, to->title);
         if (entry->section != DOSSIER_RELATIONSHIP) continue;
         if (!from || !to || entry->revoked) {
             entry->section = DOSSIER_UNSHOWN;

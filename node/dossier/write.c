@@ -21,7 +21,8 @@ static const struct {
                                 {"technique", "Techniques"},
                                 {"value", "Indicators"},
                                 {"file", "Files"},
-                                {"other", "Other objects"},
+                                {"object", "Objects of the event"},
+ {"other", "Other objects"},
                                 {"remark", "Notes, opinions and sightings"},
                                 {"report", "Reports"},
                                 {"mention", "Mentioned in"},
@@ -46,6 +47,7 @@ static struct part part_at(const struct dossier *dossier, size_t at) {
         if (known == part.source_count && known < SOURCES_MAX) part.sources[part.source_count++] = entry->author;
         if (entry->tlp > part.sum.tlp) part.sum.tlp = entry->tlp;
         if (part.sum.verdict == VERDICT_UNREPORTED) part.sum.verdict = entry->verdict;
+        part.sum.in_object |= entry->in_object;
         if (part.sum.tactics.size == 0) part.sum.tactics = entry->tactics;
         part.sum.seen += entry->seen;
         part.sum.false_positive += entry->false_positive;
@@ -83,7 +85,7 @@ static void part_json(struct json_out *json, const struct part *part) {
     else
         json_out_keys(json, KEY("section", dossier_section_name(sum->section)), TEXT_KEY(sum, id), KEY("type", sum->type),
                       KEY("title", sum->title), KEY("tlp", tlp_name(sum->tlp)), TEXT_KEY(sum, value),
-                      KEY_IF(sum->kind[0], KEY("kind", sum->kind)), TEXT_KEY(sum, code), TEXT_KEY(sum, tactics),
+                      KEY_IF(sum->kind[0], KEY("kind", sum->kind)), TEXT_KEY(sum, code), TEXT_KEY(sum, tactics), TEXT_KEY(sum, template), KEY_IF(sum->in_object, KEY("in_object", sum->in_object)),
                       KEY_IF(sum->section != DOSSIER_HEAD, TEXT_KEY(sum, text)), KEY_IF(sum->revoked, KEY("revoked", sum->revoked)),
                       KEY_IF(sum->section >= DOSSIER_REMARK, KEY_TIME("modified", sum->modified_ms)),
                       KEY_IF(sum->seen > 0, KEY("seen", sum->seen)),
@@ -124,8 +126,9 @@ static void safe_put(struct buf *out, struct bytes text) {
 }
 
 static void title_put(struct buf *out, const struct dossier_entry *entry) {
-    if (entry->section == DOSSIER_TECHNIQUE && entry->code.size > 0) {
-        safe_put(out, entry->code);
+    const struct bytes before = entry->section == DOSSIER_TECHNIQUE ? entry->code : entry->template;
+    if (before.size > 0) {
+        safe_put(out, before);
         buf_put_u8(out, ' ');
     }
     safe_put(out, entry->title.size > 0 ? entry->title : bytes_of_text(title_of_type(&(struct title){""}, entry->type)));

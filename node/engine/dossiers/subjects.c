@@ -1,39 +1,32 @@
 /* "dossier list": finds reports, events, actors and other subjects by their class or by the words of their names. */
 #include "node/control/requests_dossiers.h"
-#include "node/engine/dossiers/reading.h"
-#include "node/engine/ingest/concerns.h"
+#include "node/engine/dossiers/subject_row.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/json/document_map.h"
-#include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
-#include "node/formats/values/stixid.h"
 
 #include <stdlib.h>
 #include <string.h>
 
-#define ROWS_MAX    50
 #define WORDS_MAX   8
-#define READ_MAX    8192 /* objects for one request, besides the attributes of its last event */
-#define COUNTED_MAX 5000 /* most attributes of one MISP event that are counted */
+#define READ_MAX    8192 /* objects for one request, besides the parts of its last row */
 #define HITS_MAX    (16 * SUBJECT_SPAN)
 #define HOURS_MAX   (100 * 366 * 24)
 
 struct listing {
     struct reading *reading;
-    struct document_rows rows;
+    struct subject_rows rows;
     enum subject_class class;
     char folded[SUBJECT_WORDS_BYTES];
     struct bytes words[WORDS_MAX];
-    size_t word_count, read, limit;
+    size_t word_count, limit;
     uint64_t after, before; /* the cursors between which the search goes on */
-    struct buf concerns;    /* hashed ids of the objects that mention this agency (concerns_marks) */
     struct {
         uint64_t mark;
         uint8_t author[AGENCY_ID_BYTES];
-    } listed[ROWS_MAX];
+    } listed[SUBJECT_ROWS_MAX];
     uint64_t span;
     /* for each cursor in the range being searched: how many of the search terms its object has; set to 0 once the object is dealt
        with */
@@ -41,88 +34,31 @@ struct listing {
     uint64_t hits[HITS_MAX];
 };
 
-struct contents {
-    uint64_t indicators, techniques, concerns;
-    bool cut;
-};
-
-static void part_count(const struct listing *listing, struct contents *contents, struct bytes id, bool valued) {
-    const struct bytes type = stixid_type(id);
-    contents->indicators += valued || bytes_equal_text(type, "indicator");
-    contents->techniques += bytes_equal_text(type, "attack-pattern");
-    contents->concerns += concerns_marked(&listing->concerns, store_id_mark(listing->reading->engine->store, id));
-}
-
-/* Counts a report's contents from the ids that it lists, or a MISP event's techniques from its tags. */
-static void strings_count(const struct listing *listing, struct contents *contents) {
-    const struct reading *reading = listing->reading;
-    const char *key = reading->subject.event ? "labels" : "object_refs";
-    const uint32_t list = jsontree_member(&reading->tree, reading->subject.root, bytes_of_text(key));
-    struct bytes name, code;
-    for (uint32_t at = list ? jsontree_at(&reading->tree, list)->child : 0; at; at = jsontree_at(&reading->tree, at)->next) {
-        const struct bytes text = jsontree_at(&reading->tree, at)->text;
-        if (reading->subject.event)
-            contents->techniques += subject_of_tag(text, &name, &code) == SUBJECT_TECHNIQUE;
-        else
-            part_count(listing, contents, text, false);
-    }
-}
-
-/* Counts one author's attributes of an event, and takes them out of the search. Returns their strictest label. */
-static enum tlp attributes_count(struct listing *listing, struct contents *contents, struct bytes event, const uint8_t *author) {
-    struct reading *reading = listing->reading;
-    enum tlp strictest = TLP_NONE;
-    size_t count = reading_find(reading, reading_text(event), listing->hits, HITS_MAX);
-    while (count-- > 0) {
-        const uint64_t cursor = listing->hits[count];
-        contents->cut = contents->indicators == COUNTED_MAX;
-        if (!contents->cut) {
-            listing->read++;
-            if (!reading_at(reading, cursor) || memcmp(reading->view.author, author, AGENCY_ID_BYTES) != 0) continue;
-            part_count(listing, contents, reading->view.item.id, reading->view.item.observable_count > 0);
-            if (reading->view.item.tlp > strictest) strictest = reading->view.item.tlp;
-        }
-        if (cursor / SUBJECT_SPAN == listing->span) listing->matches[cursor % SUBJECT_SPAN] = 0;
-    }
-    return strictest;
-}
-
-/* Removes the other attributes of a MISP event that is already listed from the search, without reading them. */
-static void attributes_skip(struct listing *listing, struct bytes event) {
-    struct contents full = {.indicators = COUNTED_MAX};
-    (void)attributes_count(listing, &full, event, NULL);
+/* Takes the attributes of a MISP event out of the search, so that they are not read again. */
+static void attributes_skip(struct listing *listing, const uint64_t *cursors, size_t count) {
+    for (size_t i = 0; i < count; i++)
+        if (cursors[i] / SUBJECT_SPAN == listing->span) listing->matches[cursors[i] % SUBJECT_SPAN] = 0;
 }
 
 static void row_add(struct listing *listing, uint64_t cursor, bool exact) {
     struct reading *reading = listing->reading;
     const struct subject *subject = &reading->subject;
-    struct contents contents = {0};
-    char id[ITEM_ID_BYTES_MAX + 4], type[ITEM_TYPE_BYTES_MAX + 4], title[EXCERPT_BYTES(READING_TITLE_BYTES)], code[36];
-    listing->read++;
+    const size_t count = listing->rows.rows.count;
+    struct subject_row row;
+    listing->rows.read++;
     if (!reading_at(reading, cursor) || !reading_parse(reading) || subject->class == SUBJECT_NONE) return;
     if (listing->class != SUBJECT_NONE && subject->class != listing->class) return;
-    const uint64_t mark = store_id_mark(reading->engine->store, subject->id), arrived_ms = reading->view.head.arrived_ms;
-    for (size_t i = 0; i < listing->rows.count; i++)
-        if (listing->listed[i].mark == mark && memcmp(listing->listed[i].author, reading->view.author, AGENCY_ID_BYTES) == 0) {
-            if (subject->event) attributes_skip(listing, subject->id);
-            return;
-        }
-    listing->listed[listing->rows.count].mark = mark;
-    const uint8_t *author = memcpy(listing->listed[listing->rows.count].author, reading->view.author, AGENCY_ID_BYTES);
-    const enum tlp tlp = reading->view.item.tlp;
-    const bool revoked = !subject->event && reading->view.item.revoked;
-    excerpt(id, ITEM_ID_BYTES_MAX, subject->id);
-    excerpt(type, ITEM_TYPE_BYTES_MAX, subject->type);
-    excerpt(title, READING_TITLE_BYTES, subject->title);
-    excerpt(code, sizeof code - 4, subject->code);
-    if (subject->class == SUBJECT_REPORT) strings_count(listing, &contents);
-    const enum tlp strictest = subject->event ? attributes_count(listing, &contents, bytes_of_text(id), author) : tlp;
-    document_row(&listing->rows, KEY("arrived_ms", arrived_ms), KEY("author", engine_agency_name(reading->engine, author)),
-                 KEY("class", subject_class_name(subject->class)), KEY("code", code), KEY("concerns", contents.concerns),
-                 KEY("cut", contents.cut), KEY("exact", exact), KEY("id", id), KEY("indicators", contents.indicators),
-                 KEY("own", (bool)(memcmp(author, reading->engine->agency_id, AGENCY_ID_BYTES) == 0)), KEY("revoked", revoked),
-                 KEY("techniques", contents.techniques), KEY("title", title),
-                 KEY("tlp", tlp_name(strictest > tlp ? strictest : tlp)), KEY("type", type));
+    const uint64_t mark = store_id_mark(reading->engine->store, subject->id);
+    for (size_t i = 0; i < count; i++) {
+        if (listing->listed[i].mark != mark || memcmp(listing->listed[i].author, reading->view.author, AGENCY_ID_BYTES) != 0) continue;
+        if (subject->event) attributes_skip(listing, listing->hits, reading_find(reading, reading_text(subject->id), listing->hits, HITS_MAX));
+        return;
+    }
+    listing->listed[count].mark = mark;
+    memcpy(listing->listed[count].author, reading->view.author, AGENCY_ID_BYTES);
+    subject_row_read(&listing->rows, &row);
+    attributes_skip(listing, (const uint64_t *)(const void *)listing->rows.attributes.data, listing->rows.attributes.size / sizeof(uint64_t));
+    subject_row_put(&listing->rows, &row, exact);
 }
 
 static void exact_list(struct listing *listing, struct bytes name) {
@@ -130,7 +66,7 @@ static void exact_list(struct listing *listing, struct bytes name) {
     uint64_t cursors[1024];
     const struct bytes term = subject_name_term(room, name);
     size_t count = term.size > 0 ? reading_find(listing->reading, reading_text(term), cursors, 1024) : 0;
-    while (count-- > 0 && listing->rows.count < listing->limit)
+    while (count-- > 0 && listing->rows.rows.count < listing->limit)
         if (cursors[count] > listing->after) row_add(listing, cursors[count], true);
 }
 
@@ -161,7 +97,7 @@ static bool span_list(struct listing *listing) {
     if (any && listing->class != SUBJECT_NONE) any = term_match(listing, subject_class_term(room, span, listing->class), terms++);
     for (; any && listing->before > first && listing->before > listing->after + 1; listing->before--) {
         if (listing->matches[(listing->before - 1) % SUBJECT_SPAN] != terms) continue;
-        if (listing->rows.count == listing->limit || listing->read >= READ_MAX) return false;
+        if (listing->rows.rows.count == listing->limit || listing->rows.read >= READ_MAX) return false;
         row_add(listing, listing->before - 1, false);
     }
     listing->before = first;
@@ -180,12 +116,13 @@ static void list(struct listing *listing, const struct ask_subjects *ask) {
     struct engine *engine = listing->reading->engine;
     const uint64_t now_ms = engine_wall_ms(engine), end = last_cursor(engine) + 1;
     const uint64_t period_ms = ask->hours < HOURS_MAX ? ask->hours * 3600000 : 0;
-    listing->limit = ask->limit > 0 && ask->limit < ROWS_MAX ? ask->limit : ROWS_MAX;
+    listing->limit = ask->limit > 0 && ask->limit < SUBJECT_ROWS_MAX ? ask->limit : SUBJECT_ROWS_MAX;
     listing->before = ask->before == 0 || ask->before > end ? end : ask->before;
     listing->span = UINT64_MAX;
     if (period_ms > 0 && period_ms < now_ms && store_cursor_at(engine->store, (now_ms - period_ms) * 1000, &listing->after) != OK)
         listing->after = 0;
-    concerns_marks(engine, &listing->concerns, &listing->reading->client->principal);
+    listing->rows = (struct subject_rows){.reading = listing->reading, .roughly = ask->words.size == 0 && ask->hours > 0};
+    subject_rows_begin(&listing->rows);
     words_read(listing, ask->words);
     if (ask->words.size == 0 && listing->class == SUBJECT_NONE) listing->class = SUBJECT_REPORT;
     if (ask->words.size > 0 && listing->word_count == 0) listing->before = 0;
@@ -216,12 +153,11 @@ enum err dossiers_ask_list(struct engine *engine, struct client *client, const s
     } else {
         ledger_access(engine, client, "show");
         if (ask->words.size > 0) ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->words);
-        ledger_client_of(client)->look.shown += listing->rows.count;
+        ledger_client_of(client)->look.shown += listing->rows.rows.count;
     }
     const enum err err = reading_end(listing->reading);
-    if (err == OK) document_map(&document, KEY("cursor", listing->before), KEY("subjects", &listing->rows));
-    buf_free(&listing->rows.values);
-    buf_free(&listing->concerns);
+    if (err == OK) document_map(&document, KEY("cursor", listing->before), KEY("subjects", &listing->rows.rows));
+    subject_rows_free(&listing->rows);
     free(listing);
     return err == OK ? server_document(client, frame->tag, &document) : err;
 }

@@ -468,7 +468,7 @@ static void extras_leave(struct misp *misp, const struct misp_event *event) {
     static const char *const reasons[MISP_EXTRA_COUNT] = {
         [MISP_PROPOSALS] = "proposals (ShadowAttribute): accept them in MISP first",
         [MISP_REPORTS] = "event reports: text for people",
-        [MISP_REFERENCES] = "references between objects",
+        [MISP_REFERENCES] = "references to or from objects that are left out, or are more restricted than the event",
         [MISP_OPINIONS] = "notes, opinions and relationships of analysts",
     };
     for (int i = 0; i < MISP_EXTRA_COUNT; i++)

@@ -1,5 +1,7 @@
 #include "node/formats/misp/misp_event.h"
 
+#include "node/formats/misp/misp_context.h"
+
 #include <stddef.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,6 +24,9 @@ enum where {
     IN_GALAXY,
     IN_CLUSTERS,
     IN_CLUSTER,
+    IN_META,
+    IN_PHASES,
+    IN_REFERENCE,
     IN_SIGHTINGS,
     IN_SIGHTING,
     IN_SIGHTER,
@@ -39,7 +44,7 @@ struct misp_reader {
     struct jsonwalk *walk;
     struct arena arena;
     struct bytes text;
-    size_t attribute_room, object_room, sighting_room, tag_room, cluster_room;
+    size_t attribute_room, object_room, sighting_room, tag_room, cluster_room, reference_room, phase_room;
     enum where where[LEVELS_MAX];
     size_t depth;
     enum where next;        /* the destination that the key selected, for a container */
@@ -75,6 +80,8 @@ static const struct container_key containers[] = {
     {IN_ATTRIBUTE, "Galaxy", IN_GALAXIES},
     {IN_OBJECT, "Galaxy", IN_GALAXIES},
     {IN_GALAXY, "GalaxyCluster", IN_CLUSTERS},
+    {IN_CLUSTER, "meta", IN_META},
+    {IN_META, "kill_chain", IN_PHASES},
     {IN_ATTRIBUTE, "Sighting", IN_SIGHTINGS},
     {IN_SIGHTING, "Organisation", IN_SIGHTER},
 };
@@ -145,6 +152,12 @@ static const struct scalar_key scalars[] = {
     {IN_GALAXY, "local", offsetof(struct misp_cluster, local)},
     {IN_CLUSTER, "local", offsetof(struct misp_cluster, local)},
     {IN_CLUSTER, "tag_name", offsetof(struct misp_cluster, tag_name)},
+    {IN_CLUSTER, "value", offsetof(struct misp_cluster, value)},
+    {IN_CLUSTER, "distribution", offsetof(struct misp_cluster, distribution)},
+    {IN_CLUSTER, "default", offsetof(struct misp_cluster, shipped)},
+    {IN_REFERENCE, "referenced_uuid", offsetof(struct misp_reference, target)},
+    {IN_REFERENCE, "relationship_type", offsetof(struct misp_reference, type)},
+    {IN_REFERENCE, "deleted", offsetof(struct misp_reference, deleted)},
     {IN_SIGHTER, "name", offsetof(struct misp_sighting, organisation)},
     EVENT("uuid", uuid),
     EVENT("info", info),
@@ -182,6 +195,7 @@ static void *base_of(struct misp_reader *reader, enum where where) {
     case IN_TAG: return &event->all_tags[event->tag_count - 1];
     case IN_GALAXY: return &event->clusters[reader->galaxy - 1];
     case IN_CLUSTER: return &event->clusters[event->cluster_count - 1];
+    case IN_REFERENCE: return &event->references[event->reference_count - 1];
     default: return NULL;
     }
 }
@@ -257,12 +271,23 @@ static enum where cluster_open(struct misp_reader *reader, bool galaxy) {
     if (!cluster) return IN_NOTHING;
     if (galaxy) reader->galaxy = reader->event.cluster_count;
     cluster->galaxy = galaxy ? 0 : reader->galaxy;
+    cluster->phases.first = reader->event.phase_count;
     return galaxy ? IN_GALAXY : IN_CLUSTER;
+}
+
+/* All are counted as left out, until misp_context_settle finds that a reference is carried. */
+static enum where counted_open(struct misp_reader *reader) {
+    struct misp_event *event = &reader->event;
+    event->extras[reader->extra]++;
+    if (reader->extra != MISP_REFERENCES || reader->where[reader->depth - 2] != IN_OBJECT) return IN_NOTHING;
+    if (!GROW(reader, references, reference_count, reference_room, MISP_TAGS_MAX)) return IN_NOTHING;
+    struct misp_span *references = &event->objects[event->object_count - 1].references;
+    if (references->count++ == 0) references->first = event->reference_count - 1;
+    return IN_REFERENCE;
 }
 
 /* An element of a list, by what the list is. */
 static enum where element_open(struct misp_reader *reader, enum where list) {
-    struct misp_event *event = &reader->event;
     switch (list) {
     case IN_ATTRIBUTES: return attribute_open(reader);
     case IN_OBJECTS: return GROW(reader, objects, object_count, object_room, MISP_ATTRIBUTES_MAX) ? IN_OBJECT : IN_NOTHING;
@@ -270,7 +295,7 @@ static enum where element_open(struct misp_reader *reader, enum where list) {
     case IN_TAGS: return tag_open(reader);
     case IN_GALAXIES: return cluster_open(reader, true);
     case IN_CLUSTERS: return cluster_open(reader, false);
-    case IN_COUNTED: event->extras[reader->extra]++; return IN_NOTHING;
+    case IN_COUNTED: return counted_open(reader);
     case IN_WRAP: return IN_WRAP;
     default: return IN_NOTHING;
     }
@@ -289,7 +314,7 @@ static void on_open(void *context, bool object) {
     }
     /* A list where one object belongs, or the other way round, is not looked into. */
     bool list = then == IN_ATTRIBUTES || then == IN_OBJECTS || then == IN_TAGS || then == IN_SIGHTINGS || then == IN_COUNTED ||
-                then == IN_GALAXIES || then == IN_CLUSTERS;
+                then == IN_GALAXIES || then == IN_CLUSTERS || then == IN_PHASES;
     if (then != IN_WRAP && list == object) then = IN_NOTHING;
     if (then == IN_EVENT) reader->event.event_count++;
     reader->where[reader->depth++] = then; /* jsonwalk ends before it is too deep */
@@ -310,6 +335,8 @@ static void keep(struct misp_reader *reader, struct bytes value) {
     bool borrowed = jsonwalk_borrowed(reader->text, value);
     if (here(reader) == IN_ATTRIBUTE && borrowed && event->attributes[event->attribute_count - 1].offset == 0)
         event->attributes[event->attribute_count - 1].offset = (size_t)(value.data - reader->text.data);
+    if (here(reader) == IN_PHASES && (reader->target = GROW(reader, phases, phase_count, phase_room, MISP_TAGS_MAX)))
+        event->clusters[event->cluster_count - 1].phases.count++;
     if (!reader->target) return;
     *reader->target = borrowed || value.size == 0 ? value : arena_copy(&reader->arena, value);
     if (reader->target->size != value.size) reader->memory_short = true;
@@ -350,6 +377,8 @@ void misp_reader_free(struct misp_reader *reader) {
     free(reader->event.sightings);
     free(reader->event.all_tags);
     free(reader->event.clusters);
+    free(reader->event.references);
+    free(reader->event.phases);
     arena_free(&reader->arena);
     jsonwalk_free(reader->walk);
     free(reader);
@@ -397,7 +426,9 @@ enum err misp_reader_run(struct misp_reader *reader, struct bytes text, struct j
                                  .objects = event->objects,
                                  .sightings = event->sightings,
                                  .all_tags = event->all_tags,
-                                 .clusters = event->clusters};
+                                 .clusters = event->clusters,
+ .references = event->references,
+ .phases = event->phases};
     arena_reset(&reader->arena);
     reader->text = text;
     reader->depth = 0;
@@ -406,7 +437,7 @@ enum err misp_reader_run(struct misp_reader *reader, struct bytes text, struct j
     reader->memory_short = reader->too_many = false;
     enum err err = jsonwalk_run(reader->walk, text, reader, fault);
     if (err != OK) return err;
-    if (reader->memory_short) return ERR_MEMORY;
+    if (reader->memory_short || !misp_context_settle(event)) return ERR_MEMORY;
     tags_settle(event);
     if (!reader->too_many) return OK;
     *fault = (struct jsonwalk_fault){0};

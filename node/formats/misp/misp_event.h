@@ -33,18 +33,28 @@ struct misp_attribute {
 struct misp_object {
     struct bytes uuid, name, meta_category, template_uuid, template_version, timestamp, deleted, distribution, comment, first_seen,
         last_seen, sharing_group;
-    struct misp_span tags; /* of all in it; only some tools write them */
+    struct misp_span tags;       /* of all in it; only some tools write them */
+    struct misp_span references; /* once the event is read: those that are carried (misp_context.h) */
+    bool taken;                  /* one of its attributes becomes an object; known only if the event has references */
+};
+
+/* From one object to another, or to an attribute. */
+struct misp_reference {
+    struct bytes target, type, deleted;
+    bool carried, to_object;
 };
 
 /* A tag that is `local`, or not `exportable`, never leaves the organisation that set it. */
 struct misp_tag {
     struct bytes name, local, exportable;
-    bool leaves; /* it may be told to others */
+    bool leaves;    /* it may be told to others */
+    size_t cluster; /* from 1, the one that it stands for, if that may go where the event goes; 0: none */
 };
 
 /* A cluster of a galaxy; the tag of the same name stands among the tags, too. */
 struct misp_cluster {
-    struct bytes tag_name, local;
+    struct bytes tag_name, local, value, distribution, shipped;
+    struct misp_span phases; /* of its kill chain */
     size_t galaxy; /* from 1, the entry that tells of its galaxy; 0: this is one */
     bool stays;
 };
@@ -67,7 +77,9 @@ struct misp_event {
     struct misp_sighting *sightings;
     struct misp_tag *all_tags;
     struct misp_cluster *clusters;
-    size_t attribute_count, object_count, sighting_count, tag_count, cluster_count;
+    struct misp_reference *references;
+    struct bytes *phases;
+    size_t attribute_count, object_count, sighting_count, tag_count, cluster_count, reference_count, phase_count;
 };
 
 struct misp_reader; /* reusable; one per thread */

@@ -3,6 +3,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/misp/misp.h"
+#include "node/formats/misp/misp_context.h"
 #include "node/base/moment.h"
 
 #include <stdio.h>
@@ -145,6 +146,7 @@ static void extension_out(struct json_out *json, const struct misp_put *put, enu
     if (put->uncorrelated) json_out_keys(json, KEY("disable_correlation", put->uncorrelated));
     json_out_object_end(json);
     if (put->object) extension_object(json, put);
+    misp_context_put(json, put->event, attribute, put->object);
     json_out_object_end(json);
     json_out_object_end(json);
 }

@@ -23,6 +23,10 @@ static const struct {
     {"\"tags\"", NULL},     {"\"threat_level_id\"", "\"4\""}, {"\"analysis\"", "\"2\""}, {"\"x_comity_correction\"", NULL},
 };
 
+/* Lists that earlier releases did not write (misp_context.h). They are ignored too, but restated_same_context compares them. */
+static const char *const contexts[] = {"\"galaxy_clusters\":[", "\"object_references\":["};
+#define CONTEXTS (sizeof contexts / sizeof *contexts)
+
 /* Returns the offset after the string that begins at `at`. */
 static size_t string_end(struct bytes text, size_t at) {
     for (at++; at < text.size && text.data[at] != '"'; at++)
@@ -35,6 +39,17 @@ static size_t scalar_end(struct bytes text, size_t at) {
     if (at < text.size && text.data[at] == '"') return string_end(text, at);
     while (at < text.size && text.data[at] >= '0' && text.data[at] <= '9') at++;
     return at;
+}
+
+/* Returns the offset after the list of flat objects whose key stands at `at`, if it is one of `contexts`; else 0. */
+static size_t context_end(struct bytes text, size_t at) {
+    for (size_t i = 0; i < CONTEXTS; i++) {
+        const size_t size = strlen(contexts[i]);
+        if (text.size - at <= size || text.data[at + 1] != contexts[i][1] || memcmp(text.data + at, contexts[i], size) != 0) continue;
+        for (at += size; at < text.size && text.data[at] != ']';) at = text.data[at] == '"' ? string_end(text, at) : at + 1;
+        return at < text.size ? at + 1 : at;
+    }
+    return 0;
 }
 
 static bool is(struct bytes text, size_t from, size_t to, const char *what) {
@@ -103,7 +118,9 @@ static void lasting_put(struct buf *out, struct bytes text) {
         }
         size_t colon = string_end(text, at), end = colon < text.size && text.data[colon] == ':' ? scalar_end(text, colon + 1) : 0;
         bool list = text.size - at > sizeof labels && memcmp(text.data + at, labels, sizeof labels - 1) == 0, any = false;
-        if (!list && !(end > 0 && passes(text, created, at, colon, end))) {
+        const size_t context = context_end(text, at);
+        if (context > 0) end = context;
+        if (!list && context == 0 && !(end > 0 && passes(text, created, at, colon, end))) {
             at = colon;
             continue;
         }
@@ -192,6 +209,18 @@ static struct bytes labels_of(struct bytes text) {
 }
 
 bool restated_same_tags(struct bytes a, struct bytes b) { return bytes_equal(labels_of(a), labels_of(b)); }
+
+static struct bytes context_of(struct bytes text, const char *key) {
+    const uint8_t *at = text.size > 0 ? memmem(text.data, text.size, key, strlen(key)) : NULL;
+    const size_t from = at ? (size_t)(at - text.data) : 0, end = at ? context_end(text, from) : 0;
+    return bytes_of(at, end > from ? end - from : 0);
+}
+
+bool restated_same_context(struct bytes a, struct bytes b) {
+    for (size_t i = 0; i < CONTEXTS; i++)
+        if (!bytes_equal(context_of(a, contexts[i]), context_of(b, contexts[i]))) return false;
+    return true;
+}
 
 /* Appends the text without the value of `valid_until`. */
 static void endless_put(struct buf *out, struct bytes text) {

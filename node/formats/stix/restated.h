@@ -17,6 +17,9 @@ bool restated_same(struct bytes a, struct bytes b, bool converted);
 /* Do two texts that were made from MISP have the same tags? Those that are markings count here. */
 bool restated_same_tags(struct bytes a, struct bytes b);
 
+/* Do two texts that were made from MISP say the same of references and clusters (misp_context.h)? restated_same ignores those. */
+bool restated_same_context(struct bytes a, struct bytes b);
+
 /* Like restated_same, for two texts that were made from a value of a list, whatever time their `valid_until` has. */
 bool restated_same_but_end(struct bytes a, struct bytes b);
 

@@ -45,6 +45,17 @@ enum subject_class subject_class_named(struct bytes name) {
     return SUBJECT_NONE;
 }
 
+bool subject_is_remark(struct bytes type) {
+    return bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion") || bytes_equal_text(type, "sighting");
+}
+
+bool subject_is_indicator(const struct item *item) {
+    const struct bytes type = item->type;
+    if (bytes_equal_text(type, "indicator")) return true;
+    if (item->observable_count == 0 || subject_class_of(type) != SUBJECT_NONE || subject_is_remark(type)) return false;
+    return !bytes_equal_text(type, "relationship") && !bytes_equal_text(type, "file") && !bytes_equal_text(type, "artifact");
+}
+
 /* --- reading --- */
 
 static uint32_t member(const struct jsontree *tree, uint32_t object, const char *key) {

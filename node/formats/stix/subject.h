@@ -22,6 +22,9 @@ enum subject_class {
 enum subject_class subject_class_of(struct bytes type);
 const char *subject_class_name(enum subject_class class); /* "report", "actor", ...; "" for SUBJECT_NONE */
 enum subject_class subject_class_named(struct bytes name);
+bool subject_is_remark(struct bytes type); /* a note, an opinion or a sighting */
+/* Does a dossier list the item among its indicators? */
+bool subject_is_indicator(const struct item *item);
 
 /* A MISP event has no object of its own: each of its attributes stands for it. Views point into the tree, the item and `room`. */
 struct subject {

@@ -13,8 +13,8 @@ const tactics_of = (technique) => (technique.tactics ? [...new Set(technique.tac
 export const tactic_name = (name) =>
   name ? t_or("tactic." + name, plain(name[0].toUpperCase() + name.slice(1).replaceAll("-", " "), 40)) : t("tactic.none");
 
-/** @param {any[]} techniques parts of a dossier */
-export function attack(techniques) {
+/** @param {any[]} techniques parts of a dossier @param {boolean} advise they come from tags, which ATT&CK can complete */
+export function attack(techniques, advise) {
   if (techniques.length === 0) return null;
   const under = new Map();
   for (const each of techniques) for (const name of tactics_of(each)) (under.get(name) || under.set(name, []).get(name)).push(each);
@@ -52,6 +52,8 @@ export function attack(techniques) {
     { head: t("source"), cell: (row) => sources(row.sources), class: "name" },
   ];
   const node = picture(t("section.technique"), strip, long_table(t("section.technique"), columns, techniques));
+  const unplaced = techniques.filter((each) => !each.tactics && each.code).length;
+  if (unplaced > 0 && advise) node.firstChild.after(el("p", { class: "quiet" }, t("tactic.missing", { count: unplaced })));
   node.id = "part-technique";
   return node;
 }

@@ -243,7 +243,7 @@ function opening(dossier, statements) {
 
 const contents = (dossier, room) => [
   graph(dossier, room),
-  attack(of(dossier, "technique")),
+  attack(of(dossier, "technique"), is_event(dossier)),
   values("value", of(dossier, "value")),
   values("file", of(dossier, "file")),
   relationships(dossier),

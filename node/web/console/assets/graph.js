@@ -5,7 +5,7 @@ import { address, el, picture, plain, put, svg, svg_text } from "./show.js";
 import { cut, kind_name, link_to, long_table, sources, title_of, type_name } from "./terms.js";
 import { has, number, t } from "./words.js";
 
-const COLUMNS = ["actor", "campaign", "malware", "value", "other"];
+const COLUMNS = ["actor", "campaign", "event", "malware", "file", "value", "other"];
 const COLUMN_MOST = 10; // boxes, so that the picture begins with at most 50
 const OPENED = 12; // boxes that one click takes out of a bundle
 const HIGH = 38,
@@ -25,6 +25,8 @@ const classes = {
   malware: "malware",
 };
 function column_of(part) {
+  if (part.type === "x-misp-event") return "event";
+  if (part.section === "object") return part.code === "file" ? "file" : "value";
   if (part.section === "subject") return part.kind ? "value" : part.type === "tool" ? "malware" : classes[part.type] || "other";
   return part.section === "file" ? "value" : COLUMNS.includes(part.section) ? part.section : "other";
 }
@@ -42,8 +44,8 @@ function boxes_make({ parts, relationships }, opened) {
     let key =
       at === 0
         ? "#0"
-        : name === "value"
-          ? "kind:" + (part.kind || part.type)
+        : name === "value" || name === "file"
+          ? "kind:" + (part.template || part.kind || part.type)
           : part.section === "technique"
             ? "technique"
             : "#" + at;
@@ -129,6 +131,7 @@ function arrange(columns) {
 function label(box) {
   const [part] = box.parts,
     count = box.parts.length;
+  if (part.template && box.key !== "rest") return [count === 1 ? title_of(part) : t("graph.objects", { count }), part.template];
   if (count === 1) return [title_of(part), box.column === "value" ? kind_name(part.kind || part.type) : type_name(part.type)];
   if (box.key === "rest") return [t("graph.more", { count }), t("section." + box.column)];
   if (box.key === "technique") return [t("count.techniques", { count }), "ATT&CK"];
@@ -171,7 +174,7 @@ function box_draw(box, wide, subject, open) {
     bundle && svg("path", { class: "plus", d: `M${box.x + wide - 17} ${top + box.high - 12}h10m-5 -5v10` }),
   ];
   const props = { class: ["box", box.column, part === subject ? "subject" : "", bundle ? "bundle" : ""].join(" ") };
-  const href = part.value ? address("search", { value: part.value }) : address("dossier", { id: part.id });
+  const href = link_to(part).getAttribute("href");
   const onkeydown = (event) => {
     if (event.key !== "Enter" && event.key !== " ") return;
     event.preventDefault();
@@ -244,8 +247,17 @@ function drawn(dossier, room, opened, open) {
   return picture(t("graph"), drawing, long_table(t("graph"), table, lines));
 }
 
+// A MISP event states no relationships of its own: it names what its tags name, and contains its objects and loose attributes.
+function event_lines({ parts, relationships }) {
+  const verb = ({ section, in_object }) =>
+    ["actor", "malware", "technique"].includes(section) ? "names" : ["object", "value"].includes(section) && !in_object && "contains";
+  const own = parts.map((part, to) => ({ from: 0, verb: verb(part), to, sources: part.sources })).filter((each) => each.verb);
+  return [...relationships, ...own];
+}
+
 /** @param {any} dossier @param {number} room pixels that the picture may fill; it scrolls if it needs more */
 export function graph(dossier, room) {
+  if (dossier.type === "x-misp-event") dossier = { ...dossier, relationships: event_lines(dossier) };
   if (dossier.relationships.length < (dossier.type === "report" ? 1 : 2)) return null;
   const node = el("div", { class: "long" }),
     opened = new Set();

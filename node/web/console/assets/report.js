@@ -252,7 +252,7 @@ export async function show(page) {
       label = strictest([form.node["tlp"].value, ...rows.filter((row) => row.tlp && row.state !== "left").map((row) => row.tlp)]);
     const refused = rows.filter((row) => row.state === "refused" && !pasted.includes(row)),
       focused = /** @type {HTMLElement} */ (document.activeElement)?.dataset?.row;
-    const parts = [answer && text_notes(answer), warning, pasted.length > 0 && review(pasted, toggle)];
+    const parts = [answer && text_notes(answer), warning, pasted.length > 0 && review(pasted, toggle, 10)];
     put(reviewed, (words.text || refused.length > 0) && section(t("share.review"), parts, refused.length > 0 && review(refused)));
     /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
     put(warned, notices(report, words, answer, label));
