@@ -10,6 +10,14 @@ VERB(ASK_DOSSIER, "gather", "dossier gather", TABLE(ask_gather), BY_LOGIN | BY_U
    `before` for the next part, or 0 at the end; subjects: [{arrived_ms, author, class, code, concerns, cut, date_ms, exact, id, indicators,
    own, revoked, techniques, title, tlp, type}...]}. */
 VERB(ASK_DOSSIER, "list", "dossier list", TABLE(ask_subjects), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_list)
+/* The sorted and filtered lists of subjects and of objects (node/engine/dossiers/lists.c). Reply: a document {authors: [{name}...],
+   damaged: a part of the store could not be read, rows, upto, waiting: items that must be read before there are rows; place: for
+   the next request, empty at the end}. A subject's row is that of "list", and an object's is
+   {arrived_ms, author, cursor, id, kind, title, tlp, type}. */
+VERB(ASK_DOSSIER, "sorted", "dossier sorted", TABLE(ask_sorted), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_sorted)
+VERB(ASK_DOSSIER, "objects", "dossier objects", TABLE(ask_listed), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_objects)
+/* Up to DOSSIER_EXPORTED_MAX objects for a file. Reply: ANSWER_OBJECT frames, then struct told_export. */
+VERB(ASK_DOSSIER, "export", "dossier export", TABLE(ask_export), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_export)
 /* Looks up to DOSSIER_ASKED_MAX texts up as values. Reply: for each a document {authors: [{agency}...], dossiers: [{id, title,
    type}...], found, kind, matched: the rows of node/engine/dossiers/matched.h, never_block: the list that has it, score, value,
    verdict, verdict_detail, verdict_reason}. */
@@ -27,7 +35,9 @@ REQUEST(220, ASK_WEEK, "week", TABLE(ask_week), BY_LOGIN | BY_USERS, SHOWS, week
 
 #include "node/control/bodies.h"
 
-#define DOSSIER_ASKED_MAX 512
+#define DOSSIER_ASKED_MAX    512
+#define DOSSIER_EXPORTED_MAX 1024
+#define DOSSIER_CLASSES_TEXT "the classes are report, actor, campaign, malware, technique and other"
 
 /* `before`: only objects below this cursor; 0: all. */
 struct ask_gather {
@@ -49,6 +59,35 @@ struct ask_subjects {
     uint64_t hours, before, limit;
 };
 SCHEMA_FOR(ask_subjects);
+
+/* What is empty or 0 leaves nothing out. */
+struct ask_list {
+    struct bytes kind; /* a subject_class_name (empty: report), or for objects a shelf_kind_name */
+    struct bytes author;
+    enum tlp tlp;
+    uint64_t from_ms, to_ms; /* a subject's own date, an object's arrival; `to_ms` is excluded */
+    struct bytes words;      /* for subjects: each begins a word of their names */
+    struct bytes filter;     /* for objects: in the filter language */
+    struct bytes sort;       /* arrived, author, label; for objects also kind, for subjects date and name */
+    bool down, authors;      /* `authors`: also list those of whom the asker sees an object */
+    uint64_t upto;           /* the last cursor that the list covers, so that it does not shift while it is read */
+    struct bytes place;
+    uint64_t limit;
+};
+SCHEMA_AS(ask_sorted, ask_list);
+SCHEMA_AS(ask_listed, ask_list);
+
+struct ask_export {
+    struct schema_list cursors;
+    bool whole; /* the file has whole objects, and not only their values */
+};
+SCHEMA_FOR(ask_export);
+
+/* `done` of the cursors were dealt with. `gone`: not there, or not for the asker. `withheld`: by the policy's exit. */
+struct told_export {
+    uint64_t done, gone, withheld;
+};
+SCHEMA_FOR(told_export);
 
 /* The `weeks` weeks before `until_ms` (0: now); week 0 is the last. With `figure`, its objects are listed and nothing is summed;
    `agency` then selects one partner. The figures of objects are "blocked", "concerns" and "published"; those of sightings are

@@ -46,7 +46,7 @@ struct dossier_entry {
     const char *kind;   /* the kind of the object's first value; "": it has no value */
     /* for a technique: its number in a catalogue such as ATT&CK, and its tactics, separated by spaces */
     struct bytes code, tactics;
-    struct bytes template; /* of an object of a MISP event, such as "domain-ip"; its `code` is the template's category */
+    struct bytes template;       /* of an object of a MISP event, such as "domain-ip"; its `code` is the template's category */
     struct bytes source, target; /* the ids that a relationship joins; its title is the verb */
     struct bytes json;           /* only for an object that the dossier is about: the object as answer_json writes it */
     enum tlp tlp;

@@ -125,7 +125,10 @@ struct dossier_entry *entries_add(struct dossier *dossier, const struct dossier_
     entry->title = entries_kept(dossier, entry->title, DOSSIER_TITLE_BYTES);
     if (text.size == 0 && own == DOSSIER_VALUE && values.size > 0) text = name;
     if (text.size == 0 && own == DOSSIER_FILE && name.size > 0) text = values;
-    entry->text = entries_kept(dossier, text, section == DOSSIER_HEAD ? SIZE_MAX : section == DOSSIER_REMARK ? REMARK_BYTES : TEXT_BYTES);
+    entry->text = entries_kept(dossier, text,
+                               section == DOSSIER_HEAD     ? SIZE_MAX
+                               : section == DOSSIER_REMARK ? REMARK_BYTES
+                                                           : TEXT_BYTES);
     if (item->observable_count > 0) entry->kind = observable_kind_name(item->observables[0].kind);
     if (item->observable_count == 1) entry->value = values;
     if (entry->value.size > 0 && own == DOSSIER_VALUE) entry->key = values;

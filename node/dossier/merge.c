@@ -87,7 +87,8 @@ bool entries_merge(struct dossier *dossier) {
     for (struct dossier_entry *entry = dossier->entries; entry < dossier->entries + dossier->count; entry++) {
         const struct dossier_entry *from = end_find(ends, count, entry->source, entry->author),
                                    *to = end_find(ends, count, entry->target, entry->author);
-        if (entry == dossier->entries && from && to) dossier->title = entries_sentence(dossier, from->title, entry->title, to->title);
+        if (entry == dossier->entries && from && to)
+            dossier->title = entries_sentence(dossier, from->title, entry->title, to->title);
         if (entry->section != DOSSIER_RELATIONSHIP) continue;
         if (!from || !to || entry->revoked) {
             entry->section = DOSSIER_UNSHOWN;

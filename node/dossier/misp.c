@@ -122,7 +122,8 @@ static void references_add(struct dossier *dossier, const struct dossier_object 
     }
 }
 
-void entries_object_add(struct dossier *dossier, struct dossier_objects *objects, const struct dossier_object *object, size_t part) {
+void entries_object_add(struct dossier *dossier, struct dossier_objects *objects, const struct dossier_object *object,
+                        size_t part) {
     const uint32_t said = extension_member(object, "object");
     const struct bytes id = id_make(dossier, DOSSIER_OBJECT_TYPE, string_of(object, said, "uuid"));
     if (id.size == 0) return;

@@ -103,6 +103,7 @@
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/query/text_index_make.h"
+#include "node/engine/dossiers/shelves.h"
 #include "node/engine/query/turns.h"
 #include "node/engine/admin/fetcher.h"
 #include "node/engine/admin/hooks.h"
@@ -478,6 +479,12 @@ static const struct module list[] = {
      CLIENT(misp_asking),
      .left = misp_feed_left},
     {.name = "index of texts", STATE(text_indexer), .work = text_indexer_work, .free = text_indexer_free},
+    {.name = "shelves",
+     STATE(shelves),
+     .work = shelves_work,
+     .busy = shelves_busy,
+     .withdrawn = shelves_withdrawn,
+     .free = shelves_free},
     {.name = "watchers", CLIENT(watching), .work = watch_work},
     {.name = "ledger",
      STATE(ledger),

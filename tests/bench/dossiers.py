@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""How long the console waits for the inbox, a dossier of 5,000 parts, and 10,000 values, among many other objects.
+"""How long the console waits for the inbox, a dossier of 5,000 parts, 10,000 values and filtered lists, among many other objects.
 
 tests/bench/dossiers.py [OBJECTS]     prints JSON: the seconds of each run, over HTTPS, and the node's processor time"""
 import json
@@ -9,6 +9,8 @@ import time
 import uuid
 
 import console
+import lists
+import web
 from browser import Asker
 from lib import Place, indicator, wait_until
 
@@ -54,6 +56,7 @@ def measure(place, count):
     for objects in [large] + [report("small%d" % number, 40) for number in range(30)]:
         place.nodes[1].publish_good(objects, "TLP:GREEN", [node])
     wait_until(lambda: node.finds("small29-0.example"), 120)
+    lists.fill(node, place.nodes[1], report)
     asker = Asker(node).enter("anna", "analyst")
     wait_until(lambda: not asker("today")[1]["counting"], 1200, 0.5)
     wait_until(lambda: all(idle(each) for each in place.nodes), 1200)
@@ -80,7 +83,10 @@ def measure(place, count):
         rows = [row for at in range(0, VALUES, PIECE) for row in ask("values", values="\n".join(values[at:at + PIECE]))]
         assert sum(row["found"] for row in rows) == VALUES // 2
 
-    return {"inbox": timed(node, inbox), "dossier": timed(node, dossier), "look-up": timed(node, look_up)}
+    got = {"inbox": timed(node, inbox), "dossier": timed(node, dossier), "look-up": timed(node, look_up)}
+    got["lists"] = lists.slowest(ask, lambda work: timed(node, work))
+    got["first list"] = lists.first(node, ask, lambda: web.listens(node))
+    return got
 
 
 if __name__ == "__main__":

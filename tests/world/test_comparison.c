@@ -265,7 +265,8 @@ static bool named(const struct schema_field *field, const char *name) { return f
 
 /* True if the field is a cursor. The same cursor points at different objects in the two simulations. */
 static bool position(const struct schema_field *field) {
-    return named(field, "after") || named(field, "before") || named(field, "at.cursor") || named(field, "at.gone");
+    return named(field, "after") || named(field, "before") || named(field, "at.cursor") || named(field, "at.gone") ||
+           named(field, "upto");
 }
 
 static void text_set(uint8_t *member, const struct schema_field *field, const char *word, struct buf *list) {

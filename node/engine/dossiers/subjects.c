@@ -1,5 +1,6 @@
 /* "dossier list": finds reports, events, actors and other subjects by their class or by the words of their names. */
 #include "node/control/requests_dossiers.h"
+#include "node/engine/dossiers/shelves.h"
 #include "node/engine/dossiers/subject_row.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/policy/accounts.h"
@@ -10,10 +11,10 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define WORDS_MAX   8
-#define READ_MAX    8192 /* objects for one request, besides the parts of its last row */
-#define HITS_MAX    (16 * SUBJECT_SPAN)
-#define HOURS_MAX   (100 * 366 * 24)
+#define WORDS_MAX 8
+#define READ_MAX  8192 /* objects for one request, besides the parts of its last row */
+#define HITS_MAX  (16 * SUBJECT_SPAN)
+#define HOURS_MAX (100 * 366 * 24)
 
 struct listing {
     struct reading *reading;
@@ -50,14 +51,17 @@ static void row_add(struct listing *listing, uint64_t cursor, bool exact) {
     if (listing->class != SUBJECT_NONE && subject->class != listing->class) return;
     const uint64_t mark = store_id_mark(reading->engine->store, subject->id);
     for (size_t i = 0; i < count; i++) {
-        if (listing->listed[i].mark != mark || memcmp(listing->listed[i].author, reading->view.author, AGENCY_ID_BYTES) != 0) continue;
-        if (subject->event) attributes_skip(listing, listing->hits, reading_find(reading, reading_text(subject->id), listing->hits, HITS_MAX));
+        if (listing->listed[i].mark != mark || memcmp(listing->listed[i].author, reading->view.author, AGENCY_ID_BYTES) != 0)
+            continue;
+        if (subject->event)
+            attributes_skip(listing, listing->hits, reading_find(reading, reading_text(subject->id), listing->hits, HITS_MAX));
         return;
     }
     listing->listed[count].mark = mark;
     memcpy(listing->listed[count].author, reading->view.author, AGENCY_ID_BYTES);
     subject_row_read(&listing->rows, &row);
-    attributes_skip(listing, (const uint64_t *)(const void *)listing->rows.attributes.data, listing->rows.attributes.size / sizeof(uint64_t));
+    attributes_skip(listing, (const uint64_t *)(const void *)listing->rows.attributes.data,
+                    listing->rows.attributes.size / sizeof(uint64_t));
     subject_row_put(&listing->rows, &row, exact);
 }
 
@@ -136,8 +140,7 @@ enum err dossiers_ask_list(struct engine *engine, struct client *client, const s
     const struct ask_subjects *ask = frame->record;
     struct buf document = {0};
     const enum subject_class class = subject_class_named(ask->class);
-    if (ask->class.size > 0 && class == SUBJECT_NONE)
-        return server_refuse(client, ERR_RANGE, "the classes are report, actor, campaign, malware, technique and other");
+    if (ask->class.size > 0 && class == SUBJECT_NONE) return server_refuse(client, ERR_RANGE, DOSSIER_CLASSES_TEXT);
     if (ask->words.size >= SUBJECT_WORDS_BYTES)
         return server_refuse(client, ERR_RANGE, "a name has fewer than %d bytes", SUBJECT_WORDS_BYTES);
     struct listing *listing = calloc(1, sizeof *listing);
@@ -150,6 +153,7 @@ enum err dossiers_ask_list(struct engine *engine, struct client *client, const s
     if (ask->words.size == 0 && ask->hours > 0) {
         /* console pages poll the list of recent arrivals, so it is recorded as a look at the inbox, not as a query */
         accounts_look(engine, client, "inbox");
+        shelves_wake(engine);
     } else {
         ledger_access(engine, client, "show");
         if (ask->words.size > 0) ledger_access_asked(engine, client, OBSERVABLE_TEXT, ask->words);

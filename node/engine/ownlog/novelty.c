@@ -35,7 +35,8 @@ bool novelty_same_terms(const struct item *one, const struct item *other) {
 static bool same_content(const struct item *stored, const struct item *input, unsigned flags, bool end_moves) {
     if (end_moves && (flags & CONTROL_ITEM_GENERATED)) return restated_same_but_end(stored->text, input->text);
     /* An unchanged event is no news, also if the release that published it left its references and clusters out. */
-    if ((flags & CONTROL_ITEM_CONVERTED) && input->modified_ms > stored->modified_ms && !restated_same_context(stored->text, input->text))
+    if ((flags & CONTROL_ITEM_CONVERTED) && input->modified_ms > stored->modified_ms &&
+        !restated_same_context(stored->text, input->text))
         return false;
     if (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) return restated_same(stored->text, input->text, true);
     return stored->modified_ms == input->modified_ms && restated_same(stored->text, input->text, false);

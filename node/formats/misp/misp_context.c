@@ -114,7 +114,8 @@ static enum tlp tags_read(const struct misp_event *event, struct misp_span tags,
 /* Does the attribute become an object? */
 static bool is_taken(const struct misp_event *event, const struct misp_attribute *attribute) {
     const struct misp_type *type = misp_type_find(attribute->type);
-    if (!type || yes(attribute->deleted) || (attribute->object > 0 && yes(event->objects[attribute->object - 1].deleted))) return false;
+    if (!type || yes(attribute->deleted) || (attribute->object > 0 && yes(event->objects[attribute->object - 1].deleted)))
+        return false;
     return misp_type_use(type) == MISP_USE_VALUE || (misp_type_use(type) == MISP_USE_RULE && yes(attribute->to_ids));
 }
 

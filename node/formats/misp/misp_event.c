@@ -427,8 +427,8 @@ enum err misp_reader_run(struct misp_reader *reader, struct bytes text, struct j
                                  .sightings = event->sightings,
                                  .all_tags = event->all_tags,
                                  .clusters = event->clusters,
- .references = event->references,
- .phases = event->phases};
+                                 .references = event->references,
+                                 .phases = event->phases};
     arena_reset(&reader->arena);
     reader->text = text;
     reader->depth = 0;

@@ -55,7 +55,7 @@ struct misp_tag {
 struct misp_cluster {
     struct bytes tag_name, local, value, distribution, shipped;
     struct misp_span phases; /* of its kill chain */
-    size_t galaxy; /* from 1, the entry that tells of its galaxy; 0: this is one */
+    size_t galaxy;           /* from 1, the entry that tells of its galaxy; 0: this is one */
     bool stays;
 };
 

@@ -45,7 +45,9 @@ static size_t scalar_end(struct bytes text, size_t at) {
 static size_t context_end(struct bytes text, size_t at) {
     for (size_t i = 0; i < CONTEXTS; i++) {
         const size_t size = strlen(contexts[i]);
-        if (text.size - at <= size || text.data[at + 1] != contexts[i][1] || memcmp(text.data + at, contexts[i], size) != 0) continue;
+        if (text.size - at <= size || text.data[at + 1] != (uint8_t)contexts[i][1] ||
+            memcmp(text.data + at, contexts[i], size) != 0)
+            continue;
         for (at += size; at < text.size && text.data[at] != ']';) at = text.data[at] == '"' ? string_end(text, at) : at + 1;
         return at < text.size ? at + 1 : at;
     }

@@ -106,6 +106,7 @@ static const struct {
     {"pasted", console_pasted, false},
     {"dossier", console_dossier, false},
     {"subjects", console_subjects, false},
+    {"export", console_export, false},
     {"value", console_value, false},
     {"values", console_values, false},
     {"photograph", console_photograph, false},

@@ -15,5 +15,6 @@ console_answer console_values;
 /* Finds the values in the field `text`, and responds with {values: [...], words: whether the text also has other words}. `values`
    is empty if the text is itself one value, or has none. */
 console_answer console_pasted;
+console_answer console_export; /* console_export.c */
 
 #endif

@@ -115,10 +115,13 @@ static void item_put(const struct world *world, struct buf *out, const struct it
     buf_put_format(out, " %.*s>", (int)item->text.size, (const char *)item->text.data);
 }
 
+static char last_place[64];
+const char *asker_place(void) { return last_place; }
+
 /* Appends one MessagePack value as text; `key` is its map key. If it is an array, `skipped` has a bit for each element to leave
    out. */
 static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
-    static const char *const varying[] = {"cursor", "gone", "quiet_s", "rtt_ms", "since_s", NULL};
+    static const char *const varying[] = {"cursor", "gone", "quiet_s", "rtt_ms", "since_s", "upto", NULL};
     static const char *const numbered[] = {"id", "command", NULL};
     const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
     if ((first & 0xf0) == 0x80 || first == 0xde || first == 0xdf) {
@@ -137,6 +140,8 @@ static void value_put(const struct world *world, struct buf *out, struct pack_re
     } else if ((first & 0xe0) == 0xa0 || (first >= 0xd9 && first <= 0xdb)) {
         const struct bytes text = pack_read_str(in);
         uint64_t moment_ms;
+        if (bytes_equal_text(key, "place"))
+            snprintf(last_place, sizeof last_place, "%.*s", (int)text.size, (const char *)text.data);
         if (text.size == sizeof "2026-01-01T00:00:00.000Z" - 1 && moment_parse(&moment_ms, text))
             number_put(world, out, moment_ms);
         else

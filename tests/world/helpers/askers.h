@@ -35,5 +35,7 @@ const char *asker_text(struct asker *asker, enum frame_type type, const struct s
    answer's text. */
 enum err asker_do(struct asker *asker, const char *request, const char *json, ...) __attribute__((format(printf, 3, 4)));
 const char *asker_said(void);
+/* The `place` behind which the last list goes on. The answer's text leaves it out, like any random id. */
+const char *asker_place(void);
 
 #endif

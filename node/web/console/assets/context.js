@@ -1,11 +1,11 @@
 // context: what a report says beside its values: actors, campaigns, malware, techniques, vulnerabilities, and the relationships
 // among them. report.js has the page.
+import { told } from "./act.js";
 import { ask } from "./ask.js";
 import { tactic_name, tactics } from "./attack.js";
 import { button, choice, field, form } from "./forms.js";
 import { verb_name } from "./graph.js";
 import { el, foreign, plain, put, section, tlp } from "./show.js";
-import { subjects } from "./subjects.js";
 import { cut, joined, kind_name, type_name } from "./terms.js";
 import { t } from "./words.js";
 
@@ -83,9 +83,11 @@ function offers(input, type, taken, signal) {
   let timer = 0;
   const load = async () => {
     const words = input.value.trim().slice(0, 100),
-      answer = await subjects({ class: sections[type.value], words }, signal).catch(() => ({ subjects: [] }));
+      asked = { kind: sections[type.value], words, sort: "arrived", down: true },
+      answer = await told("dossier sorted", asked, signal).catch(() => ({ rows: [] }));
     if (words !== input.value.trim().slice(0, 100)) return;
-    const fitting = answer.subjects.filter((row) => row.type in sections && row.title && !row.revoked);
+    if (answer.waiting > 0) timer = setTimeout(load, 250);
+    const fitting = answer.rows.filter((row) => row.type in sections && row.title && !row.revoked);
     // Of several objects with one name, the least restricted one is offered.
     const rank = (row) => ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT"].indexOf(row.tlp);
     const fresh = new Map(fitting.sort((a, b) => rank(b) - rank(a)).map((row) => [shown(row), row]));

@@ -1,38 +1,70 @@
-// Dossiers: reports, actors, campaigns, malware and techniques, the newest first, or those with some words in their names.
-import { address, el, empty, head, put } from "./show.js";
-import { subject_list, subjects } from "./subjects.js";
+// Dossiers: reports, actors, campaigns, malware and techniques, sorted and filtered as the address says.
+import { choices, chosen, listed, narrows } from "./choices.js";
+import { button } from "./forms.js";
+import { selection } from "./selection.js";
+import { address, el, empty, head, problem, put } from "./show.js";
+import { item, merged } from "./subjects.js";
 import { t } from "./words.js";
 
 const classes = ["report", "actor", "campaign", "malware", "technique", "other"];
+const sorts = ["-arrived", "arrived", "-date", "date", "name", "-name", "author", "-author", "-label", "label"];
 
 /** @param {import("./app.js").Page} page */
 export async function show({ main, fields, signal }) {
-  const asked = { class: classes.includes(fields.class) ? fields.class : classes[0], words: fields.words || "" };
-  const answer = await subjects(asked, signal);
-  const tab = (name) =>
-    el(
-      "a",
-      { href: address("dossiers", { ...asked, class: name }), "aria-current": name === asked.class && "true" },
-      t("section." + name),
+  const kind = classes.includes(fields.class) ? fields.class : classes[0],
+    list = { page: "dossiers", request: "dossier sorted", always: { kind }, sorts, utc: true };
+  const now = { class: kind, words: fields.words || "", ...chosen(list, fields) };
+  const tabs = el("div", { class: "switch", role: "group", "aria-label": t("kind") }),
+    place = el("div", { class: "long" }),
+    status = el("p", { class: "quiet", role: "status" });
+  let rows = [],
+    running = new AbortController();
+  // Sorted by author or label, each agency's row stands at its own place.
+  const shown = () => merged(rows, /author|label/.test(now.sort));
+  const selected = selection("dossiers", () => [...new Set(shown().map((row) => row.id))], place);
+  const none = () =>
+    now.words && !narrows(now)
+      ? empty(t("dossiers.unnamed"), el("a", { href: address("search", { value: now.words }) }, t("search.names")))
+      : narrows(now)
+        ? empty(t("list.none"))
+        : empty(t("dossiers.none"), t("dossiers.none.next"));
+  const load = async (more) => {
+    const own = running,
+      known = shown().length;
+    const answer = await listed(list, now, more, own.signal, (text) => (status.textContent = text));
+    if (own.signal.aborted) return;
+    rows.push(...answer.rows);
+    const items = shown().map((row) => item(row, selected.box(row.id, row.title), now.sort.endsWith("date") || now.from || now.to));
+    put(
+      place,
+      rows.length > 0 ? el("ul", { class: "plain subjects ticked" }, items) : none(),
+      answer.more && button(t("list.more"), () => load(answer.more)),
     );
-  const words = el("input", {
-    type: "search",
-    value: asked.words,
-    "aria-label": t("dossiers.words"),
-    placeholder: t("dossiers.words"),
-  });
-  const form = el("form", { class: "filter" }, words, el("button", {}, t("filter")));
-  form.addEventListener("submit", (event) => {
+    status.textContent = answer.damaged ? t("list.damaged") : "";
+    selected.draw();
+    if (known > 0) place.querySelectorAll("a")[known]?.focus();
+  };
+  const begin = () => {
+    running.abort();
+    running = new AbortController();
+    rows = [];
+    selected.clear();
+    const tab = (name) =>
+      el("a", { href: address("dossiers", { ...now, class: name }), "aria-current": name === kind && "true" }, t("section." + name));
+    put(tabs, classes.map(tab));
+    return load({ words: now.words }).catch((error) => error.name === "AbortError" || put(place, problem(error)));
+  };
+  signal.addEventListener("abort", () => running.abort());
+  const words = el("input", { type: "search", value: now.words, "aria-label": t("dossiers.words"), placeholder: t("dossiers.words") });
+  const onsubmit = (event) => {
     event.preventDefault();
-    location.hash = address("dossiers", { ...asked, words: words.value.trim() });
-  });
-  const none = asked.words
-    ? empty(t("dossiers.unnamed"), el("a", { href: address("search", { value: asked.words }) }, t("search.names")))
-    : empty(t("dossiers.none"), t("dossiers.none.next"));
+    location.hash = address("dossiers", { ...now, words: words.value.trim() });
+  };
   put(
     main,
-    head(t("page.dossiers")),
-    el("div", { class: "tools" }, el("div", { class: "switch", role: "group", "aria-label": t("kind") }, classes.map(tab)), form),
-    answer.subjects.length > 0 ? subject_list(answer, asked, signal) : none,
+    head(t("page.dossiers"), status),
+    el("div", { class: "tools" }, tabs, el("form", { class: "filter", onsubmit }, words, el("button", {}, t("filter")))),
+    el("div", { class: "long" }, choices(list, now, begin, signal), selected.node, place),
   );
+  await begin();
 }

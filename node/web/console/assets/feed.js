@@ -1,26 +1,23 @@
-// Feed: what comes, the newest first, with the filter language of `comity feed`. Only the rows in sight are in the page.
+// Feed: all objects, sorted and filtered as the address says, also in the filter language of `comity feed`. Only the rows in sight
+// are in the page.
 import { ask } from "./ask.js";
+import { choices, chosen, listed, narrows } from "./choices.js";
 import { object } from "./object.js";
-import { el, empty, line, problem, style, tlp, when } from "./show.js";
+import { selection } from "./selection.js";
+import { address, el, empty, head, line, problem, put, tlp, when } from "./show.js";
 import { title_of, type_name } from "./terms.js";
 import { t } from "./words.js";
-
-await style("feed.css");
 
 const HIGH = 36; // of a row, as feed.css has it
 const HIGHEST = 30000000; // pixels of the list: browsers draw nothing beyond 33 millions
 const MANY = 50; // new ones that are told one by one
 
-// What a row needs.
-const slim = ({ cursor, author, tlp: label, arrived, title, object: said }) => ({
-  cursor,
-  author,
-  label,
-  arrived,
-  type: String(said.type),
-  id: said.id,
-  title: title_of({ title, object: said }),
-});
+const kinds = "domain ip url email hash report actor campaign malware technique relationship remark other".split(" "),
+  sorts = ["-arrived", "arrived", "author", "-author", "-label", "label", "kind"];
+const list = { page: "feed", request: "dossier objects", always: {}, sorts, kinds };
+
+// An indicator is known by the kind of its value.
+const kind_of = ({ type, kind }) => (["domain", "ip", "url", "email", "hash"].includes(kind) ? t("list.kind." + kind) : type_name(type));
 
 const headings = () =>
   el(
@@ -58,71 +55,73 @@ function scroller(box, space) {
   };
 }
 
+function row_draw(row, box, open) {
+  const title = title_of(row);
+  return el(
+    "li",
+    { "data-key": row.cursor },
+    box(String(row.cursor), title),
+    el(
+      "button",
+      { type: "button", onclick: () => open(row) },
+      el("span", { class: "time" }, when(row.arrived)),
+      tlp(row.tlp),
+      line(title),
+      el("span", { class: "quiet wide" }, line(kind_of(row))),
+      el("span", { class: "quiet" }, line(row.author)),
+    ),
+  );
+}
+
+function typed_filter(now) {
+  const props = { name: "filter", value: now.filter, spellcheck: "false", autocapitalize: "none", class: "value" };
+  const entry = el("input", { ...props, "aria-label": t("feed.typed"), placeholder: "confidence >= 70 and value = *.example.com" });
+  const onsubmit = (event) => {
+    event.preventDefault();
+    location.hash = address("feed", { ...now, filter: entry.value.trim() });
+  };
+  const form = el("form", { class: "filter", onsubmit }, entry, el("button", {}, t("filter")));
+  return el("details", { class: "typed", open: now.filter !== "" }, el("summary", {}, t("feed.typed")), form);
+}
+
 export async function show(page) {
   const { main, fields, signal, pill } = page;
-  const filter = fields.filter || "";
-  // `rows` are those from number `base` on. Without a filter the list is about as long as the newest one's cursor says, so that the
-  // scrollbar leads anywhere.
+  const now = { ...chosen(list, fields), filter: fields.filter || "" },
+    whole = () => !narrows(now) && !now.filter && !now.sort;
+  // `rows` are those from number `base` on. The whole list, the newest first, is about as long as the newest one's cursor says, so
+  // that the scrollbar leads anywhere. `more` is null at its end.
   let rows = [],
     base = 0,
-    total = 0,
     newest = 0,
-    before = 0,
-    all = false,
-    busy = false;
-  const entry = el("input", {
-    name: "filter",
-    value: filter,
-    "aria-label": t("filter"),
-    placeholder: "kind = domain and tlp <= green",
-    spellcheck: "false",
-    autocapitalize: "none",
-    class: "value",
-  });
-  const form = el("form", { class: "filter" }, entry, el("button", {}, t("filter")));
-  form.addEventListener("submit", (event) => {
-    event.preventDefault();
-    location.hash = entry.value.trim() ? "#feed?filter=" + encodeURIComponent(entry.value.trim()) : "#feed";
-  });
+    more = {},
+    running = new AbortController(),
+    busy = false,
+    many = false;
   const status = el("p", { class: "quiet", role: "status" }),
     space = el("ol", { class: "rows" }),
     box = el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("page.feed") }, space),
     detail = el("div", { class: "detail" }, el("p", { class: "empty wide" }, t("choose")));
   const way = scroller(box, space),
-    seen = () => Math.ceil(box.clientHeight / HIGH);
-  main.replaceChildren(
-    el("div", { class: "head" }, el("h1", { tabindex: "-1" }, t("page.feed")), status),
-    form,
-    el("div", { class: "split" }, el("div", {}, headings(), box), detail),
-  );
+    seen = () => Math.ceil(box.clientHeight / HIGH),
+    selected = selection("cursors", () => rows.map((row) => String(row.cursor)), space);
 
   const open = async (row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
-    const answer = await ask("search", { value: row.id }, signal);
-    detail.replaceChildren(...answer.objects.map((each) => object(each, page)));
+    try {
+      put(detail, (await ask("search", { value: row.id }, signal)).objects.map((each) => object(each, page)));
+    } catch (error) {
+      put(detail, problem(error));
+    }
     if (matchMedia("(max-width: 900px)").matches) detail.scrollIntoView({ behavior: "smooth" });
   };
   const draw = () => {
     const first = Math.max(0, Math.floor(way.top() / HIGH) - 10 - base),
       last = Math.max(0, Math.floor(way.top() / HIGH) + seen() + 10 - base);
+    if (!more && base + rows.length === 0) return put(space, el("li", {}, empty(t(narrows(now) ? "list.none" : "nothing.found"))));
     const drawn = /** @type {HTMLElement[]} */ ([...space.children]),
       kept = new Map(drawn.map((each) => [each.dataset.key, each]));
     const wanted = rows.slice(first, last).map((row, at) => {
-      const node =
-        kept.get(String(row.cursor)) ||
-        el(
-          "li",
-          { "data-key": row.cursor },
-          el(
-            "button",
-            { type: "button", onclick: () => open(row).catch((error) => detail.replaceChildren(problem(error))) },
-            el("span", { class: "time" }, when(row.arrived)),
-            tlp(row.label),
-            line(row.title),
-            el("span", { class: "quiet wide" }, line(type_name(row.type))),
-            el("span", { class: "quiet" }, line(row.author)),
-          ),
-        );
+      const node = kept.get(String(row.cursor)) || row_draw(row, selected.box, open);
       node.style.top = way.place((base + first + at) * HIGH);
       return node;
     });
@@ -131,50 +130,43 @@ export async function show(page) {
   };
 
   const begin = (from) => {
-    ((rows = []), (base = from), (all = false), (before = from === 0 ? 0 : Math.max(1, newest - from + 1)));
+    running.abort();
+    [rows, base, running] = [[], from, new AbortController()];
+    more = from === 0 ? {} : { upto: Math.max(1, newest - from) };
   };
   // Are there too few rows for what is in sight? Somewhere else they begin anew.
   const short = () => {
     const first = Math.floor(way.top() / HIGH);
-    if (first < base || (first > base + rows.length && !all)) begin(Math.max(0, first - 3 * seen()));
-    return !all && first + 3 * seen() > base + rows.length;
+    if (whole() && (first < base || (first > base + rows.length && more))) begin(Math.max(0, first - 3 * seen()));
+    return more && first + 3 * seen() > base + rows.length;
+  };
+  const further = async () => {
+    const own = running,
+      waits = (text) => (status.textContent = text);
+    const answer = await listed(list, now, { filter: now.filter, ...more }, own.signal, waits).catch((error) => {
+      if (!own.signal.aborted) throw error;
+    });
+    if (own.signal.aborted) return;
+    if (base === 0 && rows.length === 0) newest = answer.upto;
+    more = answer.more;
+    rows.push(...answer.rows);
+    const count = more && whole() ? Math.max(newest, base + rows.length) : base + rows.length;
+    way.long(count * HIGH);
+    status.textContent = t(!more && base === 0 ? "rows.all" : whole() ? "rows.about" : "rows", { count });
+    if (answer.damaged) status.append(". ", t("list.damaged"));
+    draw();
+    selected.draw();
   };
   const load = async () => {
     if (busy) return;
     busy = true;
     try {
-      while (short()) {
-        const into = rows,
-          answer = await ask("newest", { filter, before, limit: 200 }, signal);
-        if (into !== rows) continue; // they began anew meanwhile
-        if (base === 0 && rows.length === 0) newest = answer.objects[0]?.cursor || 0;
-        ((before = answer.before), (all = before === 0));
-        rows.push(...answer.objects.map(slim));
-        total = all || filter ? base + rows.length : Math.max(newest, base + rows.length);
-        way.long(total * HIGH);
-        status.textContent = t(all && base === 0 ? "rows.all" : filter ? "rows" : "rows.about", { count: total });
-        if (all && total === 0) space.replaceChildren(el("li", {}, empty(t("nothing.found"))));
-        else draw();
-      }
+      while (!signal.aborted && short()) await further();
     } finally {
       busy = false;
     }
   };
   const quietly = (promise) => promise.catch((error) => signal.aborted || (status.textContent = error.message));
-  box.addEventListener(
-    "scroll",
-    () => {
-      way.moved();
-      draw();
-      quietly(load());
-    },
-    { passive: true },
-  );
-  addEventListener("resize", draw, { signal });
-  await load();
-
-  // What is new waits above until it is wanted: nothing moves below the reader's eyes.
-  let many = false;
   const take = () => {
     many = false;
     begin(0);
@@ -182,10 +174,36 @@ export async function show(page) {
     way.moved();
     quietly(load());
   };
+  const choose = () => {
+    selected.clear();
+    put(space);
+    take();
+    selected.draw();
+  };
+  put(
+    main,
+    head(t("page.feed"), status),
+    el("div", { class: "long" }, choices(list, now, choose, signal), typed_filter(now), selected.node),
+    el("div", { class: "split" }, el("div", {}, headings(), box), detail),
+  );
+  const scrolled = () => {
+    way.moved();
+    draw();
+    quietly(load());
+  };
+  box.addEventListener("scroll", scrolled, { passive: true });
+  addEventListener("resize", draw, { signal });
+  signal.addEventListener("abort", () => running.abort());
+  await load();
+
+  // What is new waits above until it is wanted: nothing moves below the reader's eyes.
   const watch = async () => {
-    const { objects } = await ask("newest", { filter, after: newest, limit: MANY }, signal);
-    many = objects.length === MANY; // there is nothing more to tell until somebody wants to see them
-    if (objects.length > 0) pill(many ? t("news.many") : t("news", { count: objects.length }), take);
+    let news = (await ask("newest", { filter: now.filter, after: newest, limit: MANY }, signal)).objects;
+    if (news.length > 0 && narrows(now))
+      news = (await listed(list, { ...now, sort: "" }, { filter: now.filter, limit: MANY }, signal)).rows;
+    const count = news.filter((each) => each.cursor > newest).length;
+    many = count === MANY; // there is nothing more to tell until somebody wants to see them
+    if (count > 0) pill(many ? t("news.many") : t("news", { count }), take);
   };
   const timer = setInterval(() => document.hidden || many || quietly(watch()), 5000);
   signal.addEventListener("abort", () => clearInterval(timer));

@@ -1,11 +1,11 @@
 // graph: a dossier's relationships in fixed columns. Indicators are bundled by kind, and what does not fit a column by count. A
 // click takes some boxes out of a bundle.
 import { button } from "./forms.js";
-import { address, el, picture, plain, put, svg, svg_text } from "./show.js";
+import { el, picture, plain, put, svg, svg_text } from "./show.js";
 import { cut, kind_name, link_to, long_table, sources, title_of, type_name } from "./terms.js";
 import { has, number, t } from "./words.js";
 
-const COLUMNS = ["actor", "campaign", "event", "malware", "file", "value", "other"];
+const COLUMNS = ["actor", "campaign", "misp", "malware", "file", "value", "other"];
 const COLUMN_MOST = 10; // boxes, so that the picture begins with at most 50
 const OPENED = 12; // boxes that one click takes out of a bundle
 const HIGH = 38,
@@ -25,7 +25,7 @@ const classes = {
   malware: "malware",
 };
 function column_of(part) {
-  if (part.type === "x-misp-event") return "event";
+  if (part.type === "x-misp-event") return "misp";
   if (part.section === "object") return part.code === "file" ? "file" : "value";
   if (part.section === "subject") return part.kind ? "value" : part.type === "tool" ? "malware" : classes[part.type] || "other";
   return part.section === "file" ? "value" : COLUMNS.includes(part.section) ? part.section : "other";
@@ -188,7 +188,7 @@ function box_draw(box, wide, subject, open) {
   return node;
 }
 
-// The verb stands beside the end that has fewer lines, unless another one stands there already.
+// The verb stands beside the end that has fewer lines, unless another one stands there already; then at the other, or below.
 function line_draw(line, wide, taken) {
   const [left, right] = [line.way[0], line.way.at(-1)],
     level = left.at === right.at,
@@ -201,9 +201,12 @@ function line_draw(line, wide, taken) {
     { x: right.x - 10, y: right.y - 6, "text-anchor": "end" },
     { x: left.x + wide + 10, y: left.y - 6, "text-anchor": "start" },
   ];
-  const key = (place) => Math.round(place.x / (wide + VERB / 2)) + " " + Math.round(place.y / 12) + " " + place["text-anchor"];
-  const place = (left.lines.length < right.lines.length ? places.reverse() : places).find((each) => !taken.has(key(each)));
-  if (place && !level) taken.add(key(place));
+  if (left.lines.length < right.lines.length) places.reverse();
+  const long = plain(verbs, 17).length * 5.4,
+    span = ({ x, y, "text-anchor": anchor }) => ({ from: anchor === "end" ? x - long : x, to: anchor === "end" ? x : x + long, y });
+  const free = (one) => ![...taken].some((other) => Math.abs(one.y - other.y) < 11 && one.from < other.to + 4 && other.from < one.to + 4);
+  const place = [...places, ...places.map((each) => ({ ...each, y: each.y + 19 }))].find((each) => free(span(each)));
+  if (place && !level) taken.add(span(place));
   return svg(
     "g",
     { class: "line" },

@@ -3,20 +3,21 @@ import { ask } from "./ask.js";
 import { button } from "./forms.js";
 import { address, badge, el, foreign, tlp, when } from "./show.js";
 import { cut, joined, sources, title_of, type_name } from "./terms.js";
-import { t } from "./words.js";
+import { locale, t } from "./words.js";
 
 const labels = ["TLP:CLEAR", "TLP:GREEN", "TLP:AMBER", "TLP:AMBER+STRICT", "TLP:RED"];
 /** @param {string[]} all */
 export const strictest = (all) => all.reduce((a, b) => (labels.indexOf(b) > labels.indexOf(a) ? b : a));
 
-// Several agencies' rows about one subject become one.
-function merged(rows) {
+/** Several agencies' rows about one subject become one. @param {any[]} rows @param {boolean} apart only one agency's do */
+export function merged(rows, apart = false) {
   const found = new Map();
   for (const row of rows) {
-    const key =
+    const name =
       row.class === "report" || row.class === "other"
         ? row.id
         : row.class + (row.class === "technique" && row.code ? row.code : row.title.toLowerCase());
+    const key = apart ? row.author + " " + name : name;
     const one = found.get(key) || { ...row, authors: [] };
     if (!one.authors.includes(row.author)) one.authors.push(row.author);
     found.set(key, Object.assign(one, { tlp: strictest([one.tlp, row.tlp]), revoked: one.revoked && row.revoked }));
@@ -24,9 +25,14 @@ function merged(rows) {
   return [...found.values()];
 }
 
-function item(row, since) {
+const day = new Intl.DateTimeFormat(locale, { dateStyle: "medium", timeZone: "UTC" });
+
+/** @param {any} row @param {HTMLElement} [box] that selects it @param {any} [dated] it shows its own date, and not its arrival */
+export function item(row, box = null, dated = false) {
+  const date = day.format(Date.parse(row.date) || 0);
   const contents = [
     type_name(row.type),
+    row.class === "report" && !dated && t("list.dated", { date }),
     row.code && foreign(row.code),
     row.indicators > 0 && t(row.cut ? "count.indicators.least" : "count.indicators", { count: row.indicators }),
     row.techniques > 0 && t("count.techniques", { count: row.techniques }),
@@ -34,16 +40,16 @@ function item(row, since) {
   return el(
     "li",
     { "data-key": row.id },
+    box,
     el(
       "p",
       { class: "title" },
       el("a", { href: address("dossier", { id: row.id }) }, cut(title_of(row), 200)),
-      Date.parse(row.arrived) > since && badge(t("new"), "info"),
       row.revoked && badge(t("revoked")),
       row.concerns > 0 && badge(t("count.concerns", { count: row.concerns }), "bad"),
     ),
     el("p", { class: "quiet" }, tlp(row.tlp), " ", joined([sources(row.authors), ...contents], " · ")),
-    el("span", { class: "quiet" }, when(row.arrived)),
+    el("span", { class: "quiet" }, dated ? date : when(row.arrived)),
   );
 }
 
@@ -60,17 +66,16 @@ export async function subjects(fields, signal) {
  * @param {{subjects: any[], cursor: number}} answer
  * @param {Record<string, any>} fields that it answers
  * @param {AbortSignal} signal
- * @param {number} since rows that arrived later are marked as new
  */
-export function subject_list(answer, fields, signal, since = Infinity) {
+export function subject_list(answer, fields, signal) {
   const list = el(
     "ul",
     { class: "plain subjects" },
-    merged(answer.subjects).map((row) => item(row, since)),
+    merged(answer.subjects).map((row) => item(row)),
   );
   const older = async () => {
     const next = await subjects({ ...fields, before: answer.cursor }, signal),
-      longer = subject_list({ subjects: [...answer.subjects, ...next.subjects], cursor: next.cursor }, fields, signal, since);
+      longer = subject_list({ subjects: [...answer.subjects, ...next.subjects], cursor: next.cursor }, fields, signal);
     node.replaceWith(longer);
     longer.querySelectorAll("a")[list.children.length]?.focus();
   };
