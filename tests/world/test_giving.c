@@ -1,5 +1,6 @@
 /* Users, tokens and groups from the console: nobody grants, changes or removes more than they have. */
 #include "node/engine/policy/accounts.h"
+#include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 #include "tests/world/helpers/police.h"
@@ -188,8 +189,36 @@ static void test_groups(void **state) {
     world_close(world);
 }
 
+/* A token's rights change at all nodes, whichever one issued it. What a stolen node added to them is taken back. */
+static void test_changed_token(void **state) {
+    (void)state;
+    char id[2 * NODE_ID_BYTES + 1];
+    struct world *world = world_open(2, 7);
+    const size_t second = world_join(world, "--from %s", world_dir(world, A));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    world_must(world, A, "token add soc --tlp-max amber");
+    world_run(world, 10 * SECOND);
+    world_must(world, second, "token change soc --tlp-max green");
+    world_run(world, 10 * SECOND);
+    assert_non_null(strstr(world_must(world, A, "token list"), "TLP:GREEN"));
+    world_must(world, second, "token change soc --tlp-max amber+strict --write --publish-to b");
+    world_run(world, 10 * SECOND);
+    assert_non_null(strstr(world_must(world, A, "token list"), "TLP:AMBER+STRICT\tread write"));
+    hex_encode(id, bytes_of(world->nodes[second].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, second);
+    world_must(world, A, "node revoke %s --stolen --key %s/root.key", id, world_dir(world, A));
+    world_run(world, 10 * SECOND);
+    assert_non_null(strstr(world_must(world, A, "token list"), "TLP:GREEN\tread \t"));
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_users), world_test(test_tokens), world_test(test_tokens_widen_nothing),
-                                       world_test(test_a_reader_does_not_act), world_test(test_groups)};
+    const struct CMUnitTest tests[] = {world_test(test_users),
+                                       world_test(test_tokens),
+                                       world_test(test_tokens_widen_nothing),
+                                       world_test(test_a_reader_does_not_act),
+                                       world_test(test_groups),
+                                       cmocka_unit_test(test_changed_token)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
