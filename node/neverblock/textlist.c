@@ -92,7 +92,8 @@ enum err textlist_value(struct observable *out, struct bytes text, struct arena 
     if (err != OK && !memchr(text.data, '.', text.size) && !memchr(text.data, ':', text.size))
         err = observable_normalise(out, OBSERVABLE_DOMAIN, text, arena, reason);
     if (err != OK || out->kind == OBSERVABLE_DOMAIN || out->kind == OBSERVABLE_IPV4 || out->kind == OBSERVABLE_IPV6) return err;
-    *reason = "only names, addresses and networks can be protected; URLs and hashes are never held back";
+    *reason =
+        "only names, addresses and networks can be protected; for a URL, give its host's name, which also protects its front page";
     return ERR_SYNTAX;
 }
 

@@ -52,6 +52,8 @@ ASKED = {
     "forgotten passphrase": "root rotate",
     "root keys": "root rotate --key",
     "shutdown": "stop",
+    "recall indicator": "recall",
+    "rollback": "restore",
     "allowlist": "never-block add",
     "whitelist": "never-block add",
     "IOC": "search VALUE",

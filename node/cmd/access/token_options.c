@@ -1,6 +1,7 @@
 #include "node/cmd/access/token_options.h"
 
 #include "node/cmd/cli/dealing.h"
+#include "node/identity/trust_files.h"
 
 #include <stdio.h>
 
@@ -52,6 +53,21 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     return OUTCOME_SUCCESS;
 }
 
+/* Such rights are allowed, for a partner or a group may come later. */
+static void doubts_tell(const struct invocation *invocation, const struct token *token) {
+    char name[256];
+    if (token->read && token_labels_any(token) == 0)
+        (void)command_fail(invocation, OUTCOME_SUCCESS,
+                           "warning: this token reads nothing: all its collections are above its label");
+    for (struct bytes rest = token->recipients; command_has(invocation, "publish-to") && rest.size > 0;) {
+        const struct bytes one = fields_split(&rest, ',');
+        snprintf(name, sizeof name, "%.*s", (int)one.size, (const char *)one.data);
+        if (!bytes_equal_text(one, "*") && !trust_name_known(invocation->dir, name))
+            (void)command_fail(invocation, OUTCOME_SUCCESS,
+                               "warning: no partner is pinned as %s: `comity trust list` has the names", name);
+    }
+}
+
 enum outcome token_options(const struct invocation *invocation, struct token *token) {
     const char *label = command_value(invocation, "tlp-max"), *collections = command_value(invocation, "collections");
     const char *rate = command_value(invocation, "rate"), *certificate = command_value(invocation, "certificate");
@@ -78,5 +94,7 @@ enum outcome token_options(const struct invocation *invocation, struct token *to
     if (rate && (!fields_number(&number, bytes_of_text(rate), TOKENS_RATE_MAX) || number == 0))
         return command_usage(invocation, "--rate %s: give requests a second, 1 to %d", rate, TOKENS_RATE_MAX);
     token->rate = (unsigned)number;
-    return rights_read(invocation, token);
+    const enum outcome outcome = rights_read(invocation, token);
+    if (outcome == OUTCOME_SUCCESS) doubts_tell(invocation, token);
+    return outcome;
 }

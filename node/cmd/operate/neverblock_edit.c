@@ -8,9 +8,11 @@
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/formats/json/document_map.h"
 #include "node/neverblock/collect.h"
+#include "node/neverblock/suffixes.h"
 #include "node/neverblock/textlist.h"
 #include "node/neverblock/textlist_edit.h"
 
+#include <stdio.h>
 #include <string.h>
 
 #define NOTE_BYTES_MAX 200
@@ -47,7 +49,8 @@ static enum outcome value_edit(const struct invocation *invocation, struct buf *
     if (err != ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
     return command_fail(invocation, OUTCOME_NOT_FOUND,
                         "%s/" COLLECT_OWN " has no entry %s; nothing was changed. `comity never-block check` names the list that "
-                        "protects a value.\nTo block it all the same, write \"block anyway: VALUE\" into that file, then `comity "
+                        "protects a value.\nIf one does, and you want to block the value all the same, write \"block anyway: "
+                        "VALUE\" into that file, then `comity "
                         "never-block reload`",
                         invocation->dir, value);
 }
@@ -65,27 +68,52 @@ static enum outcome file_edit(const struct invocation *invocation) {
                         err_text(err));
 }
 
+/* What an entry covers. */
+enum reach { REACH_ONE, REACH_MANY, REACH_VAST };
+
+static enum reach reach_of(struct observable value, bool tree) {
+    if (value.kind == OBSERVABLE_DOMAIN) {
+        char name[256];
+        snprintf(name, sizeof name, "%.*s", (int)value.value.size, (const char *)value.value.data);
+        return !tree ? REACH_ONE : psl_is_public_suffix2(suffixes(), name, PSL_TYPE_ANY) ? REACH_VAST : REACH_MANY;
+    }
+    const size_t prefix = value.value.data[value.value.size - 1];
+    return prefix == 8 * (value.value.size - 1)                   ? REACH_ONE
+           : prefix <= (value.kind == OBSERVABLE_IPV4 ? 8u : 16u) ? REACH_VAST
+                                                                  : REACH_MANY;
+}
+
 /* Says what holds now, for another entry or list may decide otherwise. */
 static void result_put(struct buf *out, const struct invocation *invocation, const struct lists *lists, const char *text) {
     struct arena arena = {0};
     struct observable value;
     struct json_out json = json_out_of(out);
-    struct lists_verdict verdict = {.list = ""};
     const char *reason;
-    if (textlist_value(&value, bytes_of_text(strncmp(text, "*.", 2) == 0 ? text + 2 : text), &arena, &reason) == OK)
-        verdict = lists_explain(lists, value);
-    const bool stopped = verdict.word == LISTS_STOPPED;
+    const bool tree = strncmp(text, "*.", 2) == 0, adding = is_adding(invocation);
+    if (textlist_value(&value, bytes_of_text(tree ? text + 2 : text), &arena, &reason) != OK) return arena_free(&arena);
+    const struct lists_verdict verdict = lists_explain(lists, value);
+    const enum reach reach = reach_of(value, tree);
+    /* Another list stops a whole network or domain for the sake of one value in it, and does not protect the others. */
+    const bool stopped = verdict.word == LISTS_STOPPED && (adding || reach == REACH_ONE);
     if (invocation->json) {
         json_out_map(&json, KEY("value", text), KEY("protected", stopped), stopped ? KEY("list", verdict.list) : KEY_NIL("list"));
         json_out_line(&json);
-    } else if (!is_adding(invocation)) {
-        buf_put_format(out, "%s is removed%s%s.\n", text, stopped ? ", but still protected by " : ", and may be blocked again",
-                       stopped ? verdict.list : "");
+    } else if (!adding && stopped) {
+        buf_put_format(out, "%s is removed, but still protected by %s.\n", text, verdict.list);
+    } else if (!adding) {
+        buf_put_format(out, "%s is removed, and %s may be blocked again.\n", text, reach == REACH_ONE ? "it" : "values within it");
+    } else if (stopped) {
+        buf_put_format(out, "%s is protected%s: no block list has it from now on.\n", text,
+                       reach == REACH_ONE ? "" : ", with all within it");
     } else {
-        buf_put_format(out, "%s %s.\n", text,
-                       stopped ? "is protected: tools drop it at their next pull"
-                               : "is listed, but a line \"block anyway\" in " COLLECT_OWN " overrules that");
+        buf_put_format(out, "%s is listed, but a line \"block anyway\" in " COLLECT_OWN " overrules that.\n", text);
     }
+    if (adding && reach == REACH_VAST)
+        (void)command_fail(
+            invocation, OUTCOME_SUCCESS,
+            "warning: %s is a large part of the internet, and your tools no longer block any attacker there. To undo this: "
+            "comity never-block remove '%s'",
+            text, text);
     arena_free(&arena);
 }
 

@@ -291,7 +291,7 @@ static void mesh_show(struct page *page) {
     if (logs->behind + logs->missing > 0)
         buf_put_format(page->out, "; %s entries and %s payloads have yet to arrive", behind, missing);
     else if (logs->linked > 0)
-        buf_put_text(page->out, "; all known entries are here");
+        buf_put_text(page->out, "; this node is up to date");
     buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.count > 0 ? logs->partners.text : "none");
     if (number(page, "agencies_pinned") > 0 && number(page, "strangers_refused") > 0)
         buf_put_format(page->out, "%-12s %llu connections of nodes that are not pinned here were refused: `comity peers`\n", "",
@@ -302,11 +302,11 @@ static void mesh_show(struct page *page) {
 /* What has yet to reach a recipient. The objects in the outbox are among the problems. */
 static void waiting_show(struct page *page) {
     if (number(page, "direct_pending_count") > 0)
-        buf_put_format(page->out, "%-12s %llu batches wait for a direct link, or for its receipt\n", "sending",
+        buf_put_format(page->out, "%-12s batches that wait for a direct link, or for its receipt: %llu\n", "sending",
                        (unsigned long long)number(page, "direct_pending_count"));
     document_each(page->document, "direct_pending", direct_show, page);
     if (number(page, "recalls_waiting") > 0)
-        buf_put_format(page->out, "%-12s %llu wait for recipients, %llu of them for more than a day: `comity recall status`\n",
+        buf_put_format(page->out, "%-12s waiting for recipients: %llu, for more than a day: %llu; `comity recall status`\n",
                        "recalls", (unsigned long long)number(page, "recalls_waiting"),
                        (unsigned long long)number(page, "recalls_overdue"));
     if (number(page, "recalls_nodes_awaited") > 0)

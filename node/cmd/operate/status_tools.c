@@ -53,7 +53,7 @@ static void tool_show(void *context, struct bytes tool) {
     }
     if (document_uint(&number, tool, "values")) {
         human_count(figure, number);
-        buf_put_format(showing->out, "; its block lists have %s value%s", figure, plural(number));
+        buf_put_format(showing->out, "; its block lists had %s value%s", figure, plural(number));
     }
     buf_put_text(showing->out, document_flag(tool, "expired") ? "; expired\n" : "\n");
 }

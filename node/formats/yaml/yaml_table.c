@@ -216,6 +216,10 @@ static bool sections_flatten(struct yaml_tree *tree, const struct yaml_node *giv
             char *key = (char *)arena_take(&tree->texts, size);
             if (!key) return yaml_tree_refuse(tree, child, "%s", err_text(ERR_MEMORY));
             snprintf(key, size, "%s.%s", section->key, child->key);
+            if (!field_find(table, key)) { /* "log:" holds both log.format and log_level */
+                key[strlen(section->key)] = '_';
+                if (!field_find(table, key)) key[strlen(section->key)] = '.';
+            }
             child->key = key;
             const struct yaml_node *twin = yaml_tree_find(map, key);
             if (twin) return yaml_tree_refuse_key(tree, child, "appears twice, also in line %zu; remove one", twin->key_line);

@@ -123,7 +123,10 @@ static enum err on_scalar(struct building *building, const yaml_event_t *event) 
     enum err err = text_keep(building, event, &text);
     if (err != OK) return err;
     if (parent && parent->kind == YAML_MAP && !building->key) {
-        if (yaml_tree_find(parent, text)) return syntax(building->tree, event->start_mark, "%s: appears twice; remove one", text);
+        const struct yaml_node *twin = yaml_tree_find(parent, text);
+        if (twin)
+            return syntax(building->tree, event->start_mark, "%s: appears twice, also in line %zu; remove one", text,
+                          twin->key_line);
         building->key = text;
         building->key_mark = event->start_mark;
         return OK;

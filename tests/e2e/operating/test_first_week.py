@@ -36,7 +36,7 @@ def a_firewall(place):
     firewall = Web(cert, "fw", token(cert, "fw", "--rate", "500", "--until", "30d"))
     check_equal(line(cert, "tools"), "fw (token): no pull since this node started", "a new token")
     check_equal(pulled(firewall), ["amber.example", "green.example", "ours.example"], "the firewall pulls")
-    check(re.fullmatch(r"fw \(token\): pulled .* ago; its block lists have 3 values", line(cert, "tools")),
+    check(re.fullmatch(r"fw \(token\): pulled .* ago; its block lists had 3 values", line(cert, "tools")),
           "and the status says so", line(cert, "tools"))
 
     added = cert("never-block", "add", "Ours[.]example", "--note", "our portal")
@@ -47,6 +47,15 @@ def a_firewall(place):
     check_equal(pulled(firewall), ["amber.example", "green.example"], "and neither command has changed anything")
     check_equal(cert("never-block", "remove", "ours.example").code, OK, "the entry is removed")
     must(lambda: len(pulled(firewall)) == 3, 20, "and its value is blocked again")
+
+    vast = cert("never-block", "add", "*.example", "0.0.0.0/0", "*.cert.example", "192.0.2.0/24")
+    check_equal(re.findall(rb"warning: (\S+)", vast.err), [b"*.example", b"0.0.0.0/0"], "a vast entry gets a warning")
+    removed = cert("never-block", "remove", "*.example", "0.0.0.0/0", "*.cert.example", "192.0.2.0/24")
+    check("still protected" not in removed.text, "and its removal does not claim that all within it stays protected", removed)
+    must(lambda: len(pulled(firewall)) == 3, 20, "for it does not")
+    useless = cert("token", "add", "odd", "--tlp-max", "green", "--collections", "amber", "--read", "--write", "--publish-to", "x")
+    check(b"reads nothing" in useless.err and b"pinned as x" in useless.err, "useless rights get warnings", useless)
+    cert("token", "remove", "odd")
 
     before = cert("token", "list", "--json").value[0]
     etag = firewall("/lists/domain.csv").headers["etag"]

@@ -233,12 +233,12 @@ static void test_sections_read_like_dotted_names(void **state) {
     char message[CONFIG_ERROR_TEXT_MAX];
     assert_int_equal(parse(&dotted,
                            "agency: A\nweb.listen: 127.0.0.1:1\nweb.metrics: 127.0.0.1:2\nweb.url: https://a.example\n"
-                           "backup.folder: /b\nsync: false\n",
+                           "backup.folder: /b\nlog_level: warn\nsync: false\n",
                            message),
                      OK);
     assert_int_equal(parse(&nested,
                            "web:\n  listen: 127.0.0.1:1\n  metrics: 127.0.0.1:2\nlive:\n  # listen: 127.0.0.1:3\nagency: A\n"
-                           "web.url: https://a.example\nsync: false\nbackup: {folder: /b}\n",
+                           "web.url: https://a.example\nsync: false\nbackup: {folder: /b}\nlog: {level: warn}\n",
                            message),
                      OK);
     assert_int_equal(config_write(&one, &dotted), OK);
