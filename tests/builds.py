@@ -25,7 +25,7 @@ ONLY_PLAIN = {
     "e2e/test_checks", "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme",
     "e2e/test_service",
     "e2e/test_guide", "e2e/test_tutorials", "e2e/test_versions", "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
-    "e2e/backups/test_lost_disk",
+    "e2e/backups/test_lost_disk", "e2e/oneway/test_diode",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
@@ -84,6 +84,7 @@ WHOLE = {
     "unit/node/engine/test_introducers": {"COMITY_SEEDS": "1000"},
     "unit/node/identity/test_thefts": {"COMITY_SEEDS": "10000"},
     "world/test_common": {"WORLD_SEEDS": "1:40"},
+    "world/test_oneway": {"ONEWAY_SEEDS": "1:40"},
     "world/test_recalls": {"COMITY_RECALLS": "150"},
     "world/test_seeds": {"WORLD_SEEDS": "1:60"},
     "world/test_switch": {"COMITY_KILL_MINUTES": "10"},
