@@ -3,7 +3,7 @@
 
   bench.py [--build build] [FIGURE...]     FIGURE: campaigns singles jobs publish latency bytes store search million export hooks recall
                                            expiry taxii subscriptions busy match logs related names console patterns observed hits sinks
-                                           editions costs backups released; all without one. Only if named: sizing community
+                                           editions oneway costs backups released; all without one. Only if named: sizing community
 BENCH_QUICK=1 takes fewer and smaller runs. Everything stands in a temporary folder and is removed; `comity run` processes are ended
 by their pids. Durable means fsync (fdatasync by RocksDB's log) before the acknowledgement, at both nodes, group commit on."""
 import argparse
@@ -31,6 +31,7 @@ import make_stix
 import matches
 import names
 import nats
+import oneway
 import recalls
 import relations
 import released
@@ -428,6 +429,10 @@ def figure_editions(bench):
                     int(os.environ.get("BENCH_EDITION_VALUES", 10000 if QUICK else 100000)), say)
 
 
+def figure_oneway(bench):
+    oneway.figure(bench, int(os.environ.get("BENCH_ONEWAY_OBJECTS", HELD_ITEMS)), say)
+
+
 def figure_costs(bench):
     sizes = os.environ.get("BENCH_COST_OBJECTS", "50000" if QUICK else "200000,2000000")
     costs.figure(bench, [int(size) for size in sizes.split(",")], say)
@@ -454,7 +459,7 @@ FIGURES = {"campaigns": figure_campaigns, "singles": figure_singles, "jobs": fig
            "patterns": figure_patterns, "observed": figure_observed, "hits": figure_hits,
            "sinks": lambda bench: sinks.figure(bench, 10_000 if QUICK else 50_000, RUNS),
            "editions": figure_editions, "costs": figure_costs, "released": figure_released, "sizing": figure_sizing,
-           "community": figure_community}
+           "oneway": figure_oneway, "community": figure_community}
 
 
 def main():
