@@ -124,6 +124,7 @@ export function stored_facts(answer, of_event = false) {
       ];
   rows.push([t("conditions"), answer.conditions && conditions(answer.conditions).length > 0 && conditions(answer.conditions)]);
   rows.push([t("passed.on"), answer.via && foreign(answer.via)]);
+  rows.push([t("oneway.came"), answer.link && t("oneway.word", { link: answer.link })]);
   return [
     answer.problem && el("p", { class: "problem" }, foreign(answer.problem)),
     !of_event && correction(answer),

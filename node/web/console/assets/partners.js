@@ -4,6 +4,7 @@ import "./agency.js";
 import { ask } from "./ask.js";
 import { invitations } from "./invite.js";
 import { joining } from "./join.js";
+import { oneway } from "./oneway.js";
 import {
   address,
   badge,
@@ -223,11 +224,12 @@ function fetched(lists) {
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, signal, user } = page;
-  const [partners, invite, join, sources] = await Promise.all([
+  const [partners, invite, join, sources, links] = await Promise.all([
     load(signal),
     may("pin") ? invitations(page) : null,
     may("join") ? joining(page) : null,
     is_officer(user) ? told("fetch list", {}, signal) : null,
+    user.role === "operator" ? told("parcel status", {}, signal) : null,
   ]);
   const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
   const cards = el(
@@ -247,6 +249,7 @@ export async function show(page) {
     partners.length === 0
       ? empty(t("partners.none"), t(invite ? "partners.none.invite" : join ? "partners.none.join" : "partners.none.ask"))
       : el("div", { class: "columns" }, cards, mesh(user.agency, partners)),
+    links && oneway(links),
     sources && fetched(sources.lists),
   );
   const states = (rows) => rows.map((each) => each.agency + each.state).join();
