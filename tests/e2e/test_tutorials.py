@@ -57,6 +57,12 @@ def first_case(place):
 
 
 @story
+def oneway(place):
+    """A node behind a diode that loses parcels."""
+    follow(place, "oneway.md")
+
+
+@story
 def community(place):
     """A community is founded from cards, and expels a member. One member runs the last release."""
     try:

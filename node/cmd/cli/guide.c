@@ -170,6 +170,8 @@ static const struct step {
     {"restart the node after a change of comity.yaml: check the file, then `systemctl restart comity`",
      "restart settings port listen", "comity check-config"},
     {"put a changed policy, hooks or never-block list in force without a restart", "settings sighup apply", "comity reload"},
+    {"supply a closed network by files that go one way: `man comity-oneway`",
+     "diode air gap airgap offline stick usb guard one-way", "comity parcel key inside --out inside.link"},
     {"dial partners through a SOCKS5 proxy: set proxy.socks5 in comity.yaml (`man comity-install`), check it, and restart",
      "proxy socks outbound", "comity check-config"},
     {"upgrade: read UPGRADES in /usr/share/doc/comity, make a backup, then install the new package", "upgrade release",
