@@ -88,6 +88,9 @@ def dossiers(page, place, node):
     check("selected" not in page.text(), "what a filter hides is no longer selected")
     page.click("Clear the filters")
     rows_are(page, titles, ["Anchor", "Mule accounts", "Zebra"], "the filters are cleared, and the order stays")
+    page.click("Anchor", ".subjects")
+    page.click("Download JSON")
+    page.sees("policy keeps 2 objects out of such exports")
 
 
 def feed(page, place):

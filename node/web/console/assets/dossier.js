@@ -108,7 +108,15 @@ const sighted = (row) =>
 const named = (row) => [link_to(row), row.revoked && [" ", badge(t("revoked"))]];
 const comment = (row) => row.text && row.text !== row.title && foreign(row.text, 90);
 
-function values(name, parts) {
+// A file of the page is an export like one from the list: the policy's exit must let all of it out, and the ledger records it.
+async function save_as(dossier, format, name, content, type) {
+  const { withheld } = await ask("export", { dossiers: dossier.id, format });
+  if (withheld > 0) throw new Error(t("selection.withheld", { count: withheld }) + " " + t("dossier.export.rest"));
+  download(name, content, type);
+}
+
+function values(dossier, name) {
+  const parts = of(dossier, name);
   if (parts.length === 0) return null;
   const order = (row) => ["block", "detect", "context", "harmless"].indexOf(row.verdict) >>> 0;
   const rows = [...parts].sort((a, b) => order(a) - order(b) || (a.kind || "").localeCompare(b.kind || ""));
@@ -130,7 +138,7 @@ function values(name, parts) {
   });
   const lines = () => rows.map((row) => [row.title, row.kind, row.verdict, row.tlp, row.sources.join(" "), row.text]);
   const save = () =>
-    download("indicators.csv", csv([["value", "kind", "verdict", "tlp", "sources", "comment"], ...lines()]), "text/csv");
+    save_as(dossier, "csv", "indicators.csv", csv([["value", "kind", "verdict", "tlp", "sources", "comment"], ...lines()]), "text/csv");
   const tools = el("div", { class: "buttons" }, rows.length > 25 && filter, name === "value" && button(t("download.csv"), save));
   const bar = el("div", { class: "bar" }, el("h2", {}, title, " ", el("small", {}, number(rows.length))), tools);
   return el("section", { id: "part-" + name }, bar, place);
@@ -215,7 +223,7 @@ function top(dossier) {
     const count = of(dossier, name).length;
     return count > 0 && button(t(key, { count }), () => document.getElementById("part-" + name).scrollIntoView(), "link");
   };
-  const save = () => download("dossier.json", JSON.stringify(dossier, null, 1), "application/json");
+  const save = () => save_as(dossier, "stix", "dossier.json", JSON.stringify(dossier, null, 1), "application/json");
   return el(
     "div",
     { class: "title" },
@@ -244,10 +252,10 @@ function opening(dossier, statements) {
 const contents = (dossier, room) => [
   graph(dossier, room),
   attack(of(dossier, "technique"), is_event(dossier)),
-  values("value", of(dossier, "value")),
-  values("file", of(dossier, "file")),
+  values(dossier, "value"),
+  values(dossier, "file"),
   relationships(dossier),
-  values("other", of(dossier, "other")),
+  values(dossier, "other"),
 ];
 
 /** A dossier that the node does not have yet, so its links lead nowhere. @param {any} dossier @param {number} room for the graph */
