@@ -10,7 +10,7 @@ import { t, t_or } from "./words.js";
 // A matter names its subject in the command that settles it: "comity request answer ID FILE", "comity case show 'A NAME'".
 function place_of(matter) {
   const [, command, verb, id] = matter.command.split(" ");
-  if (command === "group" && verb === "join") return address("groups", { name: id });
+  if (command === "group" && ["join", "plan"].includes(verb)) return address("groups", { name: id });
   if (command === "search") return address("search", { value: matter.command.split(" ").slice(2).join(" ") });
   if (command !== matter.kind) return null;
   if (command === "request") return address("requests", { id });
@@ -49,7 +49,7 @@ async function acknowledge(matter, page) {
 export function matter_buttons(matter, page) {
   const place = page.user.role === "reader" ? null : place_of(matter),
     waits = matter.id.startsWith("signature-act-"),
-    alert = place && matter.kind === "alert" && matter.command.split(" ")[3];
+    alert = place && matter.command.startsWith("comity alert ") && matter.command.split(" ")[3];
   const seen = async () => (await import("./alerts.js")).mark_seen(alert, page);
   const acknowledges = !alert && !waits && may("decide") && !matter.acknowledged_by;
   return [

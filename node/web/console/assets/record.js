@@ -3,9 +3,10 @@ import { may, reasoned, request, told } from "./act.js";
 import { file_fields, file_line, has_content, recorded } from "./attached.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
 import { status_badges } from "./object.js";
+import { grounds_of } from "./requests.js";
 import { new_object } from "./sending.js";
 import { address, badge, card, el, facts, foreign, head, person, put, tlp, when } from "./show.js";
-import { title_of, type_name } from "./terms.js";
+import { joined, title_of, type_name } from "./terms.js";
 import { t, t_or } from "./words.js";
 
 /** @typedef {import("./app.js").Page} Page */
@@ -200,8 +201,7 @@ export async function record_page(page) {
       facts([
         [t("record.entered"), record.by && [when(record.entered), " · ", person(record.by)]],
         [t("modified"), when(record.changed)],
-        [t("conditions"), record.personal && t("condition.personal")],
-        [t("case.until"), record.retain_until && when(record.retain_until)],
+        [t("conditions"), joined(grounds_of(record), " · ")],
       ]),
       may("amend")
         ? el("div", { class: "buttons" }, amending_buttons(record, object, known, page))

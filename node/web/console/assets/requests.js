@@ -232,13 +232,13 @@ const message = (ours, who, moment, ...content) =>
   );
 
 // The node's line of conditions (condition_table.c) is English, and repeats purpose and legal basis in short.
-function grounds_of(row) {
+export function grounds_of(row) {
   const clause = (text) => {
     const [, name, rest] = /^(data|purpose|basis|keep until) (.*)$/s.exec(text) ?? [];
     if (name === "data") return joined(rest.split(", ").map((each) => t_or("condition." + each.split(" ")[0], each)));
     if (name === "keep until") return [t("condition.retain_until"), " ", when(rest)];
     if (name === "purpose") return rest !== row.purpose && [t("condition.purposes"), " ", foreign(rest)];
-    return name === "basis" ? !row.legal_basis.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)] : foreign(text);
+    return name === "basis" ? !row.legal_basis?.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)] : foreign(text);
   };
   return [
     row.purpose && [t("condition.purposes"), " ", foreign(row.purpose)],
