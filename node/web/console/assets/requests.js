@@ -102,7 +102,7 @@ export async function ask_partner(given) {
     due.node,
     label_choice(given.tlp),
     await case_choice(given.case),
-    files.node,
+    may("share") && files.node,
   ];
   partner.querySelector("select").required = true;
   const send = (values, about = values.about.trim()) =>
