@@ -33,6 +33,7 @@ ONLY_PLAIN = {
     "e2e/console/test_reading",
     "e2e/console/test_acting",
     "e2e/console/test_police",
+    "e2e/console/test_privacy",
     "e2e/console/test_reports",
     "e2e/console/test_wholes",
     "e2e/console/test_cases",

@@ -38,6 +38,7 @@
 #include "node/control/requests_objects.h"
 #include "node/control/requests_observed.h"
 #include "node/control/requests_parcels.h"
+#include "node/control/requests_privacy.h"
 #include "node/control/requests_processes.h"
 #include "node/control/requests_publications.h"
 #include "node/control/requests_publish.h"

@@ -109,6 +109,7 @@
 #include "node/engine/admin/hooks.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/admin/erase.h"
+#include "node/engine/privacy/privacy_find.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/query/fetch.h"
 #include "node/engine/query/query.h"
@@ -583,6 +584,7 @@ static const struct module list[] = {
      .work = questions_work,
      .due_ms = questions_due_ms,
      .matters = questions_matters},
+    {.name = "search for a person", CLIENT(privacy_asked), .left = privacy_left},
     {.name = "ledger check for the console", CLIENT(own_check), .left = own_check_left},
     {.name = "fetched lists", STATE(fetched_lists), .load = fetched_lists_load, .free = fetched_lists_free},
     {.name = "fetcher", STATE(fetcher), .work = fetcher_work, .left = fetcher_left, .matters = fetcher_matters},

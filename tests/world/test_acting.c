@@ -62,6 +62,7 @@ static const struct {
     {RIGHT_AMEND, ",case amend,case remove,"},
     {RIGHT_HOLD, ",evidence hold,whole hold,"},
     {RIGHT_PASS_ON, ",permission ask,share,whole ask,whole share,"},
+    {RIGHT_PRIVACY, ",privacy find,privacy preview,privacy erase,"},
     {RIGHT_JOIN, ",join,join show,join accept,join end,"},
 };
 
@@ -126,7 +127,8 @@ static void test_second_factor(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);
     struct asker user;
-    user_enter(&user, world, A, "anna", "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,join,amend");
+    user_enter(&user, world, A, "anna",
+               "--may act,records,evidence,groups,pin,accounts,confirm,cases,hold,pass-on,privacy,join,amend");
     world_sleep(world, 10 * MINUTE);
     for (unsigned needing = RIGHTS_FRESH, round = 0; round < 2; needing = RIGHTS_ALL, round++) {
         for (const struct request *request = requests; request->type != 0; request++) {

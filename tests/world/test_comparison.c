@@ -26,7 +26,7 @@
 
 #define ALERT(digit) "x-comity-alert--3f1c9a52-7b0e-4d68-9c41-5e2a8d7b600" #digit
 
-#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm"
+#define EVERY_RIGHT "act,records,evidence,groups,pin,join,accounts,confirm,privacy"
 
 /* Roles that no TLP label limits: a local login, another node of the agency, a fetch process, which reads no objects, and the web
    and hook processes, which serve all their users. */
@@ -456,6 +456,8 @@ static bool refused_here(const struct request *request) {
     if (is(request, "parcel next")) return true;
     /* It must follow the opening of a publication at once; tests/e2e/console/test_cases.py has a user attach a file. */
     if (is(request, "publication whole")) return true;
+    /* An erasure needs its preview's marks; test_persons.c orders one. */
+    if (is(request, "privacy erase")) return true;
     /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
     return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
            is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||

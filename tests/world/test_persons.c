@@ -1,5 +1,9 @@
 /* Persons and their telephones, accounts and cars, from a table or a MISP event to a partner's search, match and ledger. All people
    are invented. */
+#include "node/base/dir.h"
+#include "node/control/request_json.h"
+#include "node/formats/json/document.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
@@ -271,6 +275,116 @@ static void test_no_name_is_found_in_the_content_of_a_file(void **state) {
     world_close(world);
 }
 
+/* --- the data protection officer's requests --- */
+
+/* Returns the last document of the answer, valid until the next call. */
+static struct bytes officer_asks(struct asker *asker, const char *request, const char *json) {
+    static struct buf document;
+    struct request_json made;
+    struct frame frame;
+    assert_int_equal(request_json_read(&made, bytes_of_text(request), bytes_of_text(json)), OK);
+    assert_int_equal(channel_send(&asker->channel, made.type, 1, bytes_of_buf(&made.body)), OK);
+    buf_free(&made.body);
+    while (channel_wait(&asker->channel, &frame, MINUTE) == OK && frame.type == FRAME_ANSWER_DOCUMENT) {
+        buf_clear(&document);
+        buf_put(&document, frame.body);
+    }
+    assert_int_equal(frame.type, FRAME_ANSWER_DONE);
+    return bytes_of_buf(&document);
+}
+
+static void cursors_add(void *out, struct bytes row) {
+    struct buf *list = out;
+    if (list->size > 0 && document_count(row, "cursors") > 0) buf_put_u8(list, ',');
+    document_cell(list, row, "cursors");
+}
+
+static void mark_add(void *out, struct bytes row) {
+    struct buf *list = out;
+    buf_put_format(list, "%s\"%.16s\"", list->size > 0 ? "," : "", (const char *)document_string(row, "mark").data);
+}
+
+/* Orders the erasure of all that a search finds here. Returns the engine's answer; *count gets the rows of the preview. */
+static enum err officer_erases(struct asker *asker, size_t *count) {
+    struct buf cursors = {0}, marks = {0};
+    char chosen[400], body[500];
+    document_each(officer_asks(asker, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}"), "found", cursors_add, &cursors);
+    snprintf(chosen, sizeof chosen, "\"value\":\"Muhammad al-Hakim\",\"cursors\":[%.*s]", (int)cursors.size, (char *)cursors.data);
+    snprintf(body, sizeof body, "{%s}", chosen);
+    *count = document_each(officer_asks(asker, "privacy preview", body), "goes", mark_add, &marks);
+    const enum err err = asker_do(asker, "privacy erase", "{%s,\"marks\":[%.*s],\"label\":3,\"reason\":\"DS-7\"}", chosen,
+                                  (int)marks.size, (char *)marks.data);
+    buf_free(&cursors);
+    buf_free(&marks);
+    return err;
+}
+
+static void officer_enters(struct asker *out, struct world *world, size_t node, const char *name, const char *options) {
+    world_must(world, node, "user add %s --role officer --groups '*' %s", name, options);
+    asker_of_user(out, world, node, name);
+}
+
+/* The second person confirms the preview, and not the name: a record that has come since stays. */
+static void test_officers_erasure_needs_two_persons(void **unused) {
+    struct world *world = world_of_police(21);
+    struct asker dora, emil, low;
+    char id[64];
+    size_t count;
+    (void)unused;
+    assert_int_equal(dir_write(world_dir(world, B), "policy.yaml", bytes_of_text(POLICY "two_persons: [erase]\n"), 0600), OK);
+    world_stop(world, B);
+    world_start(world, B);
+    assert_int_equal(publish(world, suspects), 0);
+    world_run(world, 10 * SECOND);
+    officer_enters(&dora, world, B, "dora", "--may privacy,confirm --max-label amber");
+    world_user(world, 1002);
+    officer_enters(&emil, world, B, "emil", "--may confirm --max-label amber");
+    officer_enters(&low, world, B, "low", "--may confirm --max-label green");
+    assert_int_equal(officer_erases(&dora, &count), ERR_UNCONFIRMED);
+    assert_int_equal(count, 1);
+    assert_int_equal(sscanf(strstr(world_must(world, B, "matter list"), "signature-act-"), "%30s", id), 1);
+    assert_int_equal(publish(world, "Name;Date of birth;Phone\nMuhammad al-Hakim;01.02.1990;+43 1 555 01 77\n"), 0);
+    assert_int_equal(asker_do(&dora, "matter confirm", "{\"name\":\"%s\"}", id), ERR_DENIED);
+    assert_int_equal(asker_do(&low, "matter confirm", "{\"name\":\"%s\"}", id), ERR_NOT_FOUND);
+    assert_true(world_holds(world, B, "1965-11-17"));
+    assert_int_equal(asker_do(&emil, "matter confirm", "{\"name\":\"%s\"}", id), OK);
+    assert_false(world_holds(world, B, "1965-11-17"));
+    assert_true(world_holds(world, B, "1990-02-01") && world_holds(world, B, "Der Pilot"));
+    assert_has(world_must(world, B, "ledger show --kind act"), "privacy erase asked for by user dora");
+    assert_has(world_must(world, B, "ledger show --kind erase"), "DS-7");
+    asker_close(&dora);
+    asker_close(&emil);
+    asker_close(&low);
+    world_close(world);
+}
+
+/* Only the node that sent a record has its recipients in the ledger. An erasure at the other node reaches it, and the partner. */
+static void test_officer_asks_all_nodes(void **unused) {
+    struct world *world = world_of_police(22);
+    const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
+    struct asker dora;
+    size_t count;
+    (void)unused;
+    assert_int_equal(dir_write(world_dir(world, sibling), "policy.yaml", bytes_of_text(POLICY), 0600), OK);
+    world_start(world, sibling);
+    world_run(world, 30 * SECOND);
+    assert_int_equal(publish(world, suspects), 0);
+    officer_enters(&dora, world, sibling, "dora", "--may privacy --max-label amber");
+    assert_int_equal(asker_do(&dora, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}"), OK);
+    assert_has(asker_said(), "<th>given to<td>b");
+    world_stop(world, A);
+    const struct bytes alone = officer_asks(&dora, "privacy find", "{\"name\":\"Muhammad al-Hakim\"}");
+    assert_int_equal(document_count(alone, "silent"), 1);
+    world_start(world, A);
+    world_run(world, 30 * SECOND);
+    assert_int_equal(officer_erases(&dora, &count), OK);
+    world_run(world, 30 * SECOND);
+    assert_false(world_holds(world, sibling, "al-Hakim") || world_holds(world, A, "al-Hakim") || world_holds(world, B, "al-Hakim"));
+    assert_true(world_holds(world, B, "Der Pilot"));
+    asker_close(&dora);
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_table_of_suspects),
@@ -279,6 +393,8 @@ int main(void) {
         world_test(test_erasure),
         world_test(test_ledger_after_recall),
         world_test(test_misp),
+        world_test(test_officers_erasure_needs_two_persons),
+        world_test(test_officer_asks_all_nodes),
         world_test(test_erasure_takes_requests_about_the_record),
         world_test(test_erasure_takes_copies_and_follows_own_records),
         world_test(test_no_name_is_found_in_the_content_of_a_file),

@@ -18,9 +18,6 @@ enum outcome ledger_show(const struct invocation *invocation);                  
 enum outcome ledger_transfers(const struct invocation *invocation);                  /* cmd_ledger_transfers.c */
 enum outcome ledger_export(const struct invocation *invocation, const char *path);   /* cmd_ledger_export.c */
 enum outcome ledger_subject(const struct invocation *invocation, const char *value); /* cmd_ledger_subject.c */
-struct subject;
-/* The answer for a citizen who asked what is held, as a document; cmd_ledger_answer.c */
-enum outcome ledger_answer(const struct subject *subject, const char *path);
-enum outcome ledger_erase(const struct invocation *invocation, const char *value); /* cmd_ledger_subject.c */
+enum outcome ledger_erase(const struct invocation *invocation, const char *value);   /* cmd_ledger_subject.c */
 
 #endif

@@ -10,6 +10,10 @@
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/runtime/records.h"
 #include "node/base/moment.h"
+#include "node/base/clock.h"
+#include "node/cmd/cli/private_file.h"
+#include "node/control/requests_sharing.h"
+#include "node/engine/privacy/letter.h"
 
 #include <inttypes.h>
 #include <string.h>
@@ -55,7 +59,7 @@ static struct bytes case_of(const struct item *item) {
     return marks_decode(&marks, item->marks) == OK ? marks.case_ref : bytes_of(NULL, 0);
 }
 
-static void held_json(struct json_out *json, const struct held *held) {
+static void held_json(struct json_out *json, const struct finding *held) {
     struct item item;
     if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
     json_out_object(json);
@@ -90,10 +94,11 @@ static void answer_put_json(struct buf *out, const struct subject *subject) {
     json_out_keys(&json, KEY("value", subject->value));
     json_out_key(&json, "held");
     json_out_array(&json);
-    for (size_t i = 0; i < subject->held_count; i++) held_json(&json, &subject->held[i]);
+    for (size_t i = 0; i < subject->data.count; i++) held_json(&json, &subject->data.held[i]);
     json_out_array_end(&json);
-    json_out_keys(&json, KEY("more", subject->more), KEY("texts_read", subject->read));
-    if (person_caveat(&subject->wanted)) json_out_keys(&json, KEY("note", person_caveat(&subject->wanted)));
+    json_out_keys(&json, KEY("more", subject->data.more), KEY("texts_read", subject->read));
+    if (person_caveat(&subject->data.meanings.wanted))
+        json_out_keys(&json, KEY("note", person_caveat(&subject->data.meanings.wanted)));
     json_out_key(&json, "not_searched");
     json_out_array(&json);
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) json_out_text(&json, place);
@@ -133,19 +138,19 @@ static void nodes_text(struct buf *out, const struct agency_nodes *nodes) {
 static void answer_put_text(struct buf *out, const struct subject *subject) {
     struct item item;
     char moment[MOMENT_TEXT_BYTES], place[SUBJECT_PLACE_BYTES];
-    if (subject->held_count > 0)
-        buf_put_format(out, "held: %zu\n", subject->held_count);
+    if (subject->data.count > 0)
+        buf_put_format(out, "held: %zu\n", subject->data.count);
     else
         buf_put_text(out, "held: none was found in what was searched\n");
-    for (size_t i = 0; i < subject->held_count; i++) {
-        const struct held *held = &subject->held[i];
+    for (size_t i = 0; i < subject->data.count; i++) {
+        const struct finding *held = &subject->data.held[i];
         if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
         moment_text(moment, held->arrived_ms);
         buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
                        held->kept ? "KEPT BY A COURT'S ORDER " : "",
-                       held->named             ? ""
-                       : subject->wanted.named ? "SIMILAR NAME "
-                                               : "SIMILAR ",
+                       held->named                           ? ""
+                       : subject->data.meanings.wanted.named ? "SIMILAR NAME "
+                                                             : "SIMILAR ",
                        (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
         if (held->own_record)
             buf_put_format(out, "own record of the case %.*s\n", (int)case_of(&item).size, (const char *)case_of(&item).data);
@@ -155,10 +160,12 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
             buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
                            particular_birth_text(held->match.birth));
     }
-    if (subject->more) buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
+    if (subject->data.more)
+        buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
                    subject->read);
-    if (person_caveat(&subject->wanted)) buf_put_format(out, "note: %s\n", person_caveat(&subject->wanted));
+    if (person_caveat(&subject->data.meanings.wanted))
+        buf_put_format(out, "note: %s\n", person_caveat(&subject->data.meanings.wanted));
     buf_put_text(out, "not searched: ");
     for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
     buf_put_text(out, "\n");
@@ -167,6 +174,37 @@ static void answer_put_text(struct buf *out, const struct subject *subject) {
     rows_text(out, subject, "erased before:", KINDS_ERASE);
     if (reasons_count(subject) > 0) rows_text(out, subject, "named in a reason; " REASONS_STAY ":", KINDS_REASON);
     nodes_text(out, &subject->nodes);
+}
+
+/* --- the letter to the person --- */
+
+static enum outcome ledger_answer(struct subject *subject, const char *path) {
+    struct private_file file = {0};
+    struct buf permissions = {0}, searched = {0}, missed = {0}, out = {0};
+    char place[SUBJECT_PLACE_BYTES];
+    enum outcome outcome = client_fetch(subject->invocation, QUESTION(PERMISSION, ask_number, VERB_PERMISSION_LIST), &permissions);
+    if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, subject->invocation, path);
+    buf_put_format(&searched, "the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers",
+                   subject->read);
+    for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(&missed, "%s%s", i ? "; " : "", place);
+    const struct letter_facts facts = {.findings = &subject->data,
+                                       .own_name = subject->source.own.card.agency.name,
+                                       .name = ledger_names_find,
+                                       .names = &subject->names,
+                                       .permissions = bytes_of_buf(&permissions),
+                                       .now_ms = clock_wall_ms(),
+                                       .searched = bytes_of_buf(&searched),
+                                       .not_searched = bytes_of_buf(&missed)};
+    if (outcome == OUTCOME_SUCCESS) {
+        (command_has(subject->invocation, "neutral") ? letter_write_neutral : letter_write)(&out, &facts);
+        out.failed |= searched.failed || missed.failed;
+        private_file_write(&file, &out);
+    }
+    buf_free(&permissions);
+    buf_free(&searched);
+    buf_free(&missed);
+    buf_free(&out);
+    return private_file_finish(&file, outcome);
 }
 
 /* --- both commands --- */
@@ -183,7 +221,7 @@ enum outcome ledger_subject(const struct invocation *invocation, const char *val
     if (outcome == OUTCOME_SUCCESS) {
         (invocation->json ? answer_put_json : answer_put_text)(&out, &subject);
         command_print_buf(&out);
-        if (subject.held_count == 0) outcome = OUTCOME_NOT_FOUND;
+        if (subject.data.count == 0) outcome = OUTCOME_NOT_FOUND;
     }
     subject_close(&subject);
     buf_free(&out);
@@ -211,12 +249,12 @@ static bool row_erased(const struct found *found, bool similar) {
 static enum outcome erase_ask(struct subject *subject, const char *reason, bool similar, struct erased *erased) {
     struct buf values = {0}, rows = {0}, cursors = {0};
     uint32_t count = 0, held = 0;
-    for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].by_text && (similar || subject->held[i].named))
-            pack_write_uint(&cursors, subject->held[i].cursor), held++;
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (subject->data.held[i].by_text && (similar || subject->data.held[i].named))
+            pack_write_uint(&cursors, subject->data.held[i].cursor), held++;
     for (size_t i = 0; i < subject->found_count; i++)
         if (row_erased(&subject->found[i], similar)) pack_write_uint(&rows, subject->found[i].number), count++;
-    const struct ask_erase ask = {.values = observables_list(&values, subject->meanings.list, subject->meanings.count),
+    const struct ask_erase ask = {.values = observables_list(&values, subject->data.meanings.list, subject->data.meanings.count),
                                   .rows = {count, bytes_of_buf(&rows)},
                                   .reason = bytes_of_text(reason),
                                   .cursors = {held, bytes_of_buf(&cursors)}};
@@ -252,9 +290,9 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
         return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
     enum outcome outcome = subject_open(&subject, invocation, value, false);
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
-    for (size_t i = 0; i < subject.held_count; i++) kept += subject.held[i].on_hold && subject.held[i].named;
-    for (size_t i = 0; i < subject.held_count; i++) similar += !subject.held[i].named && !subject.held[i].kept;
-    if (outcome == OUTCOME_SUCCESS && subject.held_count > 0) client_recall_note(&subject.source.client);
+    for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
+    for (size_t i = 0; i < subject.data.count; i++) similar += !subject.data.held[i].named && !subject.data.held[i].kept;
+    if (outcome == OUTCOME_SUCCESS && subject.data.count > 0) client_recall_note(&subject.source.client);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_ask(&subject, reason, all, &erased);
     if (outcome == OUTCOME_SUCCESS) outcome = erase_elsewhere(&subject, reason, &nodes);
     if (outcome == OUTCOME_SUCCESS && invocation->json)

@@ -6,6 +6,7 @@
 #include "node/control/requests_ledger.h"
 #include "node/identity/trust_files.h"
 #include "node/store/store.h"
+#include "node/engine/ledger/ledger_told.h"
 
 struct ledger_source {
     const struct invocation *invocation;
@@ -33,8 +34,5 @@ enum outcome ledger_source_heads(struct ledger_source *source, store_visit_head 
 /* This node's own log: LEDGER_BLOCKS, its BLOCK entries with their roots; LEDGER_WITNESSES, its CHECKPOINT entries with what they say. */
 enum outcome ledger_source_entries(struct ledger_source *source, enum ledger_part part, ledger_visit_block *visit,
                                    void *context) MUST_USE;
-
-/* A row as a node tells it; `out` keeps its memory for the next one. */
-void ledger_record_read(struct disclosure_record *out, const struct told_ledger_row *told);
 
 #endif

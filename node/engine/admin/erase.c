@@ -28,6 +28,8 @@
 #include "node/formats/stix/about.h"
 #include "node/formats/text/person.h"
 #include "node/formats/text/uuid.h"
+#include "node/base/ids.h"
+#include "node/engine/admin/erase_shown.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -39,7 +41,7 @@
 struct erasing {
     struct engine *engine;
     struct client *client;
-    struct store_batch *batch;
+    struct store_batch *batch, *rows_batch; /* null while an erasure is only tried */
     struct observable candidates[CANDIDATES_MAX];
     size_t candidate_count;
     struct buf found; /* the cursors of the items that contain the value */
@@ -51,6 +53,9 @@ struct erasing {
     uint64_t own, others, waited, statuses; /* statuses: rows of status documents */
     uint64_t records;                       /* own records */
     struct belongings belongings;
+    struct buf replies;   /* with `takes`: the ids of the replies to the requests that go, as MessagePack strings */
+    erasure_takes *takes; /* null: all that is found */
+    void *context;
     enum err err;
 };
 
@@ -66,6 +71,19 @@ static bool question_read(struct erasing *erasing, struct bytes body) {
     return true;
 }
 
+/* --- erasing only some of what is found --- */
+
+static bool is_marked(void *context, const struct erasure_thing *thing) {
+    const struct erasing *erasing = context;
+    uint8_t mark[ERASURE_MARK_BYTES];
+    erasure_mark(mark, erasing->engine, thing);
+    return ids_have(bytes_of_buf(&erasure_asked_of(erasing->client)->marks), mark, sizeof mark);
+}
+
+static bool goes(const struct erasing *erasing, struct erasure_thing thing) {
+    return !erasing->takes || erasing->takes(erasing->context, &thing);
+}
+
 /* --- finding stored items --- */
 
 bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, const uint8_t node_id[static NODE_ID_BYTES],
@@ -74,12 +92,19 @@ bool ledger_erase_covers(struct engine *engine, struct erasure_bound bound, cons
     return seq < bound.own_end && memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0 && object_date_ms(item) <= bound.before_ms;
 }
 
-static void item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,
-                     const struct item *item) {
-    if (!ledger_erase_covers(erasing->engine, erasing->asked.bound, head->node_id, head->seq, item)) return;
+/* `part`: the item only belongs to one with the value. False: it stays. */
+static bool item_add(struct erasing *erasing, const struct page_head *head, uint64_t cursor, const uint8_t *author,
+                     const struct item *item, bool part) {
+    if (!ledger_erase_covers(erasing->engine, erasing->asked.bound, head->node_id, head->seq, item)) return false;
+    if (!goes(erasing, (struct erasure_thing){.author = author, .item = item, .number = part ? 0 : cursor})) return false;
     ledger_id_add(&erasing->ids, item->id);
     belongings_erased(&erasing->belongings, erasing->engine, author, item);
     buf_put_u64(&erasing->found, cursor);
+    char reply[sizeof INQUIRY_STATE_TYPE "--" + UUID_CHARS] = INQUIRY_STATE_TYPE "--";
+    if (!erasing->takes || !bytes_equal_text(item->type, INQUIRY_TYPE) || item->id.size < UUID_CHARS) return true;
+    memcpy(reply + strlen(reply), item->id.data + item->id.size - UUID_CHARS, UUID_CHARS);
+    pack_write_str(&erasing->replies, bytes_of_text(reply));
+    return true;
 }
 
 static int mark_compare(const void *a, const void *b) { return memcmp(a, b, sizeof(uint64_t)); }
@@ -109,8 +134,8 @@ static void named_find(struct erasing *erasing) {
         if (!held || ledger_words(&item, &words).size == 0) continue;
         const bool share = bytes_equal_text(item.type, SHARE_TYPE);
         kept_head(erasing->engine, &head, &item);
-        item_add(erasing, &head, cursor, head.agency_id, &item);
-        if (share && object_view_at(erasing->engine, &view, cursor) == OK)
+        if (item_add(erasing, &head, cursor, head.agency_id, &item, false) && share &&
+            object_view_at(erasing->engine, &view, cursor) == OK)
             belongings_erased(&erasing->belongings, erasing->engine, view.author, &view.item);
     }
     erasing->err = store_read_since(erasing->engine->store, mark);
@@ -123,7 +148,7 @@ static void held_find(struct erasing *erasing, struct observable asked) {
     walk_find(&walk, asked);
     while (walk_next(&walk, &view))
         if (!statement_is(view.item.type) && ledger_asked_tells(&view.item, asked))
-            item_add(erasing, &view.head, view.cursor, view.author, &view.item);
+            item_add(erasing, &view.head, view.cursor, view.author, &view.item, false);
     erasing->err = walk_end(&walk);
 }
 
@@ -134,7 +159,7 @@ static void part_find(struct erasing *erasing, struct observable key) {
     walk_find(&walk, key);
     while (walk_next(&walk, &view))
         if (belongings_erase_takes(&erasing->belongings, erasing->engine, view.author, &view.item))
-            item_add(erasing, &view.head, view.cursor, view.author, &view.item);
+            item_add(erasing, &view.head, view.cursor, view.author, &view.item, true);
     erasing->err = walk_end(&walk);
 }
 
@@ -163,6 +188,23 @@ static void parts_find(struct erasing *erasing) {
             break;
         }
     }
+}
+
+/* A request's row ends with it, and the replies' words with the row. So a preview has to show them. */
+static void replies_find(struct erasing *erasing) {
+    struct object_view view;
+    struct buf words = {0};
+    if (erasing->replies.failed) erasing->err = ERR_MEMORY;
+    for (size_t at = 0; erasing->err == OK && at < erasing->replies.size;) {
+        uint8_t room[ITEM_ID_BYTES_MAX];
+        struct walk walk = {.engine = erasing->engine, .depth = WALK_STORED};
+        walk_find(&walk, (struct observable){0, id_next(room, &erasing->replies, &at)});
+        while (walk_next(&walk, &view))
+            if (ledger_words(&view.item, &words).size > 0)
+                item_add(erasing, &view.head, view.cursor, view.author, &view.item, true);
+        erasing->err = walk_end(&walk);
+    }
+    buf_free(&words);
 }
 
 /* --- their ends --- */
@@ -280,7 +322,8 @@ static void key_ensure(struct engine *engine) {
 
 static bool waiting_goes(struct erasing *erasing, const struct item *item, uint8_t author[static AGENCY_ID_BYTES]) {
     kept_author(author, erasing->engine, item);
-    return belongings_erase_takes(&erasing->belongings, erasing->engine, author, item) || waiting_tells(erasing, item);
+    return (belongings_erase_takes(&erasing->belongings, erasing->engine, author, item) || waiting_tells(erasing, item)) &&
+           goes(erasing, (struct erasure_thing){.author = author, .item = item, .waits = true});
 }
 
 /* What came into the outbox after a sibling's erasure was first carried out is new data. */
@@ -321,8 +364,10 @@ static bool statement_erase(void *context, const struct item *item) {
     struct buf words = {0};
     const bool has_words = ledger_words(item, &words).size > 0;
     buf_free(&words);
-    if (request ? !waiting_goes(erasing, item, (uint8_t[AGENCY_ID_BYTES]){0}) : !has_words || !waiting_tells(erasing, item))
-        return false;
+    const bool taken = request ? waiting_goes(erasing, item, (uint8_t[AGENCY_ID_BYTES]){0})
+                               : has_words && waiting_tells(erasing, item) &&
+                                     goes(erasing, (struct erasure_thing){.author = name.author, .item = item, .waits = true});
+    if (!taken || !erasing->batch) return false;
     if (!request) {
         inquiry_withdrawn(erasing->engine, erasing->batch, &(struct withdrawn){.item = item, .author = name.author});
         return true;
@@ -367,18 +412,34 @@ static void statuses_erase(struct erasing *erasing) {
 
 /* --- own records --- */
 
+static bool row_goes(const struct erasing *erasing, const struct case_row *row) {
+    const struct case_entry *entry =
+        row->kind == CASE_ROW_RECORD ? case_entry_find(erasing->engine, row->case_id, row->kind, row->key) : NULL;
+    return goes(erasing,
+                (struct erasure_thing){.author = erasing->engine->agency_id, .row = row, .number = entry ? entry->number : 0});
+}
+
 static enum err record_parts_add(void *context, struct case_row row) {
     struct erasing *erasing = context;
     struct item item;
+    if (!row_goes(erasing, &row)) return OK;
     if (row.kind == CASE_ROW_RECORD && item_decode(&item, row.body) == OK && person_record_type(item.type))
         belongings_erased(&erasing->belongings, erasing->engine, erasing->engine->agency_id, &item);
     return OK;
 }
 
+static enum err row_erase(void *context, struct case_row row) {
+    struct erasing *erasing = context;
+    if (!row_goes(erasing, &row)) return OK;
+    if (row.kind != CASE_ROW_RECORD) return case_row_remove(erasing->engine, erasing->rows_batch, row.case_id, row.kind, row.key);
+    erasing->records++;
+    return own_record_remove(erasing->engine, erasing->rows_batch, &row);
+}
+
 /* They leave the table in memory at once, so their batch is committed whatever follows. */
 static void records_erase(struct erasing *erasing) {
-    struct store_batch *batch = store_batch_new(erasing->engine->store);
-    erasing->err = batch ? case_subject_erase(erasing->engine, batch, &erasing->asked, &erasing->records) : ERR_MEMORY;
+    struct store_batch *batch = erasing->rows_batch = store_batch_new(erasing->engine->store);
+    erasing->err = batch ? case_subject_each(erasing->engine, &erasing->asked, row_erase, erasing) : ERR_MEMORY;
     if (batch) store_commit(erasing->engine->store, batch, 0);
 }
 
@@ -437,10 +498,45 @@ static bool busy(struct engine *engine) { return recalls_of(engine)->writing || 
 void ledger_erase_left(struct engine *engine, struct client *client) {
     (void)engine;
     buf_free(&erasure_asked_of(client)->request);
+    buf_free(&erasure_asked_of(client)->marks);
+}
+
+static void all_find(struct erasing *erasing) {
+    for (size_t i = 0; i < erasing->candidate_count && erasing->err == OK; i++) held_find(erasing, erasing->candidates[i]);
+    if (erasing->err == OK) named_find(erasing);
+    if (erasing->err == OK) erasing->err = case_subject_each(erasing->engine, &erasing->asked, record_parts_add, erasing);
+    /* A request may be about a record that waits, and have attachments that wait. */
+    for (int round = 0; round < 2; round++) {
+        if (erasing->err == OK) unsent_each(erasing, statement_parts_add);
+        outbox_each(erasing, NULL, waiting_parts_add);
+    }
+    if (erasing->err == OK) parts_find(erasing);
+    replies_find(erasing);
+}
+
+static void erasing_free(struct erasing *erasing) {
+    buf_free(&erasing->found);
+    buf_free(&erasing->ended);
+    buf_free(&erasing->replies);
+    buf_free(&erasing->blocks);
+    belongings_free(&erasing->belongings);
+    buf_free(&erasing->own_marks);
+    buf_free(&erasing->ids);
+}
+
+enum err ledger_erase_try(struct engine *engine, struct bytes request, erasure_takes *takes, void *context) {
+    struct erasing erasing = {.engine = engine, .takes = takes, .context = context};
+    engine_settle(engine);
+    erasing.err = question_read(&erasing, request) ? OK : ERR_FORMAT;
+    all_find(&erasing);
+    if (erasing.err == OK) erasing.err = statement_take_back(engine, NULL, statement_erase, &erasing, &erasing.waited);
+    erasing_free(&erasing);
+    return erasing.err;
 }
 
 enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
-    struct erasing erasing = {.engine = engine, .client = client};
+    struct erasing erasing = {.engine = engine, .client = client, .context = &erasing};
+    if (erasure_asked_of(client)->marks.size > 0) erasing.takes = is_marked;
     if (busy(engine)) {
         ledger_of(engine)->due_ms = engine_monotonic_ms(engine) + RETRY_MS;
         return OK;
@@ -452,15 +548,7 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
     erasing.err = !erasing.batch                                                              ? ERR_MEMORY
                   : question_read(&erasing, bytes_of_buf(&erasure_asked_of(client)->request)) ? OK
                                                                                               : ERR_FORMAT;
-    for (size_t i = 0; i < erasing.candidate_count && erasing.err == OK; i++) held_find(&erasing, erasing.candidates[i]);
-    if (erasing.err == OK) named_find(&erasing);
-    if (erasing.err == OK) erasing.err = case_subject_each(engine, &erasing.asked, record_parts_add, &erasing);
-    /* A request may be about a record that waits, and have attachments that wait. */
-    for (int round = 0; round < 2; round++) {
-        if (erasing.err == OK) unsent_each(&erasing, statement_parts_add);
-        outbox_each(&erasing, NULL, waiting_parts_add);
-    }
-    if (erasing.err == OK) parts_find(&erasing);
+    all_find(&erasing);
     found_each(&erasing, item_count);
     if (erasing.err == OK) own_count(&erasing);
     outbox_each(&erasing, erasing.batch, waiting_erase);
@@ -480,20 +568,21 @@ enum err ledger_erase_go_on(struct engine *engine, struct client *client) {
         erasure_asked_of(client)->own_end = gossip_log_find(engine->gossip, engine->node_id, &log) ? log.head + 1 : 1;
     }
     enum err err = erasing.err == OK ? answer(&erasing) : refuse(&erasing);
-    buf_free(&erasing.found);
-    buf_free(&erasing.ended);
-    buf_free(&erasing.blocks);
-    belongings_free(&erasing.belongings);
-    buf_free(&erasing.own_marks);
-    buf_free(&erasing.ids);
-    buf_free(&erasure_asked_of(client)->request);
+    erasing_free(&erasing);
+    ledger_erase_left(engine, client);
     return err;
 }
 
-enum err ledger_erase_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    buf_clear(&erasure_asked_of(client)->request);
-    buf_put(&erasure_asked_of(client)->request, frame->body);
-    if (erasure_asked_of(client)->request.failed) return ERR_MEMORY;
-    server_later(client, frame->tag, ledger_erase_go_on);
+enum err ledger_erase_marked(struct engine *engine, struct client *client, uint64_t tag, struct bytes request, struct bytes marks) {
+    struct erasure_asked *asked = erasure_asked_of(client);
+    ledger_erase_left(engine, client);
+    buf_put(&asked->request, request);
+    buf_put(&asked->marks, marks);
+    if (asked->request.failed || asked->marks.failed) return ERR_MEMORY;
+    server_later(client, tag, ledger_erase_go_on);
     return ledger_erase_go_on(engine, client);
+}
+
+enum err ledger_erase_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    return ledger_erase_marked(engine, client, frame->tag, frame->body, bytes_of(NULL, 0));
 }

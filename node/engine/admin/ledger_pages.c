@@ -24,16 +24,6 @@
 
 /* --- the names of cases --- */
 
-/* The strictest label among the objects of a row `out`. */
-static enum tlp block_label(struct bytes details) {
-    struct pack_reader reader;
-    enum tlp strictest = TLP_CLEAR, label;
-    if (!ledger_details_find(details, "labels", &reader)) return TLP_RED;
-    for (uint32_t count = pack_read_array(&reader); count > 0 && !pack_failed(&reader); count--)
-        if (tlp_parse(&label, pack_read_str(&reader)) && label > strictest) strictest = label;
-    return strictest;
-}
-
 /* An earlier release wrote the same word first in each act on a case, and no label. */
 static bool earlier_act_on_case(struct bytes details) {
     struct bytes act = ledger_details_str(details, "act"), about = ledger_details_str(details, "about");
@@ -48,7 +38,7 @@ static bool case_hidden(const struct engine *engine, const struct principal *pri
     struct secrecy secrecy = {.closed = SECRECY_OWN_RECORD};
     struct pack_reader cases;
     if (label.size > 0 && !tlp_parse(&secrecy.tlp, label)) secrecy.tlp = TLP_RED;
-    if (ledger_details_find(details, "cases", &cases)) secrecy.tlp = block_label(details);
+    if (ledger_details_find(details, "cases", &cases)) secrecy.tlp = ledger_details_label(details);
     if (number <= ledger_of(engine)->unlabelled && earlier_act_on_case(details)) secrecy.tlp = TLP_AMBER;
     return secrecy.tlp != TLP_NONE && !secrecy_shown(engine, principal, &secrecy);
 }

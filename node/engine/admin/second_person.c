@@ -15,6 +15,8 @@
 #include "gossip/statements/agreement.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/store/keys.h"
+#include "node/control/requests_privacy.h"
+#include "node/engine/admin/erase_shown.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -56,6 +58,12 @@ static bool erasure_read(struct bytes *value, struct bytes *reason, struct bytes
 
 static bool act_erases(struct bytes *value, struct bytes *reason, const struct waiting_act *act) {
     struct ask_erase_for_node asked;
+    struct ask_privacy shown;
+    if (act->type == FRAME_ASK_PRIVACY && ask_privacy_read(&shown, act->body)) {
+        *value = shown.value;
+        *reason = shown.reason;
+        return true;
+    }
     if (act->type == FRAME_ASK_ERASE) return erasure_read(value, reason, act->body);
     if (act->type != FRAME_ASK_ERASE_FOR_NODE || !ask_erase_for_node_read(&asked, act->body)) return false;
     *value = asked.value;
@@ -193,11 +201,14 @@ static enum err other_person_check(struct engine *engine, struct client *client,
 /* Who may see the act, and so confirm it. */
 static struct secrecy act_secrecy(const struct waiting_act *act) {
     struct secrecy secrecy = secrecy_of_agency();
+    struct ask_privacy erasure;
     /* The value to erase may occur in objects of any label, and any object may be on hold. */
     if (act->type == FRAME_ASK_EVIDENCE || act->type == FRAME_ASK_WHOLE || act->type == FRAME_ASK_ERASE ||
         act->type == FRAME_ASK_ERASE_FOR_NODE || act->type == FRAME_ASK_NODES)
         return secrecy_unknown();
-    /* So may a case's records, and its name may be a person's. */
+    /* A console user's erasure says how strict its preview was. Its matter does not name the person. */
+    if (act->type == FRAME_ASK_PRIVACY && ask_privacy_read(&erasure, act->body)) return (struct secrecy){.tlp = erasure.label};
+    /* A case's records may have any label, and its name may be a person's. */
     if (act->type == FRAME_ASK_CASE) {
         secrecy = secrecy_unknown();
         secrecy.closed = SECRECY_OWN_RECORD;
@@ -248,22 +259,37 @@ static void case_words(char out[static REQUEST_ABOUT_BYTES], const struct waitin
     }
 }
 
+/* Lists what a console user's erasure would take. An error: it has changed since, or this client may not see all of it. */
+static enum err erasure_goes(struct engine *engine, struct client *client, const struct waiting_act *act,
+                             struct document_rows *goes) {
+    struct ask_privacy asked;
+    return act->type == FRAME_ASK_PRIVACY && ask_privacy_read(&asked, act->body) ? erase_shown_rows(engine, client, &asked, goes)
+                                                                                 : OK;
+}
+
 /* Replies with the full act, so that nobody has to confirm an act without being able to read it. */
-static enum err act_answer(const struct engine *engine, struct client *client, const struct frame *frame,
-                           const struct waiting_act *act) {
+static enum err act_answer(struct engine *engine, struct client *client, const struct frame *frame, const struct waiting_act *act) {
     struct bytes value = {0}, reason = {0};
     struct ask_agreement_propose proposed;
     struct buf document = {0}, text = {0};
+    struct document_rows goes = {0};
     char about[REQUEST_ABOUT_BYTES];
     memcpy(about, act->about, sizeof about);
     case_words(about, act);
     (void)act_erases(&value, &reason, act);
+    const enum err err = erasure_goes(engine, client, act, &goes);
+    if (err != OK) {
+        buf_free(&goes.values);
+        return err;
+    }
     if (strcmp(act->name, "agreement propose") == 0 && ask_agreement_propose_read(&proposed, act->body))
         agreement_words(engine, &text, proposed.text);
-    document_map(&document, KEY("about", about), KEY("at_ms", act->at_ms), KEY("by", act->by), KEY("name", act->name),
-                 KEY("reason", reason), KEY("text", bytes_of_buf(&text)), KEY("value", value));
+    document_map(&document, KEY("about", about), KEY("at_ms", act->at_ms), KEY("by", act->by),
+                 KEY_IF(goes.count > 0, KEY("goes", &goes)), KEY("name", act->name), KEY("reason", reason),
+                 KEY("text", bytes_of_buf(&text)), KEY("value", value));
     document.failed |= text.failed;
     buf_free(&text);
+    buf_free(&goes.values);
     return server_document(client, frame->tag, &document);
 }
 
@@ -301,6 +327,9 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
                              "A confirmation counts once: if the node stopped during it, ask for the action again");
     if (looks) return act_answer(engine, client, frame, out);
     enum err err = refuses ? OK : other_person_check(engine, client, out);
+    struct document_rows goes = {0};
+    if (err == OK && !refuses) err = erasure_goes(engine, client, out, &goes);
+    buf_free(&goes.values);
     if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
     if (!batch) return ERR_MEMORY;
@@ -353,7 +382,7 @@ enum err second_person_reason(struct client *client, const struct policy_setting
    because no ledger row may contain it. */
 static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiting_act *act) {
     struct bytes value, reason;
-    if (!act_erases(&value, &reason, act)) return;
+    if (act->type == FRAME_ASK_PRIVACY || !act_erases(&value, &reason, act)) return;
     snprintf(out, REQUEST_ABOUT_BYTES, "\"%.*s\": %.*s", (int)(value.size < 60 ? value.size : 60), (const char *)value.data,
              (int)(reason.size < 60 ? reason.size : 60), (const char *)reason.data);
 }

@@ -88,23 +88,3 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
     }
     return err;
 }
-
-struct removing {
-    struct engine *engine;
-    struct store_batch *batch;
-    uint64_t records;
-};
-
-static enum err row_erase(void *context, struct case_row row) {
-    struct removing *removing = context;
-    if (row.kind != CASE_ROW_RECORD) return case_row_remove(removing->engine, removing->batch, row.case_id, row.kind, row.key);
-    removing->records++;
-    return own_record_remove(removing->engine, removing->batch, &row);
-}
-
-enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked, uint64_t *count) {
-    struct removing removing = {engine, batch, 0};
-    const enum err err = case_subject_each(engine, asked, row_erase, &removing);
-    *count += removing.records;
-    return err;
-}

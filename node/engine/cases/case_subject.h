@@ -22,9 +22,6 @@ enum subject_match case_sought_in(const struct case_sought *sought, const struct
    value; a record perhaps twice. `visit` may remove the row. */
 enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
                            enum err (*visit)(void *context, struct case_row row), void *context) MUST_USE;
-/* Removes them. Adds the number of records to *count. */
-enum err case_subject_erase(struct engine *engine, struct store_batch *batch, const struct ask_erase *asked,
-                            uint64_t *count) MUST_USE;
 
 /* Appends the released JSON key `summary`: the object's name, value or pattern, shortened. People are shown title_of instead. */
 void item_summary(struct buf *out, const struct item *item);

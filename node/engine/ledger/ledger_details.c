@@ -184,3 +184,12 @@ uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_nam
     buf_free(&text);
     return fields;
 }
+
+enum tlp ledger_details_label(struct bytes details) {
+    struct pack_reader reader;
+    enum tlp strictest = TLP_CLEAR, label;
+    if (!ledger_details_find(details, "labels", &reader)) return TLP_RED;
+    for (uint32_t count = pack_read_array(&reader); count > 0 && !pack_failed(&reader); count--)
+        if (tlp_parse(&label, pack_read_str(&reader)) && label > strictest) strictest = label;
+    return strictest;
+}

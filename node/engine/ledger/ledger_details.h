@@ -3,6 +3,7 @@
 #define NODE_LEDGER_DETAILS_H
 
 #include "gossip/records/disclosure.h"
+#include "gossip/records/label.h"
 #include "gossip/codec/pack.h"
 
 /* Positions a reader at the value of one key of the details map. False: no such key, or the details are not a map. */
@@ -27,6 +28,8 @@ uint32_t ledger_details_fields(struct buf *out, struct bytes details, ledger_nam
 
 /* Of a row `out`: how many objects with personal or police data it newly disclosed to each recipient. */
 uint64_t ledger_details_transferred(struct bytes details);
+/* Of a row `out`: the strictest label among its objects. */
+enum tlp ledger_details_label(struct bytes details);
 /* Appends the details without one field. */
 void ledger_details_without(struct buf *out, struct bytes details, const char *key);
 

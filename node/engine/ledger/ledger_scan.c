@@ -34,6 +34,13 @@ static void inquiry_words(struct buf *out, const struct item *item) {
     }
 }
 
+bool ledger_original(struct item *out, const struct item *item) {
+    struct share_facts facts;
+    if (bytes_equal_text(item->type, SHARE_TYPE)) return share_read(&facts, out, item->text) == OK;
+    *out = *item;
+    return true;
+}
+
 struct bytes ledger_words(const struct item *item, struct buf *scratch) {
     struct share_facts facts;
     struct item original;

@@ -44,6 +44,8 @@ void ledger_scan_looked(struct engine *engine, struct client *client, const char
 /* Runs one bounded step of a full-text scan over the store, and sends the client an ANSWER_HELD frame for each match. */
 enum err ledger_scan(struct engine *engine, struct client *client, const struct frame *frame, struct bytes question) MUST_USE;
 
+/* The object in a share, or else the item itself. False: the share cannot be read. */
+bool ledger_original(struct item *out, const struct item *item) MUST_USE;
 /* The human-readable text of an item: an object's text, the inner text of a re-shared object, or the wording of a request or its
    answer; never a file's content. Returns views into the item or into `scratch`.
    Empty: a message between nodes that no person wrote. */

@@ -48,6 +48,7 @@ struct question {
     uint64_t client, tag; /* the number of the waiting client, and the tag of its request */
     struct asked *asked;
     size_t count;
+    nodes_heard *heard; /* takes the frames in the client's place; null: they are sent */
 };
 struct questions {
     struct question list[QUESTIONS_MAX];
@@ -217,16 +218,23 @@ enum err node_answer_erasure(struct engine *engine, struct store_batch *batch, c
 
 /* --- for the command that asked --- */
 
-static void node_put(struct client *client, uint64_t tag, const uint8_t *node_id, bool here, const char *why) {
+static void frame_give(struct client *client, const struct question *question, enum frame_type type, struct bytes body) {
+    if (question->heard)
+        question->heard(client, &(struct frame){.type = type, .body = body, .fd = -1});
+    else
+        server_answer(client, type, question->tag, body);
+}
+
+static void node_put(struct client *client, const struct question *question, const uint8_t *node_id, bool here, const char *why) {
     struct buf document = {0};
     document_map(&document, KEY("answered", (bool)!why), KEY("here", here), KEY_HEX("node", node_id, NODE_ID_BYTES),
                  KEY("why", why ? why : ""));
     if (document.failed) client->closing = true;
-    server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&document));
+    frame_give(client, question, FRAME_ANSWER_DOCUMENT, bytes_of_buf(&document));
     buf_free(&document);
 }
 
-static void answer_pass_on(struct client *client, uint64_t tag, const struct asked *asked) {
+static void answer_pass_on(struct client *client, const struct question *question, const struct asked *asked) {
     struct buf text = {0};
     for (uint64_t i = 0; i < asked->part_count; i++) {
         buf_put(&text, bytes_of_buf(&asked->parts[i]));
@@ -238,7 +246,7 @@ static void answer_pass_on(struct client *client, uint64_t tag, const struct ask
         const struct bytes body = pack_read_bin(&reader);
         bool known =
             type == FRAME_ANSWER_HELD || type == FRAME_ANSWER_KEPT || type == FRAME_ANSWER_LEDGER || type == FRAME_ANSWER_DOCUMENT;
-        if (known && !pack_failed(&reader)) server_answer(client, (enum frame_type)type, tag, body);
+        if (known && !pack_failed(&reader)) frame_give(client, question, (enum frame_type)type, body);
     }
     /* close the client's connection if a node's answer cannot be passed on in full, since an incomplete answer is useless */
     if (text.failed || pack_failed(&reader)) client->closing = true;
@@ -265,8 +273,8 @@ static bool asked_settle(struct engine *engine, const struct question *question,
     if (asked->over) return true;
     bool complete = asked->part_count > 0 && asked->here == asked->part_count;
     if (!complete && engine_monotonic_ms(engine) < asked->due_ms) return false;
-    node_put(client, question->tag, asked->node_id, false, complete ? NULL : why_silent(engine, asked));
-    if (complete) answer_pass_on(client, question->tag, asked);
+    node_put(client, question, asked->node_id, false, complete ? NULL : why_silent(engine, asked));
+    if (complete) answer_pass_on(client, question, asked);
     return asked->over = true;
 }
 
@@ -283,7 +291,10 @@ void questions_work(struct engine *engine) {
         struct client *client = client_of(engine, question->client);
         size_t over = 0;
         for (size_t k = 0; client && k < question->count; k++) over += asked_settle(engine, question, client, &question->asked[k]);
-        if (client && over == question->count) server_counts(client, question->tag, (uint64_t[]){question->count}, 1);
+        if (client && over == question->count && question->heard)
+            frame_give(client, question, FRAME_ANSWER_DONE, bytes_of(NULL, 0));
+        else if (client && over == question->count)
+            server_counts(client, question->tag, (uint64_t[]){question->count}, 1);
         if (!client || over == question->count) question_end(questions, i);
     }
     looks_work(engine, questions->looks);
@@ -318,12 +329,12 @@ static bool knows_questions(const struct engine *engine, const uint8_t *node_id,
 
 static void nodes_add(struct engine *engine, struct question *question, struct client *client, enum question_what what) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    node_put(client, question->tag, engine->node_id, true, NULL);
+    node_put(client, question, engine->node_id, true, NULL);
     for (size_t i = 0; i < own->node_count; i++) {
         const uint8_t *node_id = own->nodes[i].id;
         if (own->nodes[i].revoked || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
         if (!knows_questions(engine, node_id, what)) {
-            node_put(client, question->tag, node_id, false, "its version does not support the query: ask there, and upgrade it");
+            node_put(client, question, node_id, false, "its version does not support the query: ask there, and upgrade it");
             continue;
         }
         struct asked *asked = &question->asked[question->count++];
@@ -353,9 +364,8 @@ static enum err nodes_tell(struct engine *engine, struct store_batch *batch, con
     return err;
 }
 
-static enum err nodes_ask(struct engine *engine, struct client *client, const struct frame *frame, struct node_question told) {
+static enum err question_put(struct engine *engine, struct client *client, struct question question, struct node_question told) {
     struct questions *questions = questions_of(engine);
-    struct question question = {.client = client->number, .tag = frame->tag};
     char by[PRINCIPAL_TEXT_BYTES];
     if (questions->count == QUESTIONS_MAX)
         return server_refuse(client, ERR_BUSY, "other queries to this agency's nodes are pending: try again in a minute");
@@ -380,6 +390,15 @@ static enum err nodes_ask(struct engine *engine, struct client *client, const st
     if (err == OK) return OK; /* questions_work sends the answers to the client as they arrive */
     question_end(questions, questions->count - 1);
     return server_refuse(client, err, "this agency's other nodes cannot be asked: %s", err_text(err));
+}
+
+static enum err nodes_ask(struct engine *engine, struct client *client, const struct frame *frame, struct node_question told) {
+    return question_put(engine, client, (struct question){.client = client->number, .tag = frame->tag}, told);
+}
+
+enum err nodes_subject_ask(struct engine *engine, struct client *client, struct bytes value, nodes_heard *heard) {
+    const struct node_question told = {.what = QUESTION_SUBJECT, .value = value};
+    return question_put(engine, client, (struct question){.client = client->number, .heard = heard}, told);
 }
 
 /* Sends the result of this node's own check once it is complete, and then asks the other nodes. */

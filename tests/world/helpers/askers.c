@@ -122,6 +122,7 @@ const char *asker_place(void) { return last_place; }
    out. */
 static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
     static const char *const varying[] = {"cursor", "gone", "quiet_s", "rtt_ms", "since_s", "upto", NULL};
+    static const char *const places[] = {"cursors", "looks", "records", NULL};
     static const char *const numbered[] = {"id", "command", NULL};
     const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
     if ((first & 0xf0) == 0x80 || first == 0xde || first == 0xdf) {
@@ -135,7 +136,7 @@ static void value_put(const struct world *world, struct buf *out, struct pack_re
     } else if ((first & 0xf0) == 0x90 || first == 0xdc || first == 0xdd) {
         buf_put_text(out, "[");
         for (uint32_t i = 0, count = pack_read_array(in); i < count; i++)
-            value_put(world, out, in, bytes_of_text(i < 32 && (skipped >> i & 1) ? "cursor" : ""), 0);
+            value_put(world, out, in, bytes_of_text(among(key, places) || (i < 32 && (skipped >> i & 1)) ? "cursor" : ""), 0);
         buf_put_text(out, "]");
     } else if ((first & 0xe0) == 0xa0 || (first >= 0xd9 && first <= 0xdb)) {
         const struct bytes text = pack_read_str(in);

@@ -24,11 +24,13 @@ function place_of(matter) {
 async function second_person(matter, verb, page) {
   const act = await told("matter act", { name: matter.id });
   const described = facts([
-    [t("settle.action"), [t_or("settle.act." + act.name, act.name), " ", el("strong", {}, foreign(act.about))]],
+    [t("settle.action"), [t_or("settle.act." + act.name, act.name), " ", el("strong", {}, foreign(act.about || act.value))]],
     [t("settle.by"), [person(act.by), ", ", when(act.at)]],
+    [t("act.reason"), act.reason && foreign(act.reason)],
   ]);
   const fields = [
     described,
+    act.goes && (await import("./privacy.js")).what_goes(act.goes),
     act.text && el("p", {}, foreign(act.text, 4000)),
     verb === "refuse" && el("p", {}, t("settle.refuse.note")),
   ];

@@ -43,6 +43,7 @@ export const pages = {
   tools: { under: "manage", beside: true, may: holds("accounts") },
   users: { under: "manage", beside: true, may: holds("accounts") },
   ledger: { under: "manage", beside: true, may: from("officer") },
+  privacy: { under: "manage", beside: true, may: (user) => from("officer")(user) && holds("privacy")(user) },
   account: {},
 };
 

@@ -89,7 +89,8 @@ static const struct {
 static const char not_for_logins[] =
     ",groups,keep,kept,markings,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
-    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,";
+    "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy find,privacy preview,"
+    "privacy erase,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

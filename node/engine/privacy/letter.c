@@ -1,39 +1,31 @@
-/* comity ledger subject --answer: the answer to a person who asked which data is stored about them (Directive (EU) 2016/680,
-   article 14), as an HTML page that an officer finishes: what may have to be withheld (article 15) is marked, with the reason. */
-#include "node/cmd/ledger/cmd_ledger.h"
+#include "node/engine/privacy/letter.h"
 
 #include "gossip/records/marks.h"
 #include "gossip/statements/inquiry.h"
 #include "gossip/statements/share.h"
-#include "node/base/clock.h"
-#include "node/cmd/ledger/plain_words.h"
-#include "node/control/requests_sharing.h"
+#include "node/engine/privacy/plain_words.h"
 #include "node/formats/json/document.h"
-#include "node/cmd/cli/private_file.h"
-#include "node/cmd/ledger/subject.h"
 #include "node/engine/ledger/ledger_scan.h"
-#include "node/engine/runtime/records.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/base/moment.h"
 #include "node/formats/stix/person_record.h"
 #include "node/formats/stix/references.h"
+#include "node/engine/runtime/records.h"
 
-#include <inttypes.h>
 #include <stdio.h>
 #include <string.h>
 
 struct letter {
-    const struct subject *subject;
+    const struct letter_facts *facts;
     struct jsonwalk *walk;
     struct buf out;
-    struct buf permissions; /* the node's list of permissions to pass objects on */
-    struct buf key;         /* the plain name of the JSON value that comes next */
-    bool passed_over;       /* that value is technical, and left out of the answer to the person */
-    bool earlier;           /* it belongs to an earlier version */
-    bool fields;            /* the object has a person's fields one by one, so its contact details say nothing more */
-    struct buf lines;       /* hashes of the lines that the object has so far */
-    const char *reason;     /* why the object's content may have to be withheld; null: no reason */
+    struct buf key;     /* the plain name of the JSON value that comes next */
+    bool passed_over;   /* that value is technical, and left out of the answer to the person */
+    bool earlier;       /* it belongs to an earlier version */
+    bool fields;        /* the object has a person's fields one by one, so its contact details say nothing more */
+    struct buf lines;   /* hashes of the lines that the object has so far */
+    const char *reason; /* why the object's content may have to be withheld; null: no reason */
 };
 
 /* --- writing text --- */
@@ -134,9 +126,9 @@ static void words_put(struct letter *letter, const struct item *item) {
 
 /* --- one object --- */
 
-static const char *reason_of(const struct letter *letter, const struct held *held, const struct item *item,
+static const char *reason_of(const struct letter *letter, const struct finding *held, const struct item *item,
                              const struct marks *marks) {
-    if (strcmp(held->author, letter->subject->source.own.card.agency.name) != 0) return "another agency's: ask it first";
+    if (strcmp(held->author, letter->facts->own_name) != 0) return "another agency's: ask it first";
     if (held->linked) return "it names this person's record or number, and not the name: is it about this person?";
     if (held->own_record) return "an own record of a case: could disclosure harm the investigation?";
     if (marks->level_count > 0) return "classified";
@@ -144,50 +136,31 @@ static const char *reason_of(const struct letter *letter, const struct held *hel
     return item->tlp >= TLP_AMBER_STRICT ? "its label restricts who may read it" : NULL;
 }
 
-/* Decodes an object, also one that an agency passed on. */
-static bool object_of(const struct held *held, struct item *item, bool *passed_on) {
-    struct share_facts facts;
-    if (item_decode(item, bytes_of_buf(&held->encoded)) != OK) return false;
-    *passed_on = bytes_equal_text(item->type, SHARE_TYPE);
-    return !*passed_on || share_read(&facts, item, item->text) == OK;
-}
-
-static bool is_ours(const struct letter *letter, const struct held *held) {
-    return strcmp(held->author, letter->subject->source.own.card.agency.name) == 0;
+static bool is_ours(const struct letter_facts *facts, const struct finding *held) {
+    return strcmp(held->author, facts->own_name) == 0;
 }
 
 /* Is `other` this agency's message that passed the object on? */
-static bool passes_on(const struct letter *letter, const struct held *other, const struct item *object) {
+static bool passes_on(const struct letter_facts *facts, const struct finding *other, const struct item *object) {
     struct item item;
     bool passed_on;
-    return is_ours(letter, other) && object_of(other, &item, &passed_on) && passed_on && bytes_equal(item.id, object->id) &&
+    return is_ours(facts, other) && finding_object(other, &item, &passed_on) && passed_on && bytes_equal(item.id, object->id) &&
            item.modified_ms == object->modified_ms;
 }
 
-/* Are both versions or copies of one object, or the same own record? */
-static bool same_thing(const struct held *one, const struct held *other) {
-    struct item first, second;
-    bool passed_on[2];
-    if (one->thing != other->thing || one->own_record != other->own_record || strcmp(one->author, other->author) != 0) return false;
-    if (!object_of(one, &first, &passed_on[0]) || !object_of(other, &second, &passed_on[1])) return false;
-    return passed_on[0] == passed_on[1] && bytes_equal(first.id, second.id) &&
-           (!one->own_record || bytes_equal(first.marks, second.marks));
-}
-
-static uint64_t version_ms(const struct held *held) {
+static uint64_t version_ms(const struct finding *held) {
     struct item item;
     bool passed_on;
-    return object_of(held, &item, &passed_on) ? item.modified_ms : 0;
+    return finding_object(held, &item, &passed_on) ? item.modified_ms : 0;
 }
 
-static void names_add(const struct letter *letter, struct buf *names, struct buf *ids, struct bytes readers) {
-    struct ledger_names known = letter->subject->names;
+static void names_add(const struct letter_facts *facts, struct buf *names, struct buf *ids, struct bytes readers) {
     for (size_t at = 0; at < readers.size; at += AGENCY_ID_BYTES) {
         bool again = false;
         for (size_t k = 0; k < ids->size; k += AGENCY_ID_BYTES)
             again |= memcmp(ids->data + k, readers.data + at, AGENCY_ID_BYTES) == 0;
         if (again) continue;
-        const char *name = ledger_names_find(&known, readers.data + at);
+        const char *name = facts->name(facts->names, readers.data + at);
         buf_put_format(names, "%s%s", names->size > 0 ? ", " : "", name ? name : "a former partner");
         buf_put_raw(ids, readers.data + at, AGENCY_ID_BYTES);
     }
@@ -218,67 +191,80 @@ static void onward_add(void *context, struct bytes row) {
     buf_free(&one);
 }
 
-static void readers_put(struct letter *letter, const struct held *held, const struct item *item, const struct marks *marks) {
-    const struct subject *subject = letter->subject;
+bool letter_lists_with(const struct letter_facts *facts, const struct finding *held, const struct finding *other) {
+    struct item item;
+    bool passed_on;
+    if (other->thing != held->thing) return false;
+    return finding_same_thing(held, other) ||
+           (!held->own_record && finding_object(held, &item, &passed_on) && passes_on(facts, other, &item));
+}
+
+void letter_readers(struct buf *out, const struct letter_facts *facts, const struct finding *held) {
+    const struct findings *findings = facts->findings;
+    struct buf ids = {0};
+    names_add(facts, out, &ids, bytes_of_buf(&held->readers));
+    for (const struct finding *one = findings->held; one < findings->held + findings->count && !held->own_record; one++)
+        if (one->readers.size > 0 && letter_lists_with(facts, held, one)) names_add(facts, out, &ids, bytes_of_buf(&one->readers));
+    out->failed |= ids.failed;
+    buf_free(&ids);
+}
+
+static void readers_put(struct letter *letter, const struct finding *held, const struct item *item, const struct marks *marks) {
     struct onward onward = {.id = item->id};
-    struct buf readers = {0}, ids = {0};
-    names_add(letter, &readers, &ids, bytes_of_buf(&held->readers));
-    for (size_t i = 0; i < subject->held_count && !held->own_record; i++)
-        if (subject->held[i].readers.size > 0 &&
-            (same_thing(held, &subject->held[i]) || passes_on(letter, &subject->held[i], item)))
-            names_add(letter, &readers, &ids, bytes_of_buf(&subject->held[i].readers));
+    struct buf readers = {0};
+    letter_readers(&readers, letter->facts, held);
     /* An own record gets the line "given to" only if no agency got any data on the subject. What was sent from the record is a
        separate object, which is listed with its own recipients, or has been erased. */
-    if (!held->own_record || subject->readers.size == 0)
+    if (!held->own_record || letter->facts->findings->readers.size == 0)
         line_put(&letter->out, "given to", readers.size > 0 ? bytes_of_buf(&readers) : bytes_of_text("nobody"), letter->reason);
-    if (!held->own_record && is_ours(letter, held))
-        (void)document_each(bytes_of_buf(&letter->permissions), "permissions", onward_add, &onward);
+    if (!held->own_record && is_ours(letter->facts, held))
+        (void)document_each(letter->facts->permissions, "permissions", onward_add, &onward);
     line_put(&letter->out, "passed on to", bytes_of_buf(&onward.words), letter->reason);
     if (readers.size > 0 && !share_needs_permission(item->tlp, marks))
         line_put(&letter->out, "passed on to", bytes_of_text("not known: its recipients may pass it on without asking us"), NULL);
     else if (readers.size > 0 && marks->group.size > 0)
         line_put(&letter->out, "passed on to", bytes_of_text("the members of a joint operation, if its leaders forward to them"),
                  "it concerns an operation");
-    letter->out.failed |= readers.failed || ids.failed || onward.words.failed;
+    letter->out.failed |= readers.failed || onward.words.failed;
     buf_free(&readers);
-    buf_free(&ids);
     buf_free(&onward.words);
 }
 
 /* An object is listed once, by its newest version. The message by which this agency passed an object on is listed with that object,
    if the object is still held. */
-static bool is_listed(const struct letter *letter, const struct held *held) {
+bool letter_lists(const struct letter_facts *facts, const struct finding *held) {
     struct item item, other;
     bool passed_on, other_passed_on;
-    if (!object_of(held, &item, &passed_on)) return false;
-    for (const struct held *one = letter->subject->held; one < letter->subject->held + letter->subject->held_count; one++) {
-        if (one == held || one->named != held->named || !same_thing(one, held)) continue;
+    if (!finding_object(held, &item, &passed_on)) return false;
+    for (const struct finding *one = facts->findings->held; one < facts->findings->held + facts->findings->count; one++) {
+        if (one == held || one->named != held->named || !finding_same_thing(one, held)) continue;
         if (version_ms(one) > item.modified_ms || (version_ms(one) == item.modified_ms && one < held)) return false;
     }
-    for (size_t i = 0; passed_on && is_ours(letter, held) && i < letter->subject->held_count; i++) {
-        const struct held *one = &letter->subject->held[i];
-        if (!is_ours(letter, one) && object_of(one, &other, &other_passed_on) && passes_on(letter, held, &other)) return false;
+    for (size_t i = 0; passed_on && is_ours(facts, held) && i < facts->findings->count; i++) {
+        const struct finding *one = &facts->findings->held[i];
+        if (!is_ours(facts, one) && finding_object(one, &other, &other_passed_on) && passes_on(facts, held, &other)) return false;
     }
     return true;
 }
 
 /* What only the other stored versions say. */
-static void earlier_put(struct letter *letter, const struct held *held) {
+static void earlier_put(struct letter *letter, const struct finding *held) {
     struct item item;
     bool passed_on;
+    const struct findings *findings = letter->facts->findings;
     letter->earlier = true;
-    for (const struct held *one = letter->subject->held; one < letter->subject->held + letter->subject->held_count; one++)
-        if (one != held && one->named == held->named && same_thing(one, held) && object_of(one, &item, &passed_on))
+    for (const struct finding *one = findings->held; one < findings->held + findings->count; one++)
+        if (one != held && one->named == held->named && finding_same_thing(one, held) && finding_object(one, &item, &passed_on))
             words_put(letter, &item);
     letter->earlier = false;
 }
 
-static void object_put(struct letter *letter, const struct held *held, unsigned number) {
+static void object_put(struct letter *letter, const struct finding *held, unsigned number) {
     struct item item;
     struct marks marks;
     struct buf purposes = {0};
     bool passed_on;
-    if (!object_of(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
+    if (!finding_object(held, &item, &passed_on) || marks_decode(&marks, item.marks) != OK) return;
     letter->reason = reason_of(letter, held, &item, &marks);
     buf_put_format(&letter->out, "<h2>%u. ", number);
     text_put(&letter->out, bytes_of_text(plain_type(item.type)));
@@ -328,44 +314,48 @@ static const char BEHIND[] =
     "<mark>(its name and address)</mark>.</p>\n";
 
 static size_t objects_put(struct letter *letter, bool named) {
-    const struct subject *subject = letter->subject;
+    const struct findings *findings = letter->facts->findings;
     unsigned number = 0;
-    for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].named == named && is_listed(letter, &subject->held[i]))
-            object_put(letter, &subject->held[i], ++number);
+    for (const struct finding *held = findings->held; held < findings->held + findings->count; held++)
+        if (held->named == named && letter_lists(letter->facts, held)) object_put(letter, held, ++number);
     return number;
 }
 
-/* Names the agencies that got only such data as this agency no longer holds. */
+void letter_gone_to(struct buf *out, const struct letter_facts *facts) {
+    const struct findings *findings = facts->findings;
+    struct buf ids = {0};
+    for (const struct finding *held = findings->held; held < findings->held + findings->count; held++)
+        if (held->named) buf_put(&ids, bytes_of_buf(&held->readers));
+    names_add(facts, out, &ids, bytes_of_buf(&findings->readers));
+    out->failed |= ids.failed;
+    buf_free(&ids);
+}
+
 static void gone_put(struct letter *letter) {
-    const struct subject *subject = letter->subject;
-    struct buf names = {0}, ids = {0};
-    for (size_t i = 0; i < subject->held_count; i++)
-        if (subject->held[i].named) names_add(letter, &names, &ids, bytes_of_buf(&subject->held[i].readers));
-    buf_clear(&names);
-    names_add(letter, &names, &ids, bytes_of_buf(&subject->readers));
+    struct buf names = {0};
+    letter_gone_to(&names, letter->facts);
     if (names.size > 0) {
         buf_put_text(&letter->out, "<h2>Data that we no longer hold</h2>\n<table>\n");
         line_put(&letter->out, "given to", bytes_of_buf(&names), "the data's marks and onward recipients are no longer known");
         buf_put_text(&letter->out, "</table>\n");
     }
-    letter->out.failed |= names.failed || ids.failed;
+    letter->out.failed |= names.failed;
     buf_free(&names);
-    buf_free(&ids);
 }
 
-static void head_put(struct buf *out, const struct subject *subject) {
+static void head_put(struct buf *out, const struct letter_facts *facts) {
     buf_put_text(out, "<table>\n");
-    line_put(out, "from", bytes_of_text(subject->source.own.card.agency.name), NULL);
-    line_put(out, "asked about", bytes_of_text(subject->value), NULL);
-    moment_put(out, "date", clock_wall_ms());
+    line_put(out, "from", bytes_of_text(facts->own_name), NULL);
+    line_put(out, "asked about", facts->findings->value, NULL);
+    line_put(out, "searched", facts->scope, NULL);
+    moment_put(out, "date", facts->now_ms);
     buf_put_text(out, "</table>\n");
 }
 
 /* The file is the same whatever is stored, down to its last byte: a frame for the officer could be sent along by mistake. */
-static void neutral_put(struct buf *out, const struct subject *subject) {
+void letter_write_neutral(struct buf *out, const struct letter_facts *facts) {
     buf_put_text(out, HEAD);
-    head_put(out, subject);
+    head_put(out, facts);
     buf_put_text(out,
                  "<p>We can neither confirm nor deny that we hold data about you. This answer does not mean that we do, nor that "
                  "we do not. The law allows it: <mark>(name the provision)</mark>.</p>\n"
@@ -374,47 +364,32 @@ static void neutral_put(struct buf *out, const struct subject *subject) {
 }
 
 static void letter_put(struct letter *letter) {
-    const struct subject *subject = letter->subject;
+    const struct letter_facts *facts = letter->facts;
     struct buf *out = &letter->out;
-    char place[SUBJECT_PLACE_BYTES];
     buf_put_text(out, HEAD);
     buf_put_text(out, BEFORE);
-    head_put(out, subject);
+    head_put(out, facts);
     if (objects_put(letter, true) == 0) buf_put_text(out, "<p>No data about you were found.</p>\n");
     gone_put(letter);
     buf_put_text(out, BEHIND);
     buf_put_text(out, "<div class=\"officer\"><h1>Not part of the answer</h1>\n<p>These have a name like the one asked about. "
                       "Where it is the same person, they belong above.</p>\n");
     if (objects_put(letter, false) == 0) buf_put_text(out, "<p>None.</p>\n");
-    buf_put_format(out,
-                   "<p>Searched: the index of values, and %" PRIu64
-                   " texts of objects, alerts, requests and their answers.%s</p>\n<p>Not searched: ",
-                   subject->read, subject->more ? " <b>More was found than is listed here.</b>" : "");
-    for (size_t i = 0; subject_not_searched(place, subject, i); i++) buf_put_format(out, "%s%s", i ? "; " : "", place);
+    buf_put_text(out, "<p>Searched: ");
+    text_put(out, facts->searched);
+    buf_put_format(out, ".%s</p>\n<p>Not searched: ", facts->findings->more ? " <b>More was found than is listed here.</b>" : "");
+    text_put(out, facts->not_searched);
     buf_put_text(out, ".</p></div>\n");
 }
 
-enum outcome ledger_answer(const struct subject *subject, const char *path) {
+void letter_write(struct buf *out, const struct letter_facts *facts) {
     static const struct jsonwalk_events events = {
         .open = on_bracket, .close = on_bracket, .key = on_key, .string = on_string, .scalar = on_scalar};
-    struct letter letter = {.subject = subject, .walk = jsonwalk_new(&events)};
-    struct private_file file = {0};
-    if (!letter.walk) return command_fail(subject->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    enum outcome outcome =
-        client_fetch(subject->invocation, QUESTION(PERMISSION, ask_number, VERB_PERMISSION_LIST), &letter.permissions);
-    if (outcome == OUTCOME_SUCCESS) outcome = private_file_open(&file, subject->invocation, path);
-    if (outcome == OUTCOME_SUCCESS) {
-        if (command_has(subject->invocation, "neutral"))
-            neutral_put(&letter.out, subject);
-        else
-            letter_put(&letter);
-        private_file_write(&file, &letter.out);
-    }
-    outcome = private_file_finish(&file, outcome);
+    struct letter letter = {.facts = facts, .walk = jsonwalk_new(&events), .out = *out};
+    if (letter.walk) letter_put(&letter);
+    *out = letter.out;
+    out->failed |= !letter.walk;
     jsonwalk_free(letter.walk);
-    buf_free(&letter.out);
-    buf_free(&letter.permissions);
     buf_free(&letter.key);
     buf_free(&letter.lines);
-    return outcome;
 }

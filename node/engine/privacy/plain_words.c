@@ -1,4 +1,4 @@
-#include "node/cmd/ledger/plain_words.h"
+#include "node/engine/privacy/plain_words.h"
 
 #include "node/base/texts.h"
 #include "node/formats/text/fold.h"

@@ -1,0 +1,7 @@
+/* The tables of the request bodies of requests_privacy.h. */
+#include "node/control/requests_privacy.h"
+
+#include "gossip/codec/schema_table.h"
+
+SCHEMA(ask_privacy, STR(verb), STR(value, 1, ITEM_VALUE_BYTES_MAX), UINTS(cursors), UINTS(records), UINTS(looks),
+       STRS(marks, 16, 16), UINT(label, 0, TLP_RED), STR(reason, 0, 1000));

@@ -1,0 +1,86 @@
+/* findings: a citizen asks what the agency holds on them. The answer is gathered from the index, from all texts, from own records,
+   from copies that a court keeps, from the agency's other nodes and from their ledgers.
+
+   This file: what has been found so far, and who got it. `comity ledger subject` fills it from its requests
+   (node/cmd/ledger/subject.c), and the engine for a console user (privacy_find.h). letter.h writes the answer from it. Pure. */
+#ifndef NODE_FINDINGS_H
+#define NODE_FINDINGS_H
+
+#include "node/control/requests_cases.h"
+#include "node/control/requests_ledger.h"
+#include "node/engine/ledger/subject_rules.h"
+#include "node/formats/stix/particular_terms.h"
+#include "node/identity/trust_files.h"
+
+/* A stored object that concerns the subject, with the log entry of the block that carried it. */
+struct finding {
+    uint64_t cursor, seq, arrived_ms;
+    uint8_t node_id[NODE_ID_BYTES];
+    char author[TRUST_NAME_BYTES_MAX + 1];
+    bool personal;                 /* the object is marked as personal or police data */
+    bool by_text;                  /* found by the text scan, not by the index */
+    bool named;                    /* the object contains the value itself, not just a similar name */
+    struct particular_match match; /* how closely the object matches the searched value or name, if the text scan found it */
+    bool on_hold;                  /* a court order will keep a copy even after an erasure */
+    bool kept;                     /* no longer searchable, but kept under a court order */
+    bool linked;                   /* it was found by the id or an identifier of the person's record */
+    uint64_t thing;                /* a hash of the object's id */
+    uint64_t version;              /* question_version_mark */
+    bool own_record;               /* it is kept under a case, and has no log entry */
+    /* id, in hexadecimal, of the sibling that holds the object; empty: this node holds it, and perhaps siblings do too */
+    char at[2 * NODE_ID_BYTES + 1];
+    struct buf encoded;
+    struct buf readers; /* ids of the agencies that the object was disclosed to according to the ledger, each once */
+};
+
+struct findings {
+    struct bytes value; /* borrowed */
+    struct subject_meanings meanings;
+    struct finding *held;
+    size_t count, capacity, most;
+    bool more; /* more objects are stored than are listed */
+    bool memory_failed;
+    /* the objects now arriving come from the scan of all texts, which follows the search in the index */
+    bool scanning;
+    size_t indexed_count; /* objects that were found through the index, before the scan */
+    struct buf readers;   /* ids of all agencies that got data on the subject, also data that are gone */
+    /* hexadecimal id of the sibling node whose search results are being read; empty: the results are this node's own */
+    char at[2 * NODE_ID_BYTES + 1];
+};
+
+/* `most`: how many objects are listed. False: the value is empty or too long. Release with findings_free in any case. */
+bool findings_begin(struct findings *out, struct bytes value, size_t most) MUST_USE;
+void findings_free(struct findings *findings);
+
+/* Adds a stored item of this node, unless it is listed. */
+void findings_stored(struct findings *findings, const struct told_held *told);
+/* Adds a copy that only a court's order keeps. */
+void findings_kept(struct findings *findings, const struct told_held *told);
+/* Adds a version that the sibling `at` has, unless it is listed. */
+void findings_elsewhere(struct findings *findings, const struct told_held *told, bool kept);
+void findings_record(struct findings *findings, const struct told_own_record *told, const char *own_name);
+
+/* How does a ledger row concern the subject: through its hashes, or by naming the block of an object that was found? */
+enum subject_match findings_in_row(const struct findings *findings, const struct disclosure_row *row,
+                                   const struct disclosure_record *record);
+/* Adds the recipients in a row `out` to the objects that it disclosed; with `of_subject`, also to `readers`. */
+void findings_readers(struct findings *findings, const struct disclosure_record *record, bool of_subject);
+
+/* Requests, alerts and tasks may be about the person without the name. Appends what to search for to find them: the ids and
+   identifiers of the person's records, each with a zero byte behind it. */
+void findings_links(struct findings *findings, struct buf *out);
+/* Moves over the requests, alerts and tasks that such a search has found. Files that are tied to a record become further
+   links, so `links` may move. */
+void findings_linked(struct findings *findings, struct findings *other, struct buf *links);
+
+/* Sorts the objects: those with personal data first, then the oldest first. */
+void findings_sort(struct findings *findings);
+/* Decodes an object, also one that an agency passed on. */
+bool finding_object(const struct finding *held, struct item *item, bool *passed_on) MUST_USE;
+/* Are both versions or copies of one object, or the same own record? */
+bool finding_same_thing(const struct finding *one, const struct finding *other);
+
+/* The places that may have personal data and are never searched; null past the last. */
+const char *findings_not_searched(const struct findings *findings, size_t index);
+
+#endif

@@ -1,0 +1,246 @@
+#include "node/engine/privacy/privacy_find.h"
+
+#include "node/control/requests_privacy.h"
+#include "node/control/requests_sharing.h"
+#include "node/engine/cases/case_subject.h"
+#include "node/engine/ledger/ledger_details.h"
+#include "node/engine/nodes/questions.h"
+#include "node/engine/nodes/subject_look.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/engine/runtime/request_answers.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/document.h"
+#include "node/engine/ledger/ledger_told.h"
+#include "node/engine/ledger/ledger.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+#define TURN_RECORDS 2048
+#define TURN_ROWS    1024
+#define SIGN_MS      5000 /* the web process ends if the engine is silent for half a minute */
+#define SEARCH_MS    (5 * MINUTE_MS)
+
+static struct findings *current(struct privacy_search *search) { return search->link_at > 0 ? &search->linked : &search->person; }
+
+static bool sees(const struct privacy_search *search, struct secrecy secrecy) {
+    return secrecy_shown(search->engine, &search->client->principal, &secrecy);
+}
+
+/* --- objects --- */
+
+static void held_take(struct privacy_search *search, const struct frame *frame) {
+    struct findings *findings = current(search);
+    struct told_held told;
+    struct item item;
+    if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return;
+    if (!sees(search, secrecy_of_item(search->engine, &item, told.agency_id, NULL))) return;
+    if (findings->at[0])
+        findings_elsewhere(findings, &told, frame->type == FRAME_ANSWER_KEPT);
+    else
+        (frame->type == FRAME_ANSWER_KEPT ? findings_kept : findings_stored)(findings, &told);
+}
+
+static void found_here(void *search, const struct subject_look *look, const struct frame *frame) {
+    current(search)->scanning = look->part != SUBJECT_INDEX;
+    held_take(search, frame);
+}
+
+/* The search's client, which has the user's rights, asks for the list as a command would. */
+static enum err permissions_ask(struct privacy_search *search) {
+    struct client *client = &search->look->client;
+    const struct ask_number ask = {VERB_PERMISSION_LIST};
+    struct frame frame = {.type = FRAME_ASK_PERMISSION, .record = &ask, .fd = -1};
+    size_t used;
+    enum err err = topic_list(search->engine, client, &frame);
+    if (err == OK) err = frame_parse(bytes_of_buf(&client->channel.out), &frame, &used);
+    if (err == OK && frame.type != FRAME_ANSWER_DOCUMENT) err = ERR_MEMORY;
+    if (err == OK) buf_put(&search->permissions, frame.body);
+    return err == OK ? buf_result(&search->permissions) : err;
+}
+
+static enum err here_turn(struct privacy_search *search) {
+    if (!search->look)
+        search->look = subject_look_new(search->engine, current(search)->value, bytes_of_text(""), found_here, search);
+    if (!search->look) return ERR_MEMORY;
+    search->look->client.principal = search->client->principal;
+    enum err err = subject_look_turn(search->engine, search->look);
+    if (err != ERR_BUSY) return err;
+    if (search->look->part != SUBJECT_ROWS) return OK;
+    search->person.more |= search->look->more;
+    /* The ledger has this search already, and must not get the value a second time. */
+    ledger_client_of(&search->look->client)->look.questions = 0;
+    err = search->link_at == 0 ? permissions_ask(search) : OK;
+    subject_look_free(search->look);
+    search->look = NULL;
+    search->next = 0;
+    search->step = PRIVACY_RECORDS;
+    return err;
+}
+
+/* --- the ledger --- */
+
+/* A row about data that are gone has lost their group, so only a user of all groups learns of it. */
+static void row_take(struct privacy_search *search, struct findings *findings, const struct disclosure_record *record) {
+    struct disclosure_row row;
+    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return;
+    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
+    if (row.kind != DISCLOSURE_OUT && row.kind != DISCLOSURE_LOOK) return;
+    const bool exact = findings_in_row(findings, &row, record) == SUBJECT_EXACT;
+    if (row.kind == DISCLOSURE_OUT) {
+        const struct secrecy secrecy = {.tlp = ledger_details_label(bytes_of_buf(&record->details)), .any_group = true};
+        findings_readers(findings, record, exact && sees(search, secrecy));
+    } else if (exact && !findings->at[0] && search->looks.count < PRIVACY_LOOKS_MAX) {
+        pack_write_uint(&search->looks.values, row.number);
+        search->looks.count++;
+    }
+}
+
+static bool row_here(void *context, uint64_t number, const struct disclosure_record *record) {
+    struct privacy_search *search = context;
+    (void)number;
+    row_take(search, &search->person, record);
+    return true;
+}
+
+static enum err rows_turn(struct privacy_search *search) {
+    const uint64_t from = search->next, until = search->last - from >= TURN_ROWS ? from + TURN_ROWS - 1 : search->last;
+    search->next = until + 1;
+    return store_disclosures(search->engine->store, from, until, row_here, search);
+}
+
+/* --- the agency's other nodes --- */
+
+static void node_begin(struct privacy_search *search, struct bytes document) {
+    const struct bytes node = document_string(document, "node");
+    struct pack_reader known = pack_reader_of(bytes_of_buf(&search->silent.values));
+    (void)snprintf(current(search)->at, sizeof search->person.at, "%.*s", (int)node.size, (const char *)node.data);
+    search->siblings += search->link_at == 0 && !document_flag(document, "here");
+    if (document_flag(document, "answered")) return;
+    for (uint32_t i = 0; i < search->silent.count; i++)
+        if (bytes_equal(pack_read_str(&known), node)) return;
+    pack_write_str(&search->silent.values, node);
+    search->silent.count++;
+}
+
+static void sibling_heard(struct client *client, const struct frame *frame) {
+    struct privacy_search *search = privacy_asked_of(client)->search;
+    struct told_ledger_row told;
+    struct disclosure_record record = {0};
+    if (!search) return;
+    if (frame->type == FRAME_ANSWER_DONE) {
+        current(search)->at[0] = 0;
+        search->step = PRIVACY_NEXT;
+        engine_wake_at(search->engine, 0);
+    } else if (frame->type == FRAME_ANSWER_DOCUMENT) {
+        search->person.more |= document_flag(frame->body, "more");
+        if (document_string(frame->body, "node").size > 0) node_begin(search, frame->body);
+    } else if (frame->type != FRAME_ANSWER_LEDGER) {
+        held_take(search, frame);
+    } else if (told_ledger_row_read(&told, frame->body)) {
+        ledger_record_read(&record, &told);
+        row_take(search, current(search), &record);
+        buf_free(&record.details);
+    }
+}
+
+static enum err siblings_ask(struct privacy_search *search) {
+    const bool all_silent = search->link_at > 0 && search->silent.count == search->siblings;
+    search->step = all_silent ? PRIVACY_NEXT : PRIVACY_SIBLINGS;
+    return all_silent ? OK : nodes_subject_ask(search->engine, search->client, current(search)->value, sibling_heard);
+}
+
+/* --- own records, which are the same at all nodes --- */
+
+static enum err records_turn(struct privacy_search *search) {
+    struct engine *engine = search->engine;
+    const struct case_sought sought = {search->person.value, search->person.meanings};
+    struct own_record record;
+    struct case_row row;
+    for (size_t i = 0; i < TURN_RECORDS; i++) {
+        if (search->link_at > 0 || !case_row_next(engine, NULL, CASE_ROW_RECORD, &search->next, &row)) return siblings_ask(search);
+        if (!own_record_of(engine, &row, &record) || !sees(search, own_record_secrecy(engine, &record))) continue;
+        const enum subject_match match = case_sought_in(&sought, &record.item);
+        struct buf encoded = {0};
+        if (match == SUBJECT_ABSENT) continue;
+        search->person.memory_failed |= own_record_encode(&encoded, &record) != OK;
+        const struct told_own_record told = {search->next, row.changed_ms, match == SUBJECT_EXACT, bytes_of_buf(&encoded)};
+        findings_record(&search->person, &told, engine->own_name);
+        buf_free(&encoded);
+    }
+    return OK;
+}
+
+/* --- the request --- */
+
+/* Begins the search for the next link; after the last one, the walk through this node's ledger. */
+static enum err next_turn(struct privacy_search *search) {
+    if (search->link_at == 0) findings_links(&search->person, &search->links);
+    if (search->link_at > 0) findings_linked(&search->person, &search->linked, &search->links);
+    findings_free(&search->linked);
+    while (search->link_at < search->links.size) {
+        const struct bytes link = bytes_of_text((const char *)search->links.data + search->link_at);
+        search->link_at += link.size + 1;
+        search->step = PRIVACY_HERE;
+        if (findings_begin(&search->linked, link, PRIVACY_FOUND_MAX)) return OK;
+        findings_free(&search->linked);
+    }
+    store_wait(search->engine->store);
+    search->next = 1;
+    search->last = store_disclosure_last(search->engine->store, (uint8_t[HASH_BYTES]){0});
+    search->step = PRIVACY_ROWS;
+    return OK;
+}
+
+void privacy_left(struct engine *engine, struct client *client) {
+    struct privacy_search *search = privacy_asked_of(client)->search;
+    (void)engine;
+    if (!search) return;
+    subject_look_free(search->look);
+    findings_free(&search->person);
+    findings_free(&search->linked);
+    struct buf *const buffers[] = {&search->value, &search->links, &search->looks.values, &search->permissions,
+                                   &search->silent.values};
+    for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
+    free(search);
+    privacy_asked_of(client)->search = NULL;
+}
+
+static enum err search_go_on(struct engine *engine, struct client *client) {
+    static enum err (*const turns[])(struct privacy_search *) = {
+        [PRIVACY_HERE] = here_turn, [PRIVACY_RECORDS] = records_turn, [PRIVACY_NEXT] = next_turn, [PRIVACY_ROWS] = rows_turn};
+    struct privacy_search *search = privacy_asked_of(client)->search;
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    const bool waits = search->step == PRIVACY_SIBLINGS, done = search->step == PRIVACY_ROWS && search->next > search->last;
+    if (now_ms >= search->sign_ms) {
+        server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_text("\x80")); /* an empty map */
+        search->sign_ms = now_ms + SIGN_MS;
+    }
+    engine_wake_at(engine, waits ? search->sign_ms : now_ms);
+    if (waits) return OK;
+    enum err err = done ? privacy_tell(search) : now_ms < search->until_ms ? turns[search->step](search) : ERR_TIMEOUT;
+    if (done || err != OK) privacy_left(engine, client);
+    return err == OK ? OK : server_refuse(client, err, "the search is not complete, so nothing is shown: %s", err_text(err));
+}
+
+enum err privacy_ask_find(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct privacy_search *search = privacy_asked_of(client)->search = calloc(1, sizeof *search);
+    if (!search) return ERR_MEMORY;
+    const struct subject_meanings *meanings = &search->person.meanings;
+    search->engine = engine;
+    search->client = client;
+    search->sign_ms = engine_monotonic_ms(engine) + SIGN_MS;
+    search->until_ms = engine_monotonic_ms(engine) + SEARCH_MS;
+    buf_put(&search->value, ((const struct ask_named *)frame->record)->name);
+    if (search->value.failed || !findings_begin(&search->person, bytes_of_buf(&search->value), PRIVACY_FOUND_MAX)) {
+        privacy_left(engine, client);
+        return server_refuse(client, ERR_RANGE, "the name is blank or too long");
+    }
+    ledger_access(engine, client, "subject");
+    for (size_t i = 0; i < meanings->count; i++)
+        ledger_access_asked(engine, client, (uint8_t)meanings->list[i].kind, meanings->list[i].value);
+    ledger_access_end(engine, client);
+    server_later(client, frame->tag, search_go_on);
+    return search_go_on(engine, client);
+}

@@ -1,0 +1,135 @@
+#include "node/formats/stix/mentions.h"
+
+#include "node/formats/json/jsontree.h"
+#include "node/formats/stix/particular_terms.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/text/fold.h"
+#include "node/formats/text/identifier_scan.h"
+
+#include <string.h>
+#include <unictype.h>
+#include <unistr.h>
+
+#define NAME_BYTES 100
+
+struct noting {
+    const struct person_wanted *wanted;
+    struct mentions *out;
+    bool own_record;
+};
+
+static bool listed(const struct document_rows *list, struct bytes text) {
+    struct pack_reader reader = pack_reader_of(bytes_of_buf(&list->values));
+    for (uint32_t i = 0; i < list->count; i++)
+        if (bytes_equal(pack_read_str(&reader), text)) return true;
+    return false;
+}
+
+static void list_add(struct document_rows *list, struct bytes text) {
+    if (list->count > MENTIONS_LISTED_MAX || text.size > 4 * NAME_BYTES || !pack_utf8_valid(text) || listed(list, text)) return;
+    pack_write_str(&list->values, list->count++ == MENTIONS_LISTED_MAX ? bytes_of_text("…") : text);
+}
+
+static void other_add(const struct noting *noting, struct bytes text) {
+    if (!person_exact_in(noting->wanted->value, text) && !listed(&noting->out->particulars, text))
+        list_add(&noting->out->others, text);
+}
+
+static void on_particular(void *context, const struct particular *particular) {
+    const struct noting *noting = context;
+    struct buf text = {0};
+    particular_text(&text, particular);
+    if (noting->own_record)
+        list_add(&noting->out->particulars, bytes_of_buf(&text));
+    else
+        other_add(noting, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+static void on_identifier(void *context, const struct identifier_found *found) {
+    const struct particular particular = {.kind = PARTICULAR_IDENTIFIER, .identifier = found->identifier};
+    struct buf text = {0};
+    particular_text(&text, &particular);
+    if (!found->guessed && !found->cut) other_add(context, bytes_of_buf(&text));
+    buf_free(&text);
+}
+
+/* --- names in running text --- */
+
+/* Reads the word at *at, which may be empty, and moves past it. */
+static struct bytes word_next(struct bytes text, size_t *at, bool *capital) {
+    const size_t begin = *at;
+    *capital = false;
+    while (*at < text.size) {
+        ucs4_t letter;
+        const size_t size = (size_t)u8_mbtouc(&letter, text.data + *at, text.size - *at);
+        if (*at == begin) *capital = uc_is_upper(letter);
+        if (!uc_is_alpha(letter) && (*at == begin || (letter != '-' && letter != '\''))) break;
+        *at += size;
+    }
+    return bytes_of(text.data + begin, *at - begin);
+}
+
+static bool is_particle(struct bytes word) {
+    char text[8] = "";
+    if (word.size == 0 || word.size >= sizeof text) return false;
+    memcpy(text, word.data, word.size);
+    return fold_find("van von de der den ten ter da di do dos del della la le al el bin ibn", text);
+}
+
+static void names_scan(const struct noting *noting, struct bytes text) {
+    size_t begin = 0, end = 0, words = 0;
+    for (size_t at = 0; at <= text.size; at++) {
+        bool capital;
+        const struct bytes word = word_next(text, &at, &capital);
+        if (capital && words++ == 0) begin = at - word.size;
+        if (capital) end = at;
+        if ((capital || is_particle(word)) && at < text.size && text.data[at] == ' ') continue;
+        const struct bytes name = bytes_of(text.data + begin, end - begin);
+        if (words > 1 && name.size <= NAME_BYTES) other_add(noting, name);
+        words = 0;
+    }
+}
+
+/* --- the object --- */
+
+static void prose_add(struct buf *out, struct bytes text) {
+    if (text.size == 0 || references_is_id(text)) return;
+    if (out->size > 0) buf_put_u8(out, '\n');
+    buf_put(out, text);
+}
+
+static void prose_read(struct buf *out, struct bytes words) {
+    static const char *const keys[] = {"about", "abstract", "description", "content", "explanation", "x_misp_comment"};
+    struct jsonwalk_fault fault;
+    struct jsontree tree;
+    uint32_t root;
+    out->failed |= jsontree_init(&tree) != OK;
+    if (out->failed) return;
+    if (jsontree_add(&tree, words, &root, &fault) == OK && jsontree_at(&tree, root)->kind == JSONTREE_OBJECT)
+        for (size_t i = 0; i < sizeof keys / sizeof *keys; i++) prose_add(out, jsontree_string(&tree, root, keys[i]));
+    else if (pack_utf8_valid(words))
+        prose_add(out, words);
+    jsontree_free(&tree);
+}
+
+void mentions_of(struct mentions *out, const struct person_wanted *wanted, const struct item *item, struct bytes words) {
+    const struct particular_match match = particular_match_of(wanted, item, words);
+    struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named)};
+    *out = (struct mentions){0};
+    prose_read(&out->text, words);
+    out->text.failed |= !particulars_of_item(item, on_particular, &noting);
+    if (out->text.failed || out->text.size == 0) return;
+    names_scan(&noting, bytes_of_buf(&out->text));
+    identifier_scan(bytes_of_buf(&out->text), IDENTIFIERS_EVIDENT, on_identifier, &noting);
+    if (out->text.size <= MENTIONS_TEXT_BYTES) return;
+    out->text.size = MENTIONS_TEXT_BYTES;
+    while (out->text.size > 0 && (out->text.data[out->text.size] & 0xc0) == 0x80) out->text.size--;
+    buf_put_text(&out->text, "…");
+}
+
+void mentions_free(struct mentions *mentions) {
+    buf_free(&mentions->text);
+    buf_free(&mentions->particulars.values);
+    buf_free(&mentions->others.values);
+}

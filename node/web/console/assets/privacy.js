@@ -1,0 +1,178 @@
+// Data protection: what the agency holds on a person and who got it, the letter to the person, and the erasure.
+import { request, told } from "./act.js";
+import { download } from "./files.js";
+import { area, button, check, dialog, field, form, progress } from "./forms.js";
+import { badge, card, el, empty, facts, foreign, head, put, section, style, tlp, when } from "./show.js";
+import { joined, title_of, type_name } from "./terms.js";
+import { sentence, t } from "./words.js";
+
+await style("privacy.css");
+
+const notice = (text) => el("p", { class: "notice" }, text);
+const listed = (texts) => texts.length > 0 && joined(texts.map((title) => foreign(title_of({ title }), 120)), " · ");
+
+// --- one thing that is held ---
+
+const kind_of = (row) => (row.type === "identity" && row.particulars.length > 0 ? t("person") : type_name(row.type));
+
+function heading(row) {
+  const title = title_of(row),
+    repeats = /^(x-)?comity-|^note$/.test(row.type) || title === type_name(row.type);
+  return el("strong", {}, repeats ? kind_of(row) : [kind_of(row), ": ", foreign(title, 120)]);
+}
+
+/** @param {any} row of the node @param {any} title @param {any[][]} more facts */
+const thing = (row, title, more = []) =>
+  el(
+    "li",
+    { class: "card held" },
+    el("div", { class: "byline" }, title, row.held && badge(t("privacy.hold"), "warn"), tlp(row.label)),
+    row.text && el("blockquote", {}, foreign(row.text, 600)),
+    row.others.length > 0 && el("p", { class: "notice" }, t("privacy.others"), " ", el("strong", {}, listed(row.others))),
+    facts([
+      [t("privacy.particulars"), listed(row.particulars)],
+      [t("source"), row.author && foreign(row.author, 80)],
+      [t("privacy.case"), row.case && foreign(row.case, 80)],
+      ...more,
+    ]),
+  );
+
+const things = (items) => el("ul", { class: "plain column tight-gap" }, items);
+
+/** All that an erasure takes, for whoever orders or confirms it. @param {any[]} rows of a preview */
+export function what_goes(rows) {
+  const shown = rows.filter((row) => row.type !== "artifact" || row.chosen),
+    part = (key, some) =>
+      some.length > 0 && [el("h3", {}, t(key, { count: some.length })), things(some.map((row) => thing(row, heading(row))))];
+  // A dialog scrolls to what has the focus, so the list's beginning takes it.
+  return el(
+    "div",
+    { class: "column tight-gap goes", tabindex: "-1", autofocus: true },
+    rows.some((row) => row.others.length > 0) && el("p", { class: "problem" }, t("privacy.goes.others")),
+    part("privacy.goes.chosen", shown.filter((row) => row.chosen)),
+    part("privacy.goes.with", shown.filter((row) => !row.chosen)),
+    shown.length < rows.length && el("p", {}, t("privacy.goes.content")),
+    rows.some((row) => row.held) && el("p", {}, t("privacy.goes.held")),
+  );
+}
+
+// --- the erasure ---
+
+/** Resolves to the sentence that says what has happened; to undefined if the user cancels. */
+async function erase(value, found, chosen, signal) {
+  const choice = { value, cursors: chosen.flatMap((row) => row.cursors), records: chosen.flatMap((row) => row.records) };
+  const { goes, label } = await told("privacy preview", choice, signal),
+    count = goes.filter((row) => row.type !== "artifact" || row.chosen).length;
+  if (goes.length === 0) throw new Error(t("privacy.changed"));
+  const fields = [
+    what_goes(goes),
+    el("p", {}, t("privacy.goes.note")),
+    el("p", {}, t("privacy.goes.looks", { count: found.looks.length })),
+    area(t("act.reason"), { name: "reason", required: true, rows: 2, maxlength: 300 }, t("privacy.reason.note")),
+  ];
+  const order = ({ reason }) =>
+    request("privacy erase", { ...choice, looks: found.looks, marks: goes.map((row) => row.mark), label, reason }).then(
+      () => [t("privacy.erased", { count }), found.siblings > 0 && [" ", t("privacy.erased.nodes")]],
+      (error) => (error.code === "SECOND_PERSON" ? t("privacy.waits") : Promise.reject(error)),
+    );
+  return dialog(t("privacy.erase.title"), fields, t("privacy.erase.go", { count }), order, { kind: "danger" });
+}
+
+// --- what was found ---
+
+// These limits come from the user's rights, so they read the same whether or not anything lies beyond them.
+const limits = (found) =>
+  card(
+    el("p", { id: "searched" }, found.label ? sentence("privacy.searched", { label: tlp(found.label) }) : t("privacy.closed")),
+    !found.records && notice(t("privacy.no.records")),
+    !found.police && notice(t("privacy.no.police")),
+    !found.all_groups && notice(t("privacy.no.groups")),
+    found.silent.map((node) => notice(t("privacy.silent", { name: node.slice(0, 8) }))),
+    found.more && notice(t("privacy.more")),
+    el("p", { class: "quiet" }, t("privacy.not.searched")),
+  );
+
+function found_row(row, user, boxes) {
+  const here = row.cursors.length + row.records.length > 0,
+    title = here ? check(heading(row), { checked: row.closeness === "exact" }) : heading(row),
+    ours = row.author === user.agency;
+  if (here) boxes.set(title.querySelector("input"), row);
+  const given = row.given_to ? foreign(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
+  return thing(row, title, [
+    [t("privacy.since"), when(row.since)],
+    [t(ours ? "privacy.given" : "privacy.passed"), given],
+    [t("privacy.where"), row.kept ? t("privacy.kept") : row.node && t("privacy.elsewhere", { name: row.node.slice(0, 8) })],
+  ]);
+}
+
+function results(value, found, page, ended) {
+  /** @type {Map<HTMLInputElement, any>} */
+  const boxes = new Map();
+  const group = (key, wanted) => {
+    const rows = found.found.filter((row) => wanted(row.closeness));
+    return (
+      rows.length > 0 &&
+      section(
+        t(key, { count: rows.length }),
+        key !== "privacy.held" && el("p", { class: "quiet" }, t(key + ".note")),
+        things(rows.map((row) => found_row(row, page.user, boxes))),
+      )
+    );
+  };
+  const lists = [
+    group("privacy.held", (closeness) => closeness === "exact") || empty(t("privacy.none")),
+    group("privacy.linked", (closeness) => closeness === "linked"),
+    group("privacy.similar", (closeness) => closeness !== "exact" && closeness !== "linked"),
+  ];
+  const letter = (text) => () => {
+    if (!text) throw new Error(t("privacy.letter.long"));
+    download("answer.html", text, "text/html");
+  };
+  const order = async () => {
+    const chosen = [...boxes].filter(([box]) => box.checked).map(([, row]) => row);
+    if (chosen.length === 0) throw new Error(t("privacy.choose"));
+    const outcome = await erase(value, found, chosen, page.signal);
+    if (outcome) ended(outcome);
+  };
+  return [
+    limits(found),
+    lists,
+    found.gone_to && section(t("privacy.gone"), el("p", {}, sentence("privacy.gone.to", { names: foreign(found.gone_to) }))),
+    section(
+      t("privacy.letter"),
+      el("p", { class: "quiet" }, t("privacy.letter.note")),
+      el(
+        "div",
+        { class: "buttons" },
+        button(t("privacy.letter.draft"), letter(found.letter)),
+        button(t("privacy.letter.neutral"), letter(found.neutral)),
+      ),
+    ),
+    boxes.size > 0 &&
+      section(
+        t("privacy.erasure"),
+        el("p", { class: "quiet" }, t("privacy.erasure.note")),
+        el("div", { class: "buttons" }, button(t("privacy.preview"), order)),
+      ),
+  ];
+}
+
+/** The name stays out of the address, which the browser's history would keep. @param {import("./app.js").Page} page */
+export function show(page) {
+  const place = el("div", { class: "column" });
+  const ended = (outcome) => {
+    const said = el("p", { class: "notice", role: "status", tabindex: "-1" }, outcome);
+    put(place, said);
+    said.focus();
+  };
+  const search = async ({ person }) => {
+    const bar = progress(t("privacy.searching"), page.signal),
+      value = person.trim();
+    put(place, bar.node);
+    const { documents } = await request("privacy find", { name: value }, bar.signal).finally(bar.end);
+    put(place, results(value, documents.at(-1), page, ended));
+  };
+  const props = { name: "person", required: true, autocomplete: "off", spellcheck: "false", maxlength: 200 };
+  const entry = form(field(t("privacy.person"), props, t("privacy.person.note")), t("privacy.search"), search);
+  put(page.main, head(t("page.privacy")), card(entry), place);
+}

@@ -1,0 +1,176 @@
+#!/usr/bin/python3
+"""The data protection officer's page: what it finds, what it tells of its limits, and that it erases only what it has shown."""
+import json
+import os
+import sys
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import web  # noqa: E402
+from browser import HOSTILE, Asker, Browser  # noqa: E402
+from lib import check, check_equal, main, must, settle, story  # noqa: E402
+
+CITIZEN, SUSPECT = "Timo Muster", "Ilka Beispiel"
+GROUNDS = ("--personal", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
+
+
+def done(result):
+    check_equal(result.code, 0, "comity " + " ".join(map(str, result.words))[:70], result)
+    return result
+
+
+def agencies(place, policy=""):
+    node, partner = place.mesh("cert.example", "police.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    for one, other in ((node, partner), (partner, node)):
+        with open(os.path.join(one.dir, "policy.yaml"), "w") as file:
+            file.write("version: 1\nown: {police: yes}\nagencies: {%s: {police: yes}}\nexits: {console: {own_records: yes}}\n%s"
+                       % (other.name, policy if one is node else ""))
+    place.start(node, partner)
+    must(lambda: web.listens(node), 30, "the console listens", node.log_tail)
+    return node, partner
+
+
+def record_send(node, to, name, phone, label="amber"):
+    table = "name,date_of_birth,phone\n%s,1981-02-%s,%s\n" % (name, phone[-2:], phone)
+    done(node("publish", "-", "--format", "csv", "--tlp", label, "--to", to.name, *GROUNDS, input=table.encode()))
+    must(lambda: to.finds(phone), 20, "the record arrives")
+    return node("search", phone, "--json").values[0]["object"]["id"]
+
+
+def answered(node, partner, about, words):
+    sent = done(node("request", "send", "--to", partner.name, "--kind", "context", "--about", about, "--text", "Whose is it?",
+                     "--deadline", "3d", "--json"))
+    must(lambda: partner("request", "answer", sent.value["id"], "--text", words).code == 0, 20, "the partner answers")
+    settle([node, partner])
+    return sent.value["id"]
+
+
+class Officer:
+    def __init__(self, node, name, rights, *options):
+        self.asker = Asker(node).enter(name, "officer", "--may", rights, *options)
+
+    def __call__(self, request, **body):
+        status, answer = self.asker("do", request=request, body=json.dumps(body))
+        return (answer["documents"] or [{}])[-1] if status == 200 else answer
+
+    def order(self, rows, value=CITIZEN, **more):
+        """The preview of an erasure of these rows, and the body that orders it."""
+        body = {"value": value, **{key: [each for row in rows for each in row[key]] for key in ("cursors", "records")}}
+        preview = self("privacy preview", **body)
+        return preview["goes"], dict(body, marks=[row["mark"] for row in preview["goes"]], label=preview["label"], reason="DS-7",
+                                     **more)
+
+
+def held(node, value=CITIZEN):
+    return node("ledger", "subject", value, "--json").value["held"]
+
+
+@story
+def limits(place):
+    """The right is needed; what lies above the label is not shown, not hinted at and not erased; nor is what was not previewed."""
+    node, partner = agencies(place)
+    dora = Officer(node, "dora", "privacy", "--max-label", "amber", "--groups", "*")
+    check_equal(Officer(node, "otto", "act,records,evidence,cases,hold")("privacy find", name=CITIZEN).get("error"), "ERR_DENIED",
+                "no other right opens the page")
+    before = dora("privacy find", name=CITIZEN)
+    record_send(node, partner, CITIZEN, "+436645550101", "amber+strict")
+    done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
+    done(node("case", "add", "K-17", "-", "--format", "csv", "--personal", input=b"name,date_of_birth\nTimo Muster,1981-02-17\n"))
+    after = dora("privacy find", name=CITIZEN)
+    check_equal({**after, "looks": 0}, {**before, "looks": 0}, "a stricter record and a case change nothing in her answer")
+    check_equal((after["label"], after["records"], after["police"]), ("TLP:AMBER", False, True), "which says how far she sees")
+    for letter in ("letter", "neutral"):
+        check("data labelled up to TLP:AMBER; not the agency's own case records" in after[letter], "as does the " + letter)
+    check_equal(dora("privacy preview", value=CITIZEN, cursors=list(range(1, 200)), records=list(range(1, 50)))["goes"], [],
+                "guessed numbers bring nothing into a preview")
+
+    record = record_send(node, partner, CITIZEN, "+436645550102")
+    record_send(node, partner, SUSPECT, "+436645550103")
+    done(node("publish", place.path("face.jpg", b"a photograph"), "--file", "--linked-to", record, "--tlp", "amber", "--to",
+              partner.name, *GROUNDS))
+    answered(node, partner, "+436645550102", "No complaints.")
+    found = dora("privacy find", name=CITIZEN)
+    check_equal([(row["closeness"], row["type"], row["given_to"]) for row in found["found"]],
+                [("exact", "identity", partner.name), ("linked", "file", partner.name),
+                 ("linked", "comity-request", partner.name)],
+                "she finds the record, its photograph and a request about its number, with their recipient")
+    check_equal([(row["chosen"], row["text"]) for row in dora.order(found["found"][2:])[0]][1:], [(False, "No complaints.")],
+                "a request would take its reply along")
+    goes, order = dora.order(found["found"][:2], looks=list(range(1, 400)))
+    check_equal(sorted((row["type"], row["chosen"]) for row in goes),
+                [("artifact", False), ("file", True), ("identity", True), ("relationship", False)],
+                "the preview has what she chose, and what belongs to it", goes)
+    late = record_send(partner, node, CITIZEN, "+436645550104")
+    check_equal(dora("privacy erase", **dict(order, marks=order["marks"] + ["0" * 16])).get("error"), "ERR_EXISTS",
+                "an order that is not the preview is refused")
+    check_equal(dora("privacy erase", **order).get("error"), None, "the previewed one is carried out")
+    must(lambda: not partner.finds("+436645550102"), 20, "the recipient erases it too")
+    left = held(node)
+    check_equal((len(left), late in [each["id"] for each in left], record in [each["id"] for each in left]), (3, True, False),
+                "the stricter record, the case's and the later one stay", left)
+    check(node.finds("+436645550103") and node("request", "list", "--json").value["requests"], "and so does all else")
+    check_equal(dora("privacy find", name=CITIZEN)["gone_to"], partner.name, "who got the erased record is still known")
+    rows = node("ledger", "show").text
+    check("user dora" in next(line for line in rows.splitlines() if "DS-7" in line), "the ledger has her erasure", rows)
+    check(all("\tlook\t" in line for line in rows.splitlines() if "details erased" in line), "only searches lost details", rows)
+    done(node("ledger", "verify"))
+
+
+@story
+def page(place):
+    """A citizen stands in a case and in a partner's answer on a suspect. The officer keeps the answer, and a second person
+    reads the order. tests/world/test_persons.c has one confirm it."""
+    node, partner = agencies(place, "two_persons: [erase]\n")
+    record = record_send(node, partner, CITIZEN, "+436645550102")
+    done(node("alert", "send", "--kind", "missing", "--about", record, "--text", HOSTILE, "--tlp", "amber", "--to", partner.name,
+              *GROUNDS))
+    done(node("request", "send", "--to", partner.name, "--kind", "context", "--about", record, "--deadline", "3d"))
+    record_send(partner, node, "Timo Musterr", "+436645550105")
+    done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
+    done(node("case", "add", "K-17", "-", "--format", "csv", "--personal", input=b"name,date_of_birth\nTimo Muster,1981-02-17\n"))
+    answered(node, partner, "203.0.113.7", "The subscriber is %s, +43 664 555 0188. %s pays the bill." % (SUSPECT, CITIZEN))
+    browser = Browser()
+    try:
+        browser.enter(node, "dora", "officer", "--may", "privacy,records", "--max-label", "amber", "--groups", "*")
+        browser.go("Data protection")
+        browser.fill("Person", CITIZEN)
+        browser.click("Search", "main")
+        browser.sees("Searched: data labelled up to TLP:AMBER", "Held on this person (3)", "Similar names (1)", "K-17",
+                     "Also names: " + SUSPECT + " · Telephone +436645550188")
+        check("Muster" not in browser.driver.current_url, "the name is not in the address")
+        browser.judge("privacy")
+        browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": browser.profile})
+        browser.click("Draft the letter")
+        path = os.path.join(browser.profile, "answer.html")
+        must(lambda: os.path.exists(path), 20, "the letter is saved")
+        with open(path, encoding="utf-8") as file:
+            letter = file.read()
+        check(all(each in letter for each in ("up to TLP:AMBER", "pays the bill", partner.name)) and "<script" not in letter,
+              "with the label, the answer and the recipient", letter)
+        browser.click("Preview the erasure")
+        browser.sees("Other persons' data may go too", "Ticked (3)", "Goes with it (1)")
+        browser.judge("privacy-preview")
+        browser.click("Cancel")
+        browser.click("Reply to a request")
+        browser.click("Preview the erasure")
+        browser.sees("Ticked (2)")
+        browser.fill("Reason", "DS-7")
+        browser.click("Erase these 3 entries")
+        browser.sees("Nothing is erased yet")
+        check(record in [each["id"] for each in held(node)], "and it is not")
+        check(CITIZEN not in node("matter", "list").text, "the matter does not name the person")
+        browser.wrong()  # the answer "a second person is needed" is in the browser's log
+        browser.driver.delete_all_cookies()
+        browser.driver.get("about:blank")
+        browser.enter(node, "emil", "officer", "--may", "confirm,records", "--max-label", "amber", "--groups", "*")
+        browser.click("Confirm as second person")
+        browser.sees("Erase a person's data " + CITIZEN, "DS-7", "Ticked (2)", "Goes with it (1)")
+        browser.judge("privacy-second")
+        check_equal(browser.wrong(), [], "the browser has nothing to complain about")
+    finally:
+        browser.close()
+
+
+if __name__ == "__main__":
+    main()
