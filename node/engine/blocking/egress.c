@@ -7,6 +7,7 @@
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/follows.h"
+#include "node/formats/stix/comment.h"
 
 #include <string.h>
 
@@ -64,6 +65,9 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
     if (facts->reader.exit == POLICY_BLOCKING && follows_unblocks(engine, leaving->author)) return refused(rule, "group.expelled");
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    /* Its label is that of its object, perhaps TLP:CLEAR, and a tool may hand on all that has this label. */
+    const bool for_people = facts->reader.exit == POLICY_LOCAL || facts->reader.exit == POLICY_CONSOLE;
+    if (!object.foreign && !for_people && comment_stays(leaving->item)) return refused(rule, "comment.internal");
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);
     if (egress_decide(facts, &object)) return true;

@@ -1,6 +1,7 @@
 #include "node/formats/stix/comment.h"
 
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/references.h"
 
 #define COMMENT_KEY "x_comity_comment"
@@ -8,6 +9,11 @@
 const char *comment_type(const struct comment *comment) { return comment->disputes ? "opinion" : "note"; }
 
 bool comment_has_type(struct bytes type) { return bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion"); }
+
+bool comment_stays(const struct item *item) {
+    return comment_has_type(item->type) && jsonpick_exists(item->text, COMMENT_KEY) &&
+           !jsonpick_exists(item->text, COMMENT_KEY ".to");
+}
 
 static void list_put(struct json_out *json, const char *key, struct bytes only) {
     json_out_key(json, key);

@@ -25,6 +25,8 @@ struct comment {
 /* "note" or "opinion". */
 const char *comment_type(const struct comment *comment);
 bool comment_has_type(struct bytes type);
+/* Is the item a comment without a recipient? Objects of other types are not parsed. */
+bool comment_stays(const struct item *item);
 void comment_write(struct buf *out, const struct comment *comment, const char *id, uint64_t now_ms);
 /* False: the item is no comment, or memory ran out. Clears `tree`, into which `out` then points, as it does into the item. */
 bool comment_read(struct comment *out, struct jsontree *tree, const struct item *item) MUST_USE;
