@@ -33,7 +33,8 @@ REQUEST(187, ASK_WHOLE_RECALL, "publication recall", TABLE(ask_whole_recall), BY
 #define PUBLICATIONS_LIMIT_USUAL 50
 #define PUBLICATIONS_LIMIT_MAX   1000
 
-/* `side` is "received", or else the own ones are meant. All `words` are in one part, or they name the author. */
+/* `side` is "received", or else the own ones are meant. "glance" is like "received", but stops counting a long list, whose ROW then
+   has `rough`. All `words` are in one part, or they name the author. */
 struct ask_publications {
     struct bytes side, words;
     uint64_t before, limit;

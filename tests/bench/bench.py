@@ -384,7 +384,8 @@ def figure_console(bench):
     if done.returncode != 0:
         raise RuntimeError(done.stderr[-400:])
     got = json.loads(done.stdout.splitlines()[-1])
-    for key, name, most in (("inbox", "inbox", 300), ("dossier", "5,000 parts", 500), ("look-up", "10,000 values", 2000),
+    for key, name, most in (("inbox", "inbox with 200 news", 1000), ("after a list", "inbox after one list of them all", 1000),
+                            ("dossier", "5,000 parts", 500), ("look-up", "10,000 values", 2000),
                             ("lists", "slowest filtered list", 1000), ("first list", "first filtered list after a start", None)):
         bench.table.add("console, %s, %d objects held" % (name, held), "ms", [1000 * each for each in got[key]["seconds"]],
                         at_most=most)

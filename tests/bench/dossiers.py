@@ -10,6 +10,7 @@ import uuid
 
 import console
 import lists
+import news
 import web
 from browser import Asker
 from lib import Place, indicator, wait_until
@@ -52,14 +53,7 @@ def idle(node):
 
 def measure(place, count):
     node, _ = console.filled(place, count)
-    large = report("large", PARTS)
-    for objects in [large] + [report("small%d" % number, 40) for number in range(30)]:
-        place.nodes[1].publish_good(objects, "TLP:GREEN", [node])
-    wait_until(lambda: node.finds("small29-0.example"), 120)
-    lists.fill(node, place.nodes[1], report)
     asker = Asker(node).enter("anna", "analyst")
-    wait_until(lambda: not asker("today")[1]["counting"], 1200, 0.5)
-    wait_until(lambda: all(idle(each) for each in place.nodes), 1200)
 
     def ask(question, **fields):
         status, answer = asker(question, **fields)
@@ -67,10 +61,20 @@ def measure(place, count):
             raise RuntimeError("%s: %d %s" % (question, status, answer))
         return answer
 
+    wait_until(lambda: not asker("today")[1]["counting"], 1200, 0.5)
+    wait_until(lambda: all(idle(each) for each in place.nodes), 1200)
+    after_list = timed(node, lambda: news.inbox(ask, 0))
+    news.fill(node, place.nodes[1], [console.value(number) for number in random.sample(range(count), news.SHOWN)])
+    large = report("large", PARTS)
+    for objects in [large] + [report("small%d" % number, 40) for number in range(30)]:
+        place.nodes[1].publish_good(objects, "TLP:GREEN", [node])
+    wait_until(lambda: node.finds("small29-0.example"), 120)
+    lists.fill(node, place.nodes[1], report)
+    wait_until(lambda: not asker("today")[1]["counting"], 1200, 0.5)
+    wait_until(lambda: all(idle(each) for each in place.nodes), 1200)
+
     def inbox():
-        for question in ("today", "matters", "mesh"):
-            ask(question, hours=24, limit=200)
-        assert len(ask("subjects", hours=24, limit=20)["subjects"]) == 20
+        assert len(news.inbox(ask, news.SHOWN)) == 20
 
     def dossier():
         answer = ask("dossier", id=large[-1]["id"])
@@ -83,7 +87,8 @@ def measure(place, count):
         rows = [row for at in range(0, VALUES, PIECE) for row in ask("values", values="\n".join(values[at:at + PIECE]))]
         assert sum(row["found"] for row in rows) == VALUES // 2
 
-    got = {"inbox": timed(node, inbox), "dossier": timed(node, dossier), "look-up": timed(node, look_up)}
+    got = {"after a list": after_list, "inbox": timed(node, inbox),
+           "dossier": timed(node, dossier), "look-up": timed(node, look_up)}
     got["lists"] = lists.slowest(ask, lambda work: timed(node, work))
     got["first list"] = lists.first(node, ask, lambda: web.listens(node))
     return got

@@ -128,8 +128,9 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
                   KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""), KEY("id", id),
                   KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
                   KEY("parts", row->parts), KEY("published", whole ? entry->parts : row->parts),
-                  KEY("recalled_ms", entry ? entry->recalled_ms : 0), KEY("time_ms", entry ? head.time_ms : row->time_ms),
-                  KEY("title", bytes_of_buf(&title)), KEY("to", &to), KEY("to_all", head.everybody), KEY("types", &types));
+                  KEY("recalled_ms", entry ? entry->recalled_ms : 0), KEY_IF(row->rough, KEY("rough", row->rough)),
+                  KEY("time_ms", entry ? head.time_ms : row->time_ms), KEY("title", bytes_of_buf(&title)), KEY("to", &to),
+                  KEY("to_all", head.everybody), KEY("types", &types));
     out->failed |= title.failed || cover.failed;
     buf_free(&readers);
     buf_free(&title);
@@ -185,7 +186,7 @@ static enum err list_answer(struct engine *engine, struct client *client, const 
         }
         last = position(row);
         rows.count++;
-        pack_write_map(&rows.values, ROW_KEYS);
+        pack_write_map(&rows.values, ROW_KEYS + row->rough);
         row_put(engine, client, &rows.values, row);
     }
     shown_record(engine, client, rows.count);
@@ -224,7 +225,8 @@ enum err publications_ask_list(struct engine *engine, struct client *client, con
     if (err != OK || !ask_publications_read(&ask, bytes_of_buf(&asking->body))) return ERR_MEMORY;
     if (ask.words.size > 0 && !(asking->sorting->words = asking->words = malloc(sizeof *asking->words))) return ERR_MEMORY;
     if (asking->words) words_read(asking->words, ask.words);
-    if (bytes_equal_text(ask.side, "received"))
+    asking->sorting->rough = bytes_equal_text(ask.side, "glance");
+    if (bytes_equal_text(ask.side, "received") || asking->sorting->rough)
         (void)window_next(asking, ask.before != 0 && ask.before < end ? ask.before : end, &ask);
     else
         sorting_all(asking->sorting, true, 0, end);

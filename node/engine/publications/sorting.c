@@ -22,6 +22,7 @@
 #define SKIPPED_MAX 1024  /* pages that one call passes over */
 #define FULL_ITEMS  200   /* a block with fewer items is taken for the last of its publication */
 #define FOLLOWS_MS  10000 /* the most time between two blocks of a run */
+#define ROUGH_PARTS 10000 /* of a list, after which a rough sorting reads only its last page, where a report would be */
 #define ROWS_MAX    (1u << 20)
 
 void sorting_free(struct sorting *sorting) {
@@ -255,6 +256,17 @@ static enum err object_take(struct sorting *sorting, const struct sight *sight, 
     return run && row == 0 ? ERR_MEMORY : OK;
 }
 
+/* Is the page of a received run that was met before, and of which no more has to be read? */
+static bool page_spared(const struct sorting *sorting, const struct page_head *head) {
+    const struct run *run = sorting->own ? NULL : run_open(sorting, head);
+    if (!run || !run->wanted) return run != NULL;
+    if (!sorting->rough || run->row == 0 || run->covered || run->events || head->cursor + head->item_count >= run->end)
+        return false;
+    struct row *row = &sorting->rows[run->row - 1];
+    row->rough = row->parts >= ROUGH_PARTS;
+    return row->rough;
+}
+
 /* Passes over the pages of the other side, and beyond the range over those of no open run. */
 static uint64_t pages_skip(void *context, uint64_t cursor) {
     const struct sorting *sorting = context;
@@ -267,7 +279,7 @@ static uint64_t pages_skip(void *context, uint64_t cursor) {
         /* Own pages also have the lists that the agency keeps for itself, whose objects are their source's. */
         const bool lists = !sorting->own && memory_count(sorting->engine, FACT_LIST) > 0;
         if ((lists || agency_is_own(sorting->engine, head.agency_id) == sorting->own) &&
-            (head.cursor < sorting->until || run_open(sorting, &head)))
+            (head.cursor < sorting->until || run_open(sorting, &head)) && !page_spared(sorting, &head))
             break;
         cursor = head.cursor + head.item_count;
     }

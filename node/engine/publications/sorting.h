@@ -25,6 +25,7 @@ struct row {
     unsigned title_rank;
     enum tlp tlp;
     bool matches; /* the words */
+    bool rough;   /* it has more parts than were counted */
     struct row_type {
         uint32_t count;
         uint8_t type; /* an index of sorting.types */
@@ -54,6 +55,7 @@ struct sorting {
     const struct words *words; /* borrowed; null: every row matches */
     uint64_t from, until;      /* the runs that begin at these cursors are read; `until` is excluded */
     uint64_t only;             /* the one publication of the register that is wanted; 0: all */
+    bool rough;                /* a long list without a report need not be read to its end */
     bool single;               /* one publication is wanted, with its members */
     uint64_t wanted;           /* a cursor in the wanted run */
     uint64_t after;

@@ -5,12 +5,13 @@ import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
 import { news_load, news_section } from "./news.js";
 import { publication_list, publication_search, publications } from "./publications.js";
-import { address, badge, date, distance, el, empty, foreign, head, line, put, section, tlp, when } from "./show.js";
+import { address, badge, date, distance, el, empty, foreign, head, line, problem, put, section, tlp, when } from "./show.js";
 import { subjects } from "./subjects.js";
 import { joined, kind_name } from "./terms.js";
 import { number, sentence, t } from "./words.js";
 
 const RISING_LEAST = 10; // objects in a period, below which nothing is called rising
+const PATIENCE_MS = 500;
 const ARRIVED_SHOWN = 12;
 const MATTERS_SHOWN = 3; // of one group
 
@@ -172,6 +173,8 @@ function arrivals([{ publications: rows, cursor }, { subjects: reports }], today
   );
 }
 
+const arriving = () => el("section", { class: "arriving" }, el("h2", {}, t("arrived")), empty(t("arrived.sorting")));
+
 // --- the page ---
 
 function backup_age({ backup_at, backup_failing, backup_other_means }) {
@@ -196,7 +199,7 @@ function draw([today, open, arrived, mesh, backup, news], hours, since, page) {
     el(
       "div",
       { class: "columns inbox" },
-      el("div", { class: "column" }, waiting(open, mesh, page, news_section(news, page)), arrivals(arrived, today, since, news)),
+      el("div", { class: "column" }, waiting(open, mesh, page, news_section(news, page)), arrived ? arrivals(arrived, today, since, news) : arriving()),
       el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup)),
     ),
   ];
@@ -207,9 +210,10 @@ export async function show(page) {
   const { main, fields, signal, user, fresh } = page,
     since = last_visit(user),
     hours = Number(fields.hours || (Date.now() - since > 24 * 3600e3 ? 168 : 24)) === 168 ? 168 : 24;
-  let arrived = null;
-  /** @type {() => Promise<any>} */
-  const load = async () => {
+  let arrived = null,
+    slow = false;
+  /** @type {(patience?: number) => Promise<any>} */
+  const load = async (patience) => {
     const [today, open, mesh, backup, news] = await Promise.all([
       ask("today", { hours }, signal),
       matters(signal, { limit: 500 }),
@@ -219,11 +223,20 @@ export async function show(page) {
     ]);
     // Sorting objects into publications reads them, so it is repeated only when their number has changed.
     if (arrived?.count !== today.now) {
-      const lists = [publications({ side: "received", limit: ARRIVED_SHOWN }, signal), subjects({ hours, limit: 20 }, signal)];
-      arrived = { count: today.now, lists: await Promise.all(lists) };
+      const lists = [publications({ side: "glance", limit: ARRIVED_SHOWN }, signal), subjects({ hours, limit: 20 }, signal)];
+      arrived = { count: today.now, lists: Promise.all(lists) };
+      arrived.lists.catch(() => (arrived = null));
     }
-    return [today, open, arrived.lists, mesh, backup, news];
+    const late = new Promise((resolve) => patience && setTimeout(resolve, patience, null)),
+      lists = await Promise.race([arrived.lists, late]);
+    slow = !lists;
+    return [today, open, lists, mesh, backup, news];
   };
-  put(main, draw(await load(), hours, since, page));
+  // What waits is not held up by a large bundle that has arrived.
+  put(main, draw(await load(PATIENCE_MS), hours, since, page));
+  if (slow)
+    load()
+      .then(([today, , lists, , , news]) => arrivals(lists, today, since, news), problem)
+      .then((node) => signal.aborted || main.querySelector(".arriving")?.replaceWith(node));
   fresh(load, (answers) => draw(answers, hours, since, page));
 }

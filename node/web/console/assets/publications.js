@@ -21,7 +21,8 @@ const name_of = (row) =>
   row.parts > 0 ? title_of({ title: row.title, type: row.types[0].type }) : t("sent.gone");
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
-function contents({ parts, types, cover }) {
+function contents({ parts, types, cover, rough }) {
+  if (rough) return [t("publication.rough", { count: parts - (parts % 1000) })];
   const of = (type) => (cover.startsWith("x-misp-event") ? 0 : (types.find((each) => each.type === type)?.count ?? 0));
   return [
     parts > of("indicator") && (parts === 1 ? type_name(types[0].type) : t("publication.objects", { count: parts })),
@@ -51,7 +52,7 @@ function item(row, since, concerns) {
       "p",
       { class: "title" },
       el("a", { href }, cut(name_of(row), 200)),
-      !row.cover && row.parts > 1 && !is_file(row) && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
+      !row.cover && !row.rough && row.parts > 1 && !is_file(row) && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
       Date.parse(row.time) > since && badge(t("new"), "info"),
       row.recalled && badge(t("publication.recalled"), "warn"),
       count > 0 && badge(t("count.concerns", { count }), "bad"),
