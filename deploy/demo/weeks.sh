@@ -169,9 +169,9 @@ asks $A $B 198.51.100.17 "Do you have a sample of the wiper?"
 tries="**Things to try in this demo**
 
 - Look up \`https://www.grid-login.example/a\`, or Anna Example
-- Read the report on Nightfall, and open a bundle in its graph
-- Accept the proposal under News, and reply to it
-- Answer the open request, and decide on the quarantine
+- Read the report on Nightfall, and its graph
+- Accept the proposal under News
+- Answer the request, and decide on the quarantine
 - Share two values with a title, then recall them under Sent
 - Add Anna Example, born 1980-03-04, to the case Nightfall, and ask hit/no-hit
 - Print The week"

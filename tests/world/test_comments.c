@@ -89,6 +89,8 @@ static void conversation_ends_with_its_report(void **state) {
     assert_false(world_holds(world, A, "Between us"));
     assert_false(world_holds(world, C, "Victim reached") || world_holds(world, C, "Many thanks"));
     no_news(world, C);
+    has(world_must(world, B, "export stix --tlp-max amber"), "Many thanks");
+    lacks(world_said(world), "Between us");
 
     world_stop(world, B);
     world_must(world, A, "publication recall %s --reason over", report.text);
@@ -196,6 +198,27 @@ static void stricter_label_ends_a_comment(void **state) {
     assert_false(world_holds(world, A, "Seen here"));
 }
 
+/* A second node knows what was read at the first, and recalls the comment when the first is gone. */
+static void sibling_takes_over(void **state) {
+    struct world *world = *state = world_open(2, 8);
+    const size_t second = world_join(world, "--from %s", world_dir(world, B));
+    world_start(world, second);
+    world_run(world, MINUTE);
+    const struct id report = report_publish(world, "--tlp amber --to b");
+    say(world, A, "add", say(world, B, "add", report, "--text 'From the first'"), "--text 'To both'");
+    has(news_at(world, second), "To both");
+    world_must(world, B, "news read --all");
+    world_run(world, SETTLE);
+    no_news(world, second);
+    world_stop(world, B);
+    world_must(world, A, "publication recall %s --reason over", report.text);
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, second, "From the first"));
+    world_start(world, B);
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "From the first") || world_holds(world, B, "From the first"));
+}
+
 /* --- news --- */
 
 static struct id request_send(struct world *world, const char *options) {
@@ -248,6 +271,25 @@ static void news_is_personal(void **state) {
     no_news(world, A);
 }
 
+/* The inbox stops counting a long list, and says so. */
+static void inbox_reads_no_long_list(void **state) {
+    struct world *world = *state = world_open(2, 9);
+    struct buf list = {0};
+    struct asker anna;
+    for (unsigned i = 0; i < 14000; i++) buf_put_format(&list, "v%u.example\n", i);
+    buf_put_u8(&list, 0);
+    world_must(world, B, "publish %s --tlp green --to a", world_file(world, "list.txt", (const char *)list.data));
+    buf_free(&list);
+    world_run(world, SETTLE);
+    user_enter(&anna, world, A, "anna", "--role reader");
+    assert_int_equal(asker_do(&anna, "publication list", "{\"side\":\"glance\"}"), OK);
+    has(asker_said(), "rough");
+    lacks(asker_said(), "14000");
+    assert_int_equal(asker_do(&anna, "publication list", "{\"side\":\"received\"}"), OK);
+    has(asker_said(), "14000");
+    asker_close(&anna);
+}
+
 /* --- requests --- */
 
 /* A follow-up takes the subject and the label. A comment on a request goes to its other side, and ends with it. */
@@ -278,7 +320,9 @@ int main(void) {
         world_test(bad_comments_are_refused),
         world_test(group_gets_no_comment),
         world_test(stricter_label_ends_a_comment),
+        world_test(sibling_takes_over),
         world_test(news_is_personal),
+        world_test(inbox_reads_no_long_list),
         world_test(request_is_followed_up),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

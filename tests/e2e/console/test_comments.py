@@ -119,6 +119,29 @@ def accept(page, reader):
     must(lambda: len(page.all(".comments .badge.good")) == 2, 20, "both proposals are accepted", page.text)
 
 
+def alert_and_request(page, node, partner):
+    alert = partner("alert", "send", "--kind", "warning", "--tlp", "amber", "--to", node.name, "--text", "Warn the clinic.")
+    asked = node("request", "send", "--to", partner.name, "--kind", "context", "--about", "harbour.example", "--json").value["id"]
+    must(lambda: partner("request", "answer", asked, "--text", "A reseller.").code == 0, 20, "a request is answered", alert)
+    settle([node, partner])
+    page.go("Inbox")
+    page.sees(partner.name + " has answered our request", "A reseller.")
+    page.click("harbour.example", ".unread")
+    page.click("Follow up")
+    page.fill("Question", "Which reseller?")
+    page.click("Send")
+    page.sees("Follows up an earlier request", "Which reseller?")
+    page.judge("follow-up")
+    must(lambda: asked in [each.get("follows") for each in partner("request", "list", "--json").value["requests"]], 20, "it arrives")
+    page.go("Alerts")
+    page.click("Comments", "main")
+    page.click("Comment", ".comments")
+    page.fill("Your words", "Victim reached.")
+    page.click("Send")
+    page.sees("Victim reached.")
+    must(lambda: [each["text"] for each in news_at(partner)] == ["Victim reached."], 20, "the alert's author has the reply")
+
+
 def nothing_learned(asker, report, who):
     check_equal(asker("unread"), (200, {"more": False, "unread": []}), who + " has no count")
     check_equal(do(asker, "news list")[1]["documents"][0]["news"], [], "no news")
@@ -173,9 +196,24 @@ def conversation(place):
         page.click("Recall")
         must(lambda: not any(node.feed() or news_at(node) for node in nodes), 30, "no object, comment or news is left",
              lambda: [node.feed() for node in nodes])
+        alert_and_request(page, cert, police)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()
+
+
+@story
+def count_leaves_a_session_idle(place):
+    """A hidden tab asks for its count all night."""
+    node, = place.mesh("cert.example", start=False)
+    web.enable(node)
+    node.start()
+    must(lambda: web.listens(node), 20, "the web process listens")
+    asker = Asker(node).enter("anna", "reader")
+    sessions = lambda: node("user", "sessions", "--json").value
+    before = sessions()
+    check_equal((asker("unread")[0], sessions()), (200, before), "the count for the tab's title is no activity")
+    check(asker("today")[0] == 200 and sessions() != before, "a page is")
 
 
 class Relay(socketserver.StreamRequestHandler):

@@ -1,6 +1,7 @@
 // Alerts: those that nobody here has seen, and then all others. The field `id` shows one; `new` or `about` begins a new one.
 import { may, request, told } from "./act.js";
 import { ask, matters } from "./ask.js";
+import { comments } from "./comments.js";
 import { area, button, check, choice, field, toast } from "./forms.js";
 import { markdown } from "./markdown.js";
 import { newest } from "./newest.js";
@@ -82,7 +83,7 @@ function alert_card(answer, unseen, page) {
       "div",
       { class: "buttons" },
       unseen && may("requests") && button(t("alerts.mark"), () => mark_seen(alert.id, page), "main"),
-      own && !page.fields.id && el("a", { href: address("alerts", { id: alert.id }) }, t("alerts.who")),
+      !page.fields.id && el("a", { href: address("alerts", { id: alert.id }) }, t(own ? "alerts.who" : "comments.title")),
     ),
   );
 }
@@ -120,7 +121,8 @@ export async function show(page) {
     const answers = await stored(fields.id),
       own = answers.some((each) => each.author === page.user.agency);
     const reach = own && reach_of({ id: fields.id, author: page.user.agency }, signal, t("alerts.who"));
-    return put(main, top, answers.length > 0 ? section(t("alerts.what"), cards(answers)) : empty(t("alerts.gone")), reach);
+    const talk = answers.length > 0 && (await comments([{ id: fields.id, author: answers[0].author }], page));
+    return put(main, top, answers.length > 0 ? section(t("alerts.what"), cards(answers)) : empty(t("alerts.gone")), talk, reach);
   }
   const first = [];
   for (const id of unseen) first.push(...(await stored(id)));

@@ -6,7 +6,7 @@ import { cut } from "./terms.js";
 import { mark_read } from "./unread.js";
 import { number, sentence, t, t_or } from "./words.js";
 
-const SHOWN = 5;
+const SHOWN = 4;
 const NO_RECORD = "No record."; // INQUIRY_NO_RECORD
 
 /** A failure does not take the rest of the inbox with it. @param {AbortSignal} signal */
@@ -18,7 +18,7 @@ export const news_load = (signal) =>
 
 function place_of({ request, about }) {
   if (request) return address("requests", { id: request });
-  return address("dossier", { id: about });
+  return address(about.startsWith("x-comity-alert--") ? "alerts" : "dossier", { id: about });
 }
 
 function row(each, page) {
@@ -26,14 +26,14 @@ function row(each, page) {
     value = el("span", { class: each.comment ? "value" : null }, foreign(each.value, 200));
   const key = "news.kind." + each.kind + (each.kind === "dispute" && each.value ? ".value" : "");
   const text = each.request && each.text === NO_RECORD ? t("requests.no.record") : each.text + (each.cut ? "…" : "");
+  const read = () => mark_read([each.id]).then(page.reload);
   return el(
     "li",
     { class: "matter", "data-key": each.id },
     el("p", { class: "cause" }, t_or(key, "") ? sentence(key, { who, value }) : who),
     el("p", {}, el("a", { href: place_of(each) }, each.title ? cut(each.title, 160) : t("news.request"))),
     text && el("blockquote", {}, foreign(text, 300)),
-    el("p", { class: "quiet" }, tlp(each.tlp), " ", when(each.time)),
-    el("div", { class: "buttons" }, button(t("news.mark"), () => mark_read([each.id]).then(page.reload))),
+    el("p", { class: "quiet" }, tlp(each.tlp), " ", when(each.time), " · ", button(t("news.mark"), read, "link")),
   );
 }
 

@@ -3,6 +3,7 @@
 import { label_choice, labels, may, reasoned, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { file_fields, file_of_id, published } from "./attached.js";
+import { comments } from "./comments.js";
 import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { holdings, no_record, police_notice } from "./holdings.js";
 import { moment_field } from "./moment.js";
@@ -118,11 +119,12 @@ export async function ask_partner(given) {
       "inquiry.purpose": values.purpose,
       "inquiry.legal_basis": values.basis,
       "inquiry.attached": files.ids(),
+      "inquiry.follows": given.follows,
     });
   // The request names its files, which follow under its conditions of use. If one is refused, the form is sent again for the rest.
   /** @type {any} */
   let sent = null;
-  await dialog(t("requests.new"), fields, t("requests.send"), async (values, form) => {
+  await dialog(t(given.follows ? "requests.follow" : "requests.new"), fields, t("requests.send"), async (values, form) => {
     sent ??= await send(values);
     try {
       if (values.case) await file_under(values.case, sent.id);
@@ -278,6 +280,12 @@ export function state_badge(row) {
   return badge(row.overdue ? t("requests.overdue") : t_or("request.state." + state, state), tone);
 }
 
+function follow_button(row, page) {
+  const { id: follows, agency, about, purpose, legal_basis, tlp: label } = row;
+  const given = { follows, agency, about, purpose, legal_basis, tlp: label, kind: "more-information" };
+  return (!is_open(row) || !of_us(row)) && button(t("requests.follow"), () => begin(page, given));
+}
+
 function conversation(row, page) {
   const [asker, asked] = of_us(row) ? [row.agency, page.user.agency] : [page.user.agency, row.agency];
   const cancelled = row.state.startsWith("cancel");
@@ -304,11 +312,12 @@ function conversation(row, page) {
       state_badge(row),
       is_open(row) ? el("span", { class: "quiet" }, sentence("due", { when: deadline(row.deadline) })) : null,
     ),
+    row.follows && el("p", {}, el("a", { href: address("requests", { id: row.follows }) }, t("requests.follows"))),
     question(row, page),
     row.delay ? message(of_us(row), asked, null, el("p", { class: "words" }, t("requests.delay"), " ", foreign(row.delay))) : null,
     reply.length > 0 ? message(of_us(row) !== cancelled, cancelled ? asker : asked, row.changed, reply) : null,
     is_open(row) && of_us(row) && holdings(row, page),
-    is_open(row) && may("requests") ? el("div", { class: "buttons" }, request_buttons(row, page)) : null,
+    may("requests") && el("div", { class: "buttons" }, is_open(row) && request_buttons(row, page), follow_button(row, page)),
     page.fields.id && may("records") ? cases_line(row, page) : null,
   );
 }
@@ -356,6 +365,7 @@ export async function show(page) {
     permitted && permitted.pressing && permitted.node,
     rows.length === 0 && empty(t("requests.none"), may("requests") ? t("requests.none.next") : t("act.lacking")),
     parts.map(([title, some]) => some.length > 0 && conversations(title, some, page)),
+    fields.id && rows.length > 0 && (await comments([{ id: fields.id }], page)),
     listed.count > listed.requests.length &&
       el("p", { class: "problem" }, t("requests.cut", { count: listed.count - listed.requests.length })),
     permitted && !permitted.pressing && permitted.node,
