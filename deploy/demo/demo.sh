@@ -260,7 +260,7 @@ say "" "8. Some weeks of invented work, to look at in the consoles"
 . "$root/deploy/demo/weeks.sh"
 say "" "Open a link and choose a passphrase; begin with $A. The browser warns, since each node signed its own certificate."
 for node in $A $B $C; do
-    link=$(as $node user add guest --role officer --may act,records,cases,hold,pass-on,evidence) || fail "user of $node"
+    link=$(as $node user add guest --role officer --may act,records,cases,amend,hold,pass-on,evidence) || fail "user of $node"
     printf '  %-14s %s\n' $node "$link"
 done
 if [ -z "${KEEP:-}" ]; then

@@ -248,11 +248,51 @@ static void test_console(void **state) {
     world_close(world);
 }
 
+/* A user's removal waits for a second person who sees the record, and who reads which it is. One of the command line does not show
+   in the console. */
+static void test_second_person(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 9);
+    struct asker anna, emil, low;
+    char record[64], act[64];
+    police_policy(world, A, "exits: {console: {own_records: yes}}\ntwo_persons: [erase]\n");
+    world_must(world, A, "case open K-1 --tlp green " GROUNDS);
+    world_must(world, A, "case add K-1 --value 'Anna Beispiel 1980-03-04' --role victim --tlp amber");
+    assert_true(has(world, A, "Anna Beispiel"));
+    snprintf(record, sizeof record, "%s", police_string(world, "id"));
+    world_must(world, A, "user add anna --role analyst --may records,amend,confirm");
+    world_user(world, 1002);
+    world_must(world, A, "user add emil --role analyst --may records,confirm");
+    world_must(world, A, "user add low --role analyst --may records,confirm --tlp-max green");
+    asker_of_user(&anna, world, A, "anna");
+    asker_of_user(&emil, world, A, "emil");
+    asker_of_user(&low, world, A, "low");
+    assert_int_equal(asker_do(&anna, "case remove", "{\"name\":\"K-1\",\"note\":\"%s\"}", record), ERR_UNCONFIRMED);
+    assert_int_equal(sscanf(strstr(world_must(world, A, "matter list"), "signature-act-"), "%30s", act), 1);
+    assert_int_equal(asker_do(&anna, "matter confirm", "{\"name\":\"%s\"}", act), ERR_DENIED);
+    assert_int_equal(asker_do(&low, "matter act", "{\"name\":\"%s\"}", act), ERR_NOT_FOUND);
+    assert_int_equal(asker_do(&emil, "matter act", "{\"name\":\"%s\"}", act), OK);
+    assert_non_null(strstr(asker_said(), "Anna Beispiel; 1980-03-04; victim"));
+    assert_true(has(world, A, "Anna Beispiel"));
+    assert_int_equal(asker_do(&emil, "matter confirm", "{\"name\":\"%s\"}", act), OK);
+    assert_false(has(world, A, "Anna Beispiel"));
+
+    world_must(world, A, "case add K-1 --value evil.example");
+    assert_true(has(world, A, "evil.example"));
+    world_refused(world, A, "second person", "case remove K-1 %s", police_string(world, "id"));
+    assert_int_equal(asker_do(&anna, "matter list", "{\"limit\":100}"), OK);
+    assert_null(strstr(asker_said(), "signature-act-"));
+    asker_close(&anna);
+    asker_close(&emil);
+    asker_close(&low);
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(test_kept_apart),       world_test(test_meetings),
                                        world_test(test_all_nodes),        world_test(test_older_node),
                                        world_test(test_never_in_the_log), world_test(test_subject_and_retention),
-                                       world_test(test_console)};
+                                       world_test(test_console),          world_test(test_second_person)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

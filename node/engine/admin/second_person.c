@@ -4,7 +4,7 @@
 #include "node/engine/admin/second_person.h"
 
 #include "gossip/codec/schema_table.h"
-#include "node/engine/cases/cases.h"
+#include "node/engine/cases/case_act.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
@@ -199,7 +199,7 @@ static enum err other_person_check(struct engine *engine, struct client *client,
 }
 
 /* Who may see the act, and so confirm it. */
-static struct secrecy act_secrecy(const struct waiting_act *act) {
+static struct secrecy act_secrecy(struct engine *engine, const struct waiting_act *act) {
     struct secrecy secrecy = secrecy_of_agency();
     struct ask_privacy erasure;
     /* The value to erase may occur in objects of any label, and any object may be on hold. */
@@ -208,6 +208,7 @@ static struct secrecy act_secrecy(const struct waiting_act *act) {
         return secrecy_unknown();
     /* A console user's erasure says how strict its preview was. Its matter does not name the person. */
     if (act->type == FRAME_ASK_PRIVACY && ask_privacy_read(&erasure, act->body)) return (struct secrecy){.tlp = erasure.label};
+    if (case_act_secrecy(engine, act, &secrecy)) return secrecy;
     /* A case's records may have any label, and its name may be a person's. */
     if (act->type == FRAME_ASK_CASE) {
         secrecy = secrecy_unknown();
@@ -249,6 +250,7 @@ static void case_words(char out[static REQUEST_ABOUT_BYTES], const struct waitin
     struct ask_case_open opened;
     struct ask_case_add added;
     struct ask_noted removed;
+    if (strncmp(act->by, "user ", strlen("user ")) == 0) return; /* case_act_words has the record */
     if (strcmp(act->name, "case open") == 0 && ask_case_open_read(&opened, act->body)) {
         moment_text(until, opened.retain_until_ms);
         snprintf(out + used, room, " --retain-until %s", until);
@@ -284,6 +286,7 @@ static enum err act_answer(struct engine *engine, struct client *client, const s
     }
     if (strcmp(act->name, "agreement propose") == 0 && ask_agreement_propose_read(&proposed, act->body))
         agreement_words(engine, &text, proposed.text);
+    case_act_words(&text, engine, act);
     document_map(&document, KEY("about", about), KEY("at_ms", act->at_ms), KEY("by", act->by),
                  KEY_IF(goes.count > 0, KEY("goes", &goes)), KEY("name", act->name), KEY("reason", reason),
                  KEY("text", bytes_of_buf(&text)), KEY("value", value));
@@ -320,7 +323,7 @@ enum err second_person_confirms(struct engine *engine, struct client *client, co
     const bool named = id.size == begin + 16 && memcmp(id.data, WAITING_ACT_PREFIX, begin) == 0;
     snprintf(key, sizeof key, META_PENDING_ACT "%.*s", named ? 16 : 0, named ? (const char *)id.data + begin : "");
     bool found = named && store_meta(engine->store, key, kept) == OK && waiting_act_read(out, bytes_of_buf(kept));
-    const struct secrecy secrecy = found ? act_secrecy(out) : secrecy_unknown();
+    const struct secrecy secrecy = found ? act_secrecy(engine, out) : secrecy_unknown();
     if (!found || waiting_act_over(out, engine_wall_ms(engine)) || !secrecy_shown(engine, &client->principal, &secrecy))
         return server_refuse(client, ERR_NOT_FOUND,
                              "no such action waits for a second person: `comity matter list` shows those that do. "
@@ -387,11 +390,17 @@ static void erase_words(char out[static REQUEST_ABOUT_BYTES], const struct waiti
              (int)(reason.size < 60 ? reason.size : 60), (const char *)reason.data);
 }
 
+struct telling {
+    struct engine *engine;
+    const struct matter_visitor *visitor;
+};
+
 static bool matter_tell(void *context, const char *key, struct bytes value) {
-    const struct matter_visitor *visitor = context;
+    const struct telling *telling = context;
+    const struct matter_visitor *visitor = telling->visitor;
     struct waiting_act act;
     if (!waiting_act_read(&act, value) || waiting_act_over(&act, visitor->now_ms)) return true;
-    struct matter matter = {.source = act_secrecy(&act)};
+    struct matter matter = {.source = act_secrecy(telling->engine, &act)};
     erase_words(act.about, &act);
     case_words(act.about, &act);
     matter.since_ms = act.at_ms;
@@ -405,7 +414,6 @@ static bool matter_tell(void *context, const char *key, struct bytes value) {
 }
 
 void second_person_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    struct matter_visitor copy = *visitor;
-    enum err err = store_meta_each(engine->store, META_PENDING_ACT, matter_tell, &copy);
+    enum err err = store_meta_each(engine->store, META_PENDING_ACT, matter_tell, &(struct telling){engine, visitor});
     if (err != OK) log_debug("actions that wait for a second person cannot be read: %s", err_text(err));
 }

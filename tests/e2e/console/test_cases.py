@@ -7,6 +7,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
 import commits  # noqa: E402
+import one_time_codes  # noqa: E402
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
 from caseworkers import GROUNDS, PDF, RECORDS, attach, control, day, downloaded, prepare, put, submit  # noqa: E402
@@ -53,10 +54,11 @@ def amending(place):
     node("case", "add", "K-17", "--value", "Clara Example 1971-02-11", "--role", "victim", "--text", "Head nurse", "--tlp", "amber")
     node("case", "add", "K-17", "--value", "typo.example", "--tlp", "amber", "--handling", "H1")
     clara, typo = id_of(node, "Clara Example"), id_of(node, "typo.example")
-    keeper, low, anna = user(node, "kim", "act,records,cases"), user(node, "leo", "records,amend", "green"), user(node, "anna", "records,amend")
+    keeper, low = user(node, "kim", "act,records,cases"), user(node, "leo", "records,amend", "green")
+    anna = user(node, "anna", "records,amend")
     for asker, error in ((keeper, "ERR_DENIED"), (low, "ERR_NOT_FOUND")):
-        check_equal([do(asker, "case remove", name="K-17", note=typo), correct(asker, typo, "right.example").get("error")], [error] * 2,
-                    "neither without the right, nor above the label")
+        check_equal([do(asker, "case remove", name="K-17", note=typo), correct(asker, typo, "right.example").get("error")],
+                    [error] * 2, "neither without the right, nor above the label")
     check_equal(do(low, "case record", name="K-17", note=clara), "ERR_NOT_FOUND", "where the record does not open either")
 
     table = "full_name,date_of_birth,phone,role\nClara Example,1971-11-02,+43 660 555 0123,%s\n"
@@ -86,13 +88,16 @@ def two_persons(place):
     node, _ = agencies(place, RECORDS + "two_persons: [erase]\n")
     node("case", "add", "K-17", "--value", "one.example")
     node("case", "add", "K-17", "--value", "strict.example", "--tlp", "amber+strict")
-    anna = user(node, "anna", "records,amend")
+    anna = user(node, "anna", "records,amend,confirm")
     one = id_of(node, "one.example")
     check_equal([do(anna, "case remove", name="K-17", note=id_of(node, "strict.example")),
                  do(anna, "case remove", name="K-17", note=one), correct(anna, one, "two.example").get("error")],
                 ["ERR_NOT_FOUND", "ERR_UNCONFIRMED", "ERR_UNCONFIRMED"], "nothing is done yet")
     waiting = [each for each in node("matter", "list", "--json").value["matters"] if each["id"].startswith("signature-act-")]
     check_equal((len(waiting), len(records(node))), (2, 2), "two actions wait, and both records are there")
+    one_time_codes.enrol(anna)
+    check_equal(sorted(do(anna, "matter act", name=each["id"])[0]["text"] for each in waiting),
+                ["one.example", "one.example → two.example"], "a second person can read what would change")
 
 
 @story
@@ -105,7 +110,8 @@ def files(place):
                                          ("a label above her own", {"tlp": "TLP:RED"}, PDF, "ERR_DENIED"),
                                          ("a recipient too", {"to": partner.name}, PDF, "ERR_FORMAT")):
         check_equal(attach(anna, content, case="K-17", **fields)[1].get("error"), error, "a file with %s is refused" % name)
-    check_equal([attach(reader, PDF, **where)[0] for where in ({"case": "K-17"}, {"to": partner.name})], [403, 403], "so is a reader's")
+    check_equal([attach(reader, PDF, **where)[0] for where in ({"case": "K-17"}, {"to": partner.name})], [403, 403],
+                "so is a reader's")
     check_equal(records(node), {}, "and nothing is kept of these")
     kept = attach(anna, large, case="K-17", about="Ben Example")[1]["id"]
     node("get", kept, "--out", place.path("kept"))
@@ -141,7 +147,8 @@ def filing(place):
     anna, low = user(node, "anna", "act,records,cases"), user(node, "leo", "records,cases", "green", "-")
     user(node, "nina", "act")
     asked = file_all(node, partner, anna)
-    check_equal([each["tie"] for each in do(anna, "case timeline", name="K-17")], ["group", "publication", "request"], "all three show")
+    check_equal([each["tie"] for each in do(anna, "case timeline", name="K-17")], ["group", "publication", "request"],
+                "all three show")
     check_equal([do(each, "case having", name=asked)[0]["cases"] for each in (anna, low)], [[{"name": "K-17"}], []], "by label")
     check_equal(low("do", request="case timeline", body='{"name": "K-17"}')[1], {"documents": [], "done": [0, 0]},
                 "a user below their label and outside the group gets neither rows nor a count")
@@ -170,7 +177,8 @@ def older_node(place):
         return comity(*words, "--dir", older.dir, program=program)
 
     address = "tcp://127.0.0.1:%d" % older.port
-    check_equal(ask("node", "add", "--from", node.dir, "--listen", address, "--advertise", address, "--no-passphrase").code, 0, "it joins")
+    added = ask("node", "add", "--from", node.dir, "--listen", address, "--advertise", address, "--no-passphrase")
+    check_equal(added.code, 0, "it joins the agency", added)
     node("reload")
     older.start()
     anna = user(node, "anna", "act,records,cases,amend")
