@@ -34,6 +34,7 @@
 #include "node/engine/inquiries/police_hidden.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/queued.h"
+#include "node/engine/objects/prove.h"
 #include "node/engine/objects/ranks.h"
 #include "node/engine/recall/left.h"
 #include "node/engine/passing/passing.h"
@@ -226,6 +227,7 @@ static const struct module list[] = {
     {.name = "ML-KEM keys", STATE(kem_keys)},
     {.name = "pairs", STATE(pairs), .free = pairs_free},
     {.name = "ML-KEM ciphertexts", STATE(pair_texts)},
+    {.name = "proofs", STATE(proving)},
     {.name = "slots", STATE(slots), .matters = sealing_matters},
     {.name = "pre-shared keys", STATE(preshared), .free = preshared_free, .work = preshared_work, .matters = preshared_matters},
     {.name = "ending",

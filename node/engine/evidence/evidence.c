@@ -42,15 +42,13 @@ static void consent_put(struct engine *engine, struct buf *out, const uint8_t *r
 /* For another agency's object, writes the permissions that its author gave to this agency, and the permission under which the
    object was passed on to this agency. */
 static uint32_t consents_put(struct engine *engine, struct buf *out, const struct evidence_copy *copy, const uint8_t *leaf) {
-    const struct records *records = topic_records(engine, &topic_permissions);
+    struct permission_row row;
     uint32_t count = copy->permission.size > 0;
     if (count > 0) consent_put(engine, out, engine->agency_id, copy->permission);
-    for (size_t i = 0; i < records->count && out->size < CONSENTS_BYTES_MAX; i++) {
-        struct permission_row row;
+    for (size_t i = 0; out->size < CONSENTS_BYTES_MAX && permission_row_having(engine, bytes_of(leaf, HASH_BYTES), &i, &row); i++) {
         struct buf proof = {0};
         uint8_t reader[AGENCY_ID_BYTES];
-        bool about = topic_at(engine, &topic_permissions, i, &row) && !row.head.of_us &&
-                     memcmp(row.permit.leaf, leaf, HASH_BYTES) == 0 &&
+        bool about = !row.head.of_us && memcmp(row.permit.leaf, leaf, HASH_BYTES) == 0 &&
                      memcmp(row.head.other, copy->agency_id, AGENCY_ID_BYTES) == 0;
         if (!about) continue;
         memcpy(reader, row.permit.reader, sizeof reader);

@@ -5,6 +5,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/prove.h"
 #include "node/engine/recall/holds.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/request_answers.h"
@@ -29,6 +30,7 @@ static enum err parts_hold(struct engine *engine, const struct whole *whole, str
     struct store_batch *batch = store_batch_new(engine->store);
     struct buf set = {0};
     enum err err = batch ? OK : ERR_MEMORY;
+    prove_many_begin(engine);
     for (size_t i = 0; err == OK && i < whole->count; i++) {
         if (is_repeated(whole, i)) continue;
         hold.id = id_at(whole, i);
@@ -38,6 +40,7 @@ static enum err parts_hold(struct engine *engine, const struct whole *whole, str
         account->known += err == ERR_EXISTS && !whole->parts[i].content;
         if (err == ERR_EXISTS) err = OK;
     }
+    prove_many_end(engine);
     if (batch) store_commit(engine->store, batch, 0);
     engine_settle(engine);
     for (size_t at = 0; at < set.size; at += 8) {
@@ -140,7 +143,8 @@ enum err whole_ask_release(struct engine *engine, struct client *client, const s
 
 static enum err hold_put(struct engine *engine, const struct principal *principal, struct bytes id, struct document_rows *rows) {
     const bool entitled = principal->role == BY_LOGIN || (principal->rights & (RIGHT_HOLD | RIGHT_EVIDENCE)) != 0;
-    struct whole whole = {0};
+    /* What only a hold keeps is known to those who may export it. */
+    struct whole whole = {.kept = principal->role == BY_LOGIN || (principal->rights & RIGHT_EVIDENCE) != 0};
     struct hold hold, first = {0};
     uint64_t number, held = 0, count = 0;
     if (!whole_lists(id) && !hold_find(engine, id, &hold, &number)) return OK;
@@ -180,6 +184,7 @@ static enum err step_export(struct engine *engine, struct client *client, uint64
     struct buf marker = {0};
     document_map(&marker, KEY("content", (bool)true));
     enum err err = buf_result(&marker);
+    prove_many_begin(engine);
     for (const size_t first = *at; err == OK && *at < whole->count; ++*at) {
         uint64_t versions = 0;
         if (*at > first && (*at - first == STEP_OBJECTS || channel_backlog(&client->channel) > STEP_BYTES)) break;
@@ -187,6 +192,7 @@ static enum err step_export(struct engine *engine, struct client *client, uint64
         if (whole->parts[*at].content) server_answer(client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&marker));
         err = evidence_versions_answer(engine, client, tag, id_at(whole, *at), &versions);
     }
+    prove_many_end(engine);
     buf_free(&marker);
     return err;
 }

@@ -10,6 +10,7 @@
 
 #include <sodium.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* Sealed in meta, under the block whose pages hold the items: number of the proving block 8, salt key 32, its item count 2, leaf of
@@ -17,6 +18,7 @@
    item: 0 and its salt, or 1 and the leaf of an item that is gone. */
 #define LEAF_RECORD_BYTES (8 + HASH_BYTES + 2 + HASH_BYTES)
 #define ROW_BYTES         (1 + HASH_BYTES)
+#define BLOCKS_KEPT       32
 
 static void leaf_name(char out[static STORE_META_KEY_BYTES_MAX + 1], const uint8_t *node_id, uint64_t seq) {
     char hex[2 * NODE_ID_BYTES + 1];
@@ -111,16 +113,17 @@ void prove_withdraw(struct engine *engine, struct store_batch *batch, const uint
     buf_free(&record);
 }
 
-/* A proof being built. */
+/* What the proofs of one block's items are made from. */
 struct making {
     struct engine *engine;
     uint8_t agency_id[AGENCY_ID_BYTES], node_id[NODE_ID_BYTES];
-    uint64_t seq;          /* of the proving block */
-    uint32_t held;         /* the item's index in the holder */
-    uint32_t index, count; /* the item's index in the proving block, and that block's item count */
-    bool found;
+    uint64_t holder, seq; /* the block whose pages hold the items, and the proving block */
+    uint32_t count;       /* of the proving block's items */
     uint8_t leaf_key[HASH_BYTES];
-    struct buf rows, leaves, item, entries;
+    struct buf rows, entries;
+    struct buf leaves; /* then the levels of the tree above them */
+    struct buf places; /* for each item that is here, 2 bytes each: its index in the holder, and in the proving block */
+    enum err err;      /* not OK: no item of the block can be proved */
 };
 
 static void making_free(struct making *making) {
@@ -128,7 +131,7 @@ static void making_free(struct making *making) {
     if (making->rows.size > 0) sodium_memzero(making->rows.data, making->rows.size);
     buf_free(&making->rows);
     buf_free(&making->leaves);
-    buf_free(&making->item);
+    buf_free(&making->places);
     buf_free(&making->entries);
 }
 
@@ -198,16 +201,13 @@ static enum err leaves_read(struct making *making, const struct recall_place *pl
             if (held > wanted || (held == wanted && encoded.size == 0)) return ERR_NOT_FOUND; /* the item was removed */
             if (held < wanted) continue;
             leaf_put(making, next, encoded);
-            if (held == making->held) {
-                making->index = next;
-                making->found = true;
-                buf_put(&making->item, encoded);
-            }
+            buf_put_u16(&making->places, (uint16_t)held);
+            buf_put_u16(&making->places, (uint16_t)next);
             next = gone_skip(making, next + 1);
         }
         cursor = page.head.cursor + page.head.item_count;
     }
-    return next == making->count ? buf_result(&making->item) : ERR_NOT_FOUND;
+    return next == making->count ? buf_result(&making->places) : ERR_NOT_FOUND;
 }
 
 static enum err holder_read(struct making *making, uint64_t holder, struct recall_place *place) {
@@ -240,7 +240,7 @@ static size_t rest_write(struct buf *out, const struct making *making, const str
 void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES], uint64_t holder,
                 const struct recall *marked) {
     char name[STORE_META_KEY_BYTES_MAX + 1];
-    struct making making = {.engine = engine, .held = UINT32_MAX};
+    struct making making = {.engine = engine};
     struct recall_place place;
     struct buf record = {0};
     memcpy(making.node_id, node_id, NODE_ID_BYTES);
@@ -253,19 +253,6 @@ void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t 
     making_free(&making);
 }
 
-/* Finds the item's location, and the leaves of the block that proves it. */
-static enum err block_read(struct making *making, uint64_t cursor) {
-    struct recall_place place;
-    struct page page;
-    enum err err = store_page_at(making->engine->store, cursor, &page);
-    if (err != OK) return err;
-    memcpy(making->agency_id, page.head.agency_id, AGENCY_ID_BYTES);
-    memcpy(making->node_id, page.head.node_id, NODE_ID_BYTES);
-    making->held = page.head.item_first + (uint32_t)(cursor - page.head.cursor);
-    err = holder_read(making, page.head.seq, &place);
-    return err == OK && !making->found ? ERR_NOT_FOUND : err;
-}
-
 static bool entry_take(void *context, uint64_t seq, bool verified, struct bytes entry) {
     struct making *making = context;
     (void)seq, (void)verified;
@@ -274,32 +261,103 @@ static bool entry_take(void *context, uint64_t seq, bool verified, struct bytes 
     return !making->entries.failed;
 }
 
-static enum err proof_put(struct making *making, struct buf *out, struct proof_facts *facts) {
+/* Each level pairs the one below it, and carries an odd last hash up, as hash_merkle_root does. */
+static enum err tree_grow(struct making *making) {
+    for (size_t at = 0, count = making->count; count > 1; at += count, count = (count + 1) / 2)
+        for (size_t i = 0; i < count && !making->leaves.failed; i += 2) {
+            uint8_t pair[2 * HASH_BYTES], node[HASH_BYTES];
+            const size_t size = i + 1 < count ? 2 : 1;
+            memcpy(pair, making->leaves.data + (at + i) * HASH_BYTES, size * HASH_BYTES);
+            hash_merkle_root(node, pair, size);
+            buf_put_raw(&making->leaves, node, sizeof node);
+        }
+    return buf_result(&making->leaves);
+}
+
+static struct bytes tree_path(const struct making *making, size_t index, uint8_t path[static PROOF_PATH_MAX * HASH_BYTES]) {
+    size_t size = 0;
+    for (size_t at = 0, count = making->count; count > 1; at += count, count = (count + 1) / 2, index /= 2) {
+        if ((index ^ 1) >= count) continue;
+        memcpy(path + size, making->leaves.data + (at + (index ^ 1)) * HASH_BYTES, HASH_BYTES);
+        size += HASH_BYTES;
+    }
+    return bytes_of(path, size);
+}
+
+static enum err entries_read(struct making *making) {
     const struct agency *agency = engine_agency(making->engine, making->agency_id);
     const struct agency_node *node = agency ? agency_node_find(agency, making->node_id) : NULL;
-    uint8_t path[PROOF_PATH_MAX * HASH_BYTES];
-    struct proof proof = {.item = bytes_of_buf(&making->item)};
     if (!node) return ERR_UNKNOWN_AUTHOR;
     enum err err = store_entries(making->engine->store, making->node_id, making->seq, entry_take, making);
     if (err == OK) err = buf_result(&making->entries);
     if (err != OK) return err;
-    proof.entries = fork_run_shorten(bytes_of_buf(&making->entries), node->sign_public);
-    if (proof.entries.size == 0) return ERR_SIGNATURE;
-    proof_make(&proof, path, making->leaves.data, making->count, making->index);
-    salt_get(proof.salt, making, making->index);
+    making->entries.size = fork_run_shorten(bytes_of_buf(&making->entries), node->sign_public).size;
+    return making->entries.size > 0 ? OK : ERR_SIGNATURE;
+}
+
+static void block_read(struct making *making, struct engine *engine, const struct page_head *head) {
+    struct recall_place place;
+    *making = (struct making){.engine = engine, .holder = head->seq};
+    memcpy(making->agency_id, head->agency_id, AGENCY_ID_BYTES);
+    memcpy(making->node_id, head->node_id, NODE_ID_BYTES);
+    making->err = holder_read(making, head->seq, &place);
+    if (making->err == OK) making->err = entries_read(making);
+    if (making->err == OK) making->err = tree_grow(making);
+}
+
+static const struct making *block_kept(struct engine *engine, const struct page_head *head) {
+    struct proving *proving = proving_of(engine);
+    for (const struct making *each = proving->blocks; each < proving->blocks + BLOCKS_KEPT; each++)
+        if (each->engine && each->holder == head->seq && memcmp(each->node_id, head->node_id, NODE_ID_BYTES) == 0) return each;
+    struct making *oldest = &proving->blocks[proving->count++ % BLOCKS_KEPT];
+    making_free(oldest);
+    block_read(oldest, engine, head);
+    return oldest;
+}
+
+static enum err proof_put(const struct making *making, uint64_t cursor, struct buf *out, struct proof_facts *facts) {
+    uint8_t path[PROOF_PATH_MAX * HASH_BYTES];
+    struct proof proof = {.entries = bytes_of_buf(&making->entries), .item_count = making->count};
+    struct page_head head;
+    struct item item;
+    size_t at = 0;
+    enum err err = making->err == OK ? store_item(making->engine->store, cursor, &head, &item, &proof.item) : making->err;
+    if (err != OK) return err;
+    while (at < making->places.size && get_be16(making->places.data + at) != head.item_first + (cursor - head.cursor)) at += 4;
+    if (at == making->places.size) return ERR_NOT_FOUND;
+    proof.item_index = get_be16(making->places.data + at + 2);
+    proof.path = tree_path(making, proof.item_index, path);
+    salt_get(proof.salt, making, proof.item_index);
     buf_clear(out);
     err = proof_encode(out, &proof);
     /* The proof is verified before it is returned. */
     if (err == OK) err = proof_decode(&proof, bytes_of_buf(out));
-    return err == OK ? proof_verify(facts, &proof, agency) : err;
+    return err == OK ? proof_verify(facts, &proof, engine_agency(making->engine, making->agency_id)) : err;
 }
 
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) {
-    struct making making = {.engine = engine};
-    enum err err = block_read(&making, cursor);
-    if (err == OK) err = proof_put(&making, out, facts);
+    struct making making = {0};
+    struct page page;
+    enum err err = store_page_at(engine->store, cursor, &page);
+    if (err != OK) return err;
+    const struct page_head head = page.head;
+    if (proving_of(engine)->blocks) return proof_put(block_kept(engine, &head), cursor, out, facts);
+    block_read(&making, engine, &head);
+    err = proof_put(&making, cursor, out, facts);
     making_free(&making);
     return err;
+}
+
+/* Without memory, each proof reads its block again. */
+void prove_many_begin(struct engine *engine) {
+    *proving_of(engine) = (struct proving){calloc(BLOCKS_KEPT, sizeof(struct making)), 0};
+}
+
+void prove_many_end(struct engine *engine) {
+    struct proving *proving = proving_of(engine);
+    for (size_t i = 0; proving->blocks && i < BLOCKS_KEPT; i++) making_free(&proving->blocks[i]);
+    free(proving->blocks);
+    proving->blocks = NULL;
 }
 
 const char *prove_failure(enum err err) {

@@ -5,6 +5,7 @@
 #define NODE_PROVE_H
 
 #include "gossip/records/proof.h"
+#include "node/engine/runtime/state.h"
 #include "node/store/store.h"
 
 struct engine;
@@ -28,6 +29,15 @@ void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t 
    `out`. ERR_NOT_FOUND: part of the item's block is no longer stored, or the block arrived before salt keys were kept.
    ERR_UNKNOWN_AUTHOR: the author is not pinned. ERR_SIGNATURE, ERR_REVOKED: errors of the entry. ERR_CORRUPT, ERR_MEMORY. */
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) MUST_USE;
+/* A proof takes the hashes of all items of its block. Between these two calls they are kept, for work that proves many items. No
+   page may change meanwhile. */
+void prove_many_begin(struct engine *engine);
+void prove_many_end(struct engine *engine);
+struct proving {
+    struct making *blocks; /* null: none are kept */
+    size_t count;          /* that were read so far */
+};
+MODULE_STATE(proving);
 /* An error of prove_item, for people. */
 const char *prove_failure(enum err err);
 

@@ -137,7 +137,7 @@ enum err permission_ask(struct engine *engine, struct client *client, const stru
 /* Finds the next row, from index *at on, in which `grantee` (null: any agency) asked this agency for permission to pass the object
    on. */
 static bool row_next(const struct asking *asking, const uint8_t *grantee, size_t *at, struct permission_row *row) {
-    for (; (*at = topic_next(asking->engine, &topic_permissions, *at, NULL, 0, row)) != SIZE_MAX; ++*at)
+    for (; permission_row_having(asking->engine, asking->ask->object, at, row); ++*at)
         if (row->head.of_us && bytes_equal(row->permit.object_id, asking->ask->object) &&
             (!grantee || memcmp(row->head.other, grantee, AGENCY_ID_BYTES) == 0))
             return true;
@@ -438,8 +438,10 @@ enum err permission_whole_answer(struct engine *engine, struct client *client, c
     if (err == OK && ask->other.size > 0) err = exchange_named(engine, client, ask->other, ERR_DENIED, asking->other);
     if (err == OK) err = objects_find(&answer);
     if (err == OK && ask->other.size == 0) err = asker_find(&answer);
+    prove_many_begin(engine);
     if (err == OK) err = rows_answer(&answer, &found);
     if (err == OK && !found) err = unrequested_grant(&answer);
+    prove_many_end(engine);
     if (err == OK && asking->rows.count == 0) err = refuse_useless(asking);
     err = topic_commit(engine, asking->batch, err);
     if (err == OK)

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_ground.h"
@@ -39,13 +40,16 @@ SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(in
        BOOL(gone));
 
 /* A version is recognised by its hash in the proof (the leaf) or, if the author sealed it again, by its block and index. */
-bool reshare_sent(const struct engine *engine, const struct proof_facts *facts, uint32_t index, const uint8_t *reader) {
+bool reshare_sent(const struct engine *engine, const struct sharing *sharing, const uint8_t *reader) {
     const struct records *records = share_rows_of(engine);
+    const struct proof_facts *facts = &sharing->facts;
     struct share_row row;
     for (size_t i = 0; i < records->count; i++) {
-        if (!share_row_read(&row, records_at(records, i)) || row.gone || memcmp(row.reader, reader, AGENCY_ID_BYTES) != 0) continue;
-        bool there =
-            row.seq == facts->entry.seq && row.index == index && memcmp(row.node_id, facts->entry.node_id, NODE_ID_BYTES) == 0;
+        const struct bytes value = records_at(records, i);
+        if (!memmem(value.data, value.size, sharing->item.id.data, sharing->item.id.size)) continue; /* faster than decoding */
+        if (!share_row_read(&row, value) || row.gone || memcmp(row.reader, reader, AGENCY_ID_BYTES) != 0) continue;
+        bool there = row.seq == facts->entry.seq && row.index == sharing->index &&
+                     memcmp(row.node_id, facts->entry.node_id, NODE_ID_BYTES) == 0;
         if (there || memcmp(row.leaf, facts->leaf, HASH_BYTES) == 0) return true;
     }
     return false;

@@ -7,14 +7,13 @@
 #include "node/engine/passing/passing.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/lifetime.h"
+#include "node/engine/policy/permission_row.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
 
 #include <stdio.h>
 #include <string.h>
-
-#define PERMISSIONS_MAX 4096 /* of one author for one reader that was_permitted looks at */
 
 static enum err refuse(struct sharing *sharing, enum err err, const char *rule, const char *reason) {
     sharing->verdict = (struct verdict){.rule = rule};
@@ -113,9 +112,12 @@ bool sharing_permissible(const struct sharing *sharing, struct engine *engine, c
 
 /* Does a permission stand that names this object by another hash? */
 static bool was_permitted(const struct sharing *sharing, const struct engine *engine, const uint8_t *reader) {
-    static struct policy_permission others[PERMISSIONS_MAX];
-    for (size_t i = permission_facts(engine, others, PERMISSIONS_MAX, NULL, sharing->author, reader); i-- > 0;)
-        if (bytes_equal(others[i].object_id, sharing->item.id)) return true;
+    struct permission_row row;
+    for (size_t i = 0; permission_row_having(engine, sharing->item.id, &i, &row); i++)
+        if (!row.head.of_us && row.head.state == PERMISSION_GRANTED && bytes_equal(row.permit.object_id, sharing->item.id) &&
+            memcmp(row.head.other, sharing->author, AGENCY_ID_BYTES) == 0 &&
+            memcmp(row.permit.reader, reader, AGENCY_ID_BYTES) == 0)
+            return true;
     return false;
 }
 
@@ -133,7 +135,7 @@ static enum err reader_judge(struct sharing *sharing, struct engine *engine, con
     if (err != OK && err != ERR_NOT_FOUND && err != ERR_EXPIRED) return refuse(sharing, err, "reshare.permission", err_text(err));
     if (err != OK) buf_clear(permission);
     const bool outdated = err == ERR_NOT_FOUND && was_permitted(sharing, engine, reader);
-    const bool sent = !sharing->again && reshare_sent(engine, &sharing->facts, sharing->index, reader);
+    const bool sent = !sharing->again && reshare_sent(engine, sharing, reader);
     if (sent && outdated) { /* it went before its block was replaced */
         sharing->verdict = supposed;
         return ERR_EXISTS;

@@ -4,6 +4,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/topic.h"
 #include "node/engine/exchange/whole.h"
+#include "node/engine/objects/prove.h"
 #include "node/engine/passing/passing.h"
 #include "node/engine/passing/reshare.h"
 #include "node/engine/policy/permission_row.h"
@@ -38,6 +39,7 @@ static enum err begin(struct passing *passing, struct engine *engine, struct cli
     const struct ask_whole *ask = frame->record;
     *passing = (struct passing){.engine = engine, .client = client, .ask = ask};
     engine_settle(engine); /* every listed permission is on disk, and can be proved */
+    prove_many_begin(engine);
     enum err err =
         exchange_agencies(engine, client, &ask->readers, ERR_DENIED, passing->readers, READERS_MAX, &passing->reader_count);
     if (err == OK) err = whole_asked(&passing->whole, engine, client, ask, ask->other);
@@ -49,6 +51,7 @@ static enum err begin(struct passing *passing, struct engine *engine, struct cli
 }
 
 static void end(struct passing *passing) {
+    prove_many_end(passing->engine);
     sharing_free(&passing->sharing);
     whole_free(&passing->whole);
     buf_free(&passing->account.left.values);
@@ -136,6 +139,7 @@ static enum err act(struct passing *passing, const struct frame *frame, reader_a
     enum err err = (passing->batch = store_batch_new(passing->engine->store)) ? OK : ERR_MEMORY;
     for (size_t i = 0; err == OK && i < passing->reader_count; i++) err = each(passing, passing->readers[i]);
     if (err == OK && passing->said + account->known == 0) err = server_refuse(passing->client, ERR_DENIED, "%s", idle);
+    prove_many_end(passing->engine);
     err = topic_commit(passing->engine, passing->batch, err);
     return err == OK ? reply(passing->client, frame, WHOLE_ACCOUNT_KEYS(account, &passing->whole, passing->ask->id)) : err;
 }

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/engine/policy/permission_row.h"
 
 #include "gossip/codec/schema_table.h"
@@ -11,13 +12,22 @@ SCHEMA(permission_row, IS(1), BOOL(head.of_us), UINT(head.state, PERMISSION_ASKE
        FIXED(permit.node_id), UINT(permit.seq), UINT(permit.index), FIXED(permit.leaf), FIXED(head.other), FIXED(permit.reader),
        UINT(permit.until_ms), UINT(permit.codes), STR(permit.reason), STR(permit.grant_id), UINT(head.at_ms));
 
+bool permission_row_having(const struct engine *engine, struct bytes field, size_t *at, struct permission_row *row) {
+    for (const struct records *records = permission_rows_of(engine); *at < records->count; ++*at) {
+        const struct bytes value = records_at(records, *at);
+        if (field.size > 0 && memmem(value.data, value.size, field.data, field.size) && permission_row_read(row, value))
+            return true;
+    }
+    return false;
+}
+
 size_t permission_facts(const struct engine *engine, struct policy_permission *out, size_t max, const uint8_t *leaf,
                         const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) {
-    const struct records *records = permission_rows_of(engine);
+    const struct bytes field = leaf ? bytes_of(leaf, HASH_BYTES) : bytes_of(reader, AGENCY_ID_BYTES);
+    struct permission_row row;
     size_t count = 0;
-    for (size_t i = 0; i < records->count && count < max; i++) {
-        struct permission_row row;
-        if (!permission_row_read(&row, records_at(records, i)) || row.head.of_us || row.head.state != PERMISSION_GRANTED) continue;
+    for (size_t i = 0; count < max && permission_row_having(engine, field, &i, &row); i++) {
+        if (row.head.of_us || row.head.state != PERMISSION_GRANTED) continue;
         if (memcmp(row.head.other, author, AGENCY_ID_BYTES) != 0 || memcmp(row.permit.reader, reader, AGENCY_ID_BYTES) != 0)
             continue;
         if (leaf && memcmp(row.permit.leaf, leaf, HASH_BYTES) != 0) continue;

@@ -29,4 +29,8 @@ SCHEMA_FOR(permission_row);
 
 MODULE_STATE_AS(permission_rows, records);
 
+/* Finds the next row from *at on that has these bytes, such as an object's id or a leaf, in any field; the caller compares. It
+   decodes no other row, so an act on a thousand objects does not decode all rows for each. */
+bool permission_row_having(const struct engine *engine, struct bytes field, size_t *at, struct permission_row *row);
+
 #endif
