@@ -348,6 +348,31 @@ def narrowing_outlives_an_older_node(place):
 
 
 @story
+def a_whole_report_between_older_nodes(place):
+    """An older author answers part by part, and an older recipient gets the report with its indicators."""
+    try:
+        older = commits.program(commits.RELEASES[1], BUILD, note, commits.PLAIN)
+    except commits.Absent as why:
+        skip(str(why))
+    nodes = author, middle, reader = [Version(place, *each) for each in (("author", older), ("middle", COMITY), ("reader", older))]
+    for node in nodes:
+        node.trust(*[other for other in nodes if other is not node])
+    place.start(*nodes)
+    parts, _ = indicators("whole", 3)
+    report = {"type": "report", "spec_version": "2.1", "id": "report--" + parts[0]["id"].split("--")[1], "name": "Harbour wave",
+              "created": parts[0]["created"], "modified": parts[0]["modified"], "published": parts[0]["created"],
+              "object_refs": [each["id"] for each in parts]}
+    ids = {each["id"] for each in (*parts, report)}
+    author.publish_good([*parts, report], "TLP:AMBER", [middle])
+    must(lambda: ids <= set(middle.feed_ids()), 60, "the report arrives", middle.log_tail)
+    check_equal(middle("permission", "ask", report["id"], "--whole", "--to", reader.name).code, OK, "one request covers it")
+    for each in ids:
+        must(lambda one=each: author("permission", "grant", one).code == OK, 60, "the author grants each part")
+    must(lambda: middle("share", report["id"], "--whole", "--to", reader.name).code == OK, 60, "it is passed on")
+    must(lambda: ids <= set(reader.feed_ids()), 60, "and the older recipient has all of it", reader.log_tail)
+
+
+@story
 def codes_and_an_older_node(place):
     """A node of 0.2.0 knows no one-time codes, so it must not admit a user who has them."""
     try:

@@ -16,7 +16,8 @@ WALLET = "bc1qw508d6qejxtdg4y5r3zarvary0c5xw7kv8f3t4"
 
 
 def report_of(author, reader, title, place, values):
-    author("publish", place.path(title + ".txt", "\n".join(values).encode()), "--tlp", "amber", "--to", reader.name, "--title", title)
+    listed = place.path(title + ".txt", "\n".join(values).encode())
+    author("publish", listed, "--tlp", "amber", "--to", reader.name, "--title", title)
     named = lambda: [each["object"]["id"] for each in reader.feed("--type", "report") if each["object"]["name"] == title]
     return must(named, 20, "the report arrives")[0]
 
@@ -69,7 +70,8 @@ def hold(page, place, node, report):
     files = must(lambda: glob.glob(os.path.join(folder, "*.json")), 20, "the evidence is downloaded", page.text)
     verified = subprocess.run(["/usr/bin/python3", "-B", os.path.join(ROOT, "deploy", "audit", "verify_evidence.py"), *files],
                               capture_output=True, text=True, check=False)
-    check(verified.returncode == 0 and all(each in verified.stdout for each in VALUES), "the auditor's tool proves each part", verified)
+    check(verified.returncode == 0 and all(each in verified.stdout for each in VALUES),
+          "the auditor's tool proves each part", verified)
 
 
 def search(page, node, police):
@@ -110,6 +112,16 @@ def left_out(page, node, police):
     page.judge("untaken")
 
 
+def recalled(page, node, police, report):
+    police("publication", "recall", report, "--reason", "the case is closed")
+    must(lambda: not node.finds(VALUES[0]), 30, "the author recalls the held report")
+    page.open(node, "#dossier?id=" + report)
+    page.sees("Under a legal hold")
+    page.click("Export evidence")
+    page.sees("all stored versions of 4 objects")
+    page.judge("kept")
+
+
 @story
 def case_work(place):
     node, police, ministry = place.mesh("cert.example", "police.example", "ministry.example", start=False)
@@ -127,6 +139,7 @@ def case_work(place):
         hold(page, place, node, report)
         search(page, node, police)
         left_out(page, node, police)
+        recalled(page, node, police, report)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()

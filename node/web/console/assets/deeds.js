@@ -6,7 +6,7 @@ import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
 import { address, el, foreign, plain, put, table } from "./show.js";
 import { text_address } from "./terms.js";
-import { evidence, hold, hold_mark, pass_on } from "./wholes.js";
+import { evidence, hold, pass_on } from "./wholes.js";
 import { t, t_or } from "./words.js";
 
 /** @typedef {import("./slots.js").Shown} Shown */
@@ -179,7 +179,6 @@ export function object_buttons(object, page) {
   const take_back = async () =>
     covers ? whole_recall(await told("publication show", { id: object.id, limit: 1 }, page.signal), page) : recall(object, page);
   return [
-    hold_mark(object, page),
     may("share") &&
       object.own && [
         stored && button(t("deed.correct"), () => correct(object, page)),

@@ -285,8 +285,10 @@ function talk_of(dossier, page) {
 export async function show(page) {
   const { main, fields, signal } = page;
   const dossier = await ask("dossier", { id: fields.id || "" }, signal);
-  if (dossier.heads.length === 0)
-    return put(main, head(t("dossier.unknown")), empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next"))));
+  if (dossier.heads.length === 0) {
+    const gone = empty(t("dossier.gone"), el("a", { href: "#dossiers" }, t("dossier.gone.next")));
+    return put(main, head(t("dossier.unknown")), await slots.kept?.(fields.id || "", page), gone);
+  }
   const talk = await talk_of(dossier, page),
     said = of(dossier, "remark").filter((each) => !talk.ids.has(each.id));
   const found = ["identity", "threat-actor"].includes(dossier.type) && (await ask("search", { value: fields.id }, signal)).objects;

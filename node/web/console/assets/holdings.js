@@ -12,8 +12,10 @@ import { sentence, t } from "./words.js";
 const TERMS_MOST = 10; // of one request
 const PANELS_MOST = 5; // that fill themselves on one page
 const MENTIONS_MOST = 5;
+const LINES_MOST = 20;
 
 const look_link = (value) => el("a", { href: address("search", { value }) }, cut(value, 80));
+const value_line = (row) => sentence("known.objects", { count: row.found, value: look_link(row.value) });
 const object_line = (each) => [
   el("a", { href: address("dossier", { id: each.object.id }) }, cut(title_of(each), 100)),
   el("small", {}, " ", foreign(each.author, 60)),
@@ -41,11 +43,12 @@ async function held_lines(row, thorough, signal) {
     rows = terms.length > 0 ? await asked("values", { values: terms.join("\n") }) : [];
   const is_id = /^[a-z0-9-]+--[0-9a-f-]{36}$/.test(about),
     is_name = about && !is_id && rows[0].kind === "text";
-  const objects = is_id ? (await asked("search", { value: about })).objects : is_name && thorough ? await mentions(about, signal) : [];
+  const objects = is_id ? (await asked("search", { value: about })).objects : [];
+  if (is_name && thorough) objects.push(...(await mentions(about, signal)));
   const matched = rows.flatMap((each) => each.matched).filter((each) => !objects.some(({ object }) => object.id === each.id));
   const lines = [
     ...found.cases.map((each) => [t("known.case"), " ", case_link(each), ": ", record_name(each)]),
-    ...rows.filter((each) => each.found > 0).map((each) => sentence("known.objects", { count: each.found, value: look_link(each.value) })),
+    ...rows.filter((each) => each.found > 0).map(value_line),
     ...matched.map((each) => [t("known.partly"), " ", match_link(each)]),
     ...objects.map(object_line),
     ...found.requests.filter((each) => each.id !== row.id).map((each) => [request_link(each), " (", party(each), ")"]),
@@ -56,7 +59,12 @@ async function held_lines(row, thorough, signal) {
 
 const held_list = ({ lines, terms, gaps }) => [
   lines.length > 0
-    ? el("ul", {}, lines.slice(0, 20).map((line) => el("li", {}, line)), lines.length > 20 && el("li", {}, t("and.more", { count: lines.length - 20 })))
+    ? el(
+        "ul",
+        {},
+        lines.slice(0, LINES_MOST).map((line) => el("li", {}, line)),
+        lines.length > LINES_MOST && el("li", {}, t("and.more", { count: lines.length - LINES_MOST })),
+      )
     : terms.length > 0 && el("p", {}, sentence("known.nothing", { terms: joined(terms.map(look_link)) })),
   gap_notes(gaps, "notice"),
 ];
@@ -82,7 +90,7 @@ export function holdings(row, page) {
   return el("div", { class: "holdings" }, el("h4", {}, t("known.holdings")), body);
 }
 
-/** The dialog for "No record", which opens when the search is done. @param {any} row @param {Page} page @param {() => any} submit */
+/** The dialog for "No record" opens after the search. @param {any} row @param {Page} page @param {() => any} submit */
 export async function no_record(row, page, submit) {
   const held = await held_lines(row, true, page.signal),
     contradicted = held.lines.length > 0;

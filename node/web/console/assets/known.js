@@ -69,7 +69,8 @@ export const request_link = (row) => [
   row.about && [": ", cut(row.about, 80)],
   row.answer && [" ", badge(t("known.in.answer"), "info")],
 ];
-export const party = (row) => sentence(row.direction === "asked of us" ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
+export const party = (row) =>
+  sentence(row.direction === "asked of us" ? "known.from" : "known.to", { agency: foreign(row.agency, 60) });
 
 /** What an author has said about a correction. @param {string} author @param {any} moment @param {string} [reason] */
 export const correction_words = (author, moment, reason) => [

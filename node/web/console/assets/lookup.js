@@ -140,7 +140,8 @@ function state(row) {
   const said = row.never_block ? verdict_badge(row) : stored(row) && match_badge(strongest(row));
   const inner =
     row.inside > 0 && badge(t(row.inside >= INSIDE_MOST ? "pasted.inside.least" : "pasted.inside", { count: row.inside }), "info");
-  return said || inner || row.own ? joined([said, inner, ...own], " ") : el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
+  if (said || inner || row.own) return joined([said, inner, ...own], " ");
+  return el("span", { class: "quiet" }, t("pasted." + group_of(row) + ".one"));
 }
 
 const named = (row) => [

@@ -6,6 +6,7 @@ import { shown, stored_facts } from "./object.js";
 import { publication_page, publication_pages, publication_search } from "./publications.js";
 import { reach_of, reach_picture, recall_rows } from "./reach.js";
 import { address, badge, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { hold_mark } from "./wholes.js";
 import { t } from "./words.js";
 
 // The blocks that were recalled within a minute for the same reason are one recall.
@@ -38,6 +39,7 @@ async function one(page) {
     object
       ? head(foreign(object.title, 160), tlp(object.tlp), el("div", { class: "buttons" }, object_buttons(object, page)))
       : head(t("sent.gone")),
+    object && hold_mark(object, page),
     found && stored_facts(found),
     reach_of({ id: fields.id, author: user.agency }, signal),
     object ? el("p", {}, el("a", { href: address("search", { value: object.id }) }, t("sent.open"))) : null,

@@ -123,7 +123,7 @@ export function review(rows, toggle = null, most = ROWS_SHOWN) {
 }
 
 const untaken_kind = ({ kind, values, more }) =>
-  el("li", {}, t_or("share.untaken." + kind, kind), ": ", el("span", { class: "value" }, foreign(values.join(", "), 400)), more && " …");
+  el("li", {}, t_or("share.untaken." + kind, kind), ": ", foreign(values.join(", "), 400), more && " …");
 
 // What the text says about itself, and what was left out of it.
 export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_refused = [], untaken, notes }) =>
@@ -131,7 +131,8 @@ export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_r
     "div",
     {},
     label ? el("p", { class: "notice", role: "status" }, t("share.label", { label: plain(label, 200) })) : null,
-    untaken.length > 0 && el("div", { class: "notice untaken" }, el("p", {}, t("share.untaken")), el("ul", {}, untaken.map(untaken_kind))),
+    untaken.length > 0 &&
+      el("div", { class: "notice untaken" }, el("p", {}, t("share.untaken")), el("ul", {}, untaken.map(untaken_kind))),
     aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
     [...left_out, ...left_out_and_refused].map(({ count, reason }) =>
       el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300)),

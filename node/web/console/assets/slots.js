@@ -3,6 +3,7 @@ import { comment_button } from "./comments.js";
 import { object_buttons, value_buttons, values_buttons } from "./deeds.js";
 import { matter_buttons } from "./matter_deeds.js";
 import { object_reach } from "./reach.js";
+import { hold_mark, kept_evidence } from "./wholes.js";
 
 /** @typedef {import("./app.js").Page} Page */
 /** @typedef {import("./show.js").Content} Content */
@@ -16,6 +17,7 @@ import { object_reach } from "./reach.js";
  * @property {(matter: any, page: Page) => Content} [matter] the buttons of a matter in the inbox
  * @property {(object: Shown, page: Page) => Content} [object] the buttons of one object
  * @property {(object: Shown, page: Page) => Content} [reach] who has an object
+ * @property {(id: string, page: Page) => Promise<Content>} [kept] what a legal hold keeps of an object that has ended
  * @property {(found: {value: string, verdict: string, objects: Shown[]}, page: Page) => Content} [value] the buttons of a value
  * @property {(found: {known: string[], unknown: string[]}, page: Page) => Content} [values] the buttons of a bulk look-up
  */
@@ -23,7 +25,8 @@ import { object_reach } from "./reach.js";
 /** @type {Slots} */
 export const slots = {
   matter: matter_buttons,
-  object: (object, page) => [comment_button(object, page), object_buttons(object, page)],
+  kept: kept_evidence,
+  object: (object, page) => [hold_mark(object, page), comment_button(object, page), object_buttons(object, page)],
   reach: object_reach,
   value: value_buttons,
   values: values_buttons,

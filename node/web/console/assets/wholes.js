@@ -1,10 +1,10 @@
 // wholes: passing on, a legal hold and evidence. Each covers a report with its parts, says beforehand which objects these are, and
 // then acts on just those. node/engine/exchange/whole.h says what a whole is.
-import { reasoned, request, told } from "./act.js";
+import { may, reasoned, request, told } from "./act.js";
 import { download } from "./files.js";
-import { choice, dialog, field, toast } from "./forms.js";
+import { button, choice, dialog, field, toast } from "./forms.js";
 import { CONTAINERS, why } from "./reach.js";
-import { badge, el, foreign, person, plain, problem, put, tlp, when } from "./show.js";
+import { badge, card, el, foreign, person, plain, problem, put, tlp, when } from "./show.js";
 import { cut, joined, title_of } from "./terms.js";
 import { t } from "./words.js";
 
@@ -28,7 +28,8 @@ const heading = (object) => el("p", {}, el("strong", {}, foreign(object.title, 1
 
 /** A sentence with the number of parts, which unfolds to their names. @param {string} text @param {any[]} rows */
 export function parts_list(text, rows, reasons = false) {
-  const line = (row) => el("li", {}, cut(title_of(row), 90), " ", tlp(row.label), reasons && el("small", {}, " ", foreign(why(row), 200)));
+  const line = (row) =>
+    el("li", {}, cut(title_of(row), 90), " ", tlp(row.label), reasons && el("small", {}, " ", foreign(why(row), 200)));
   const more = rows.length > NAMED_MOST && el("li", {}, t("and.more", { count: rows.length - NAMED_MOST }));
   const list = el("ul", { class: "plain" }, rows.slice(0, NAMED_MOST).map(line), more);
   return rows.length > 0 && el("details", { class: "parts", open: reasons && rows.length <= 5 }, el("summary", {}, text), list);
@@ -140,19 +141,34 @@ export async function hold(object, page) {
   await page.reload();
 }
 
+async function evidence_save({ id, other }) {
+  const { file, versions, objects, unproved, cut: without } = await reasoned("evidence", { id, author: other });
+  download(id + ".evidence.json", file, "application/json");
+  const text = objects > 1 ? t("evidence.whole", { count: objects }) : t("evidence.done", { count: versions }),
+    faults = [unproved > 0 && t("evidence.unproved", { count: unproved }), without && t("evidence.parts")].filter(Boolean);
+  toast(faults.length > 0 ? new Error([text, ...faults].join(" ")) : text);
+}
+
 /** @param {Shown} object @param {Page} page */
 export async function evidence(object, page) {
-  const { id, other } = named(object);
-  const save = async () => {
-    const { file, versions, objects, unproved, cut: without } = await reasoned("evidence", { id, author: other });
-    download(id + ".evidence.json", file, "application/json");
-    const text = objects > 1 ? t("evidence.whole", { count: objects }) : t("evidence.done", { count: versions }),
-      faults = [unproved > 0 && t("evidence.unproved", { count: unproved }), without && t("evidence.parts")].filter(Boolean);
-    toast(faults.length > 0 ? new Error([text, ...faults].join(" ")) : text);
-  };
+  const save = () => evidence_save(named(object));
   if (!CONTAINERS.includes(object.type)) return save();
-  const { parts, missing } = await whole_of(named(object), page.signal);
-  await dialog(t("deed.evidence"), [heading(object), counted("whole.exports", parts), missing_note(missing)], t("deed.evidence"), save);
+  const { parts, missing } = await whole_of(named(object), page.signal),
+    fields = [heading(object), counted("whole.exports", parts), missing_note(missing)];
+  await dialog(t("deed.evidence"), fields, t("deed.evidence"), save);
+}
+
+const hold_words = (row) => {
+  const share = row.count > 1 && t("hold.share", { held: row.held, count: row.count }),
+    about = [share, row.order && foreign(row.order, 80), row.by && person(row.by), when(row.since)];
+  return [badge(t(row.held < row.count ? "hold.partly" : "hold.mark"), "warn"), " ", el("small", {}, joined(about, " · "))];
+};
+
+/** For the page of an object that has ended: the way to the copies that a hold keeps. @param {string} id @param {Page} page */
+export async function kept_evidence(id, page) {
+  const [row] = may("evidence") ? (await told("whole holds", { objects: [id] }, page.signal)).holds : [],
+    save = el("div", { class: "buttons" }, button(t("deed.evidence"), () => evidence_save({ id, other: "" })));
+  return row && card(el("p", { class: "hold" }, hold_words(row)), el("p", {}, t("hold.kept")), save);
 }
 
 // The objects of one page are asked for together.
@@ -166,9 +182,7 @@ async function holds_show(signal) {
     for (const { id, node } of piece) {
       const row = holds.find((each) => each.id === id);
       if (!row) continue;
-      const share = row.count > 1 && t("hold.share", { held: row.held, count: row.count });
-      const about = [share, row.order && foreign(row.order, 80), row.by && person(row.by), when(row.since)];
-      put(node, badge(t(row.held < row.count ? "hold.partly" : "hold.mark"), "warn"), " ", el("small", {}, joined(about, " · ")));
+      put(node, hold_words(row));
       node.hidden = false;
     }
   }
