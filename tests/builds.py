@@ -36,7 +36,7 @@ ONLY_PLAIN = {
     "e2e/console/test_privacy",
     "e2e/console/test_reports",
     "e2e/console/test_wholes",
-    "e2e/console/test_cases",
+    "e2e/console/test_cases", "e2e/console/test_casework",
     "e2e/console/test_lists",
     "e2e/console/test_languages",
     "e2e/test_delivery", "e2e/test_full_disk", "e2e/test_groups", "e2e/test_kill", "e2e/test_ledger", "e2e/test_mesh",
