@@ -116,6 +116,7 @@ def write(page, police):
     label(page, "TLP:AMBER ")
     must(lambda: "from an object that is" not in page.text() and len(page.all(".draft .graph .box")) == 7, 20,
          "the preview has the graph", page.text)
+    page.driver.execute_script("scrollTo(0, 0)")
     page.judge("report")
     check_equal(send(page), boxes(page), "the dossier has the preview's graph")
 
@@ -133,6 +134,21 @@ def go_on(page, energy):
     send(page)
     page.sees("27 indicators")
     check(not energy.finds(DOMAINS[0]), "an agency that was never chosen has nothing")
+
+
+def from_a_list(page, node, police):
+    """A report that `--title` made gets context, and a further recipient gets all of it."""
+    node("publish", "-", "--tlp", "green", "--to", "energy.example", "--title", "Parcel fees", input=b"parcel.example\n")
+    page.go("Dossiers")
+    page.click("Parcel fees")
+    page.click("Continue the report")
+    page.sees("One value of the earlier version")
+    add(page, "Actor", "Postman")
+    relate(page, "parcel.example", "indicates", "Postman")
+    page.click(police.name, ".recipients")
+    send(page)
+    must(lambda: "parcel.example indicates Postman" in police("show", "Parcel fees").text, 30, "the new recipient has old and new parts")
+    check_equal(police("search", "parcel.example", "--json").values[0]["tlp"], "TLP:GREEN", "under the report's label")
 
 
 @story
@@ -164,6 +180,7 @@ def written_and_continued(place):
                 'mitre-attack-pattern="Spearphishing Link - T1566.002"', 'threat-actor="Grey Heron"']
         check_equal(galaxies(event), tags, "with the context as galaxies")
         go_on(page, energy)
+        from_a_list(page, node, police)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()
@@ -183,7 +200,7 @@ def written_and_continued(place):
     settle(nodes)
     check('malpedia="Mudflat"' not in galaxies(misp_events(place, police)[0]), "a recalled part is no tag any more")
     check_equal(node("publication", "recall", first["id"], "--reason", "a test").code, 0, "both versions are one publication")
-    must(lambda: json.loads(police("export", "stix").out)["objects"] == [], 30, "whose recall leaves nothing",
+    must(lambda: len(police("export", "jsonl").out.splitlines()) == 4, 30, "whose recall leaves only the other report",
          lambda: police("export", "jsonl"))
 
 
