@@ -306,6 +306,7 @@ def requests(page, node, police):
     check(named.startswith("x-comity-request--" + made[:8]), "and names its request, with which it is erased")
     made = asked("Any record? " + HOSTILE)
     page.click("No record")
+    page.click("I have read this")  # this agency has published the subject
     page.click("Send")
     must(lambda: request_of(police, made).get("reason") == "No record.", 20, "so does 'no record'")
     made = asked("With a file, please")
