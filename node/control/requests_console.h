@@ -55,7 +55,7 @@ VERBS(153, ASK_OFFICE)
    members, name}...], recalls: [{reason, receipts: [{agency, erased_ms, state, withdrawn_ms}...], since_ms, waiting}...]} */
 VERB(ASK_OFFICE, "work", "work", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS, 0, office_ask_work)
 /* Returns a batch of the disclosure ledger's rows, newest first. Reply: a document {before: where the next batch starts, or 0 at
-   the end; rows: [{by, fields: [{key, values}...], kind, number, text, time_ms}...]}. */
+   the end; rows: [{by, fields: [{key, values}...], kind, number, object, text, time_ms, title, type}...]}. */
 VERB(ASK_OFFICE, "ledger", "ledger newest", TABLE(ask_rows), BY_LOGIN | BY_OFFICERS, 0, ledger_pages_ask_rows)
 
 #elif !defined NODE_REQUESTS_CONSOLE_H

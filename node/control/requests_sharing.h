@@ -75,8 +75,8 @@ VERB(ASK_CORRECT, "make", "correct", TABLE(ask_correct), BY_LOGIN | BY_USERS,
 VERB(ASK_CORRECT, "show", "correct show", TABLE(ask_noted), BY_LOGIN | BY_USERS, SHOWS, correction_ask_show)
 
 VERBS(123, ASK_REQUEST)
-VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS) | DISCLOSES,
-     inquiry_send)
+VERB(ASK_REQUEST, "1", "request send", TABLE(ask_request_send), BY_LOGIN | BY_ANALYSTS,
+     CHANGES | NAME | NEEDS(REQUESTS) | DISCLOSES, inquiry_send)
 VERB(ASK_REQUEST, "2", "request list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, topic_list)
 VERB(ASK_REQUEST, "3", "request asker", TABLE(ask_numbered), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(REQUESTS), inquiry_asker)
 VERB(ASK_REQUEST, "4", "request tell", TABLE(ask_request_tell), BY_LOGIN | BY_ANALYSTS, CHANGES | NEEDS(REQUESTS) | DISCLOSES,

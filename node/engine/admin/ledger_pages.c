@@ -13,6 +13,10 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/reply.h"
 #include "node/identity/trust_files.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/runtime/records.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/stix/title.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -72,6 +76,38 @@ static bool concerns_partner(const struct reading *reading, struct bytes details
     return false;
 }
 
+/* What a row is about. A row keeps no content, so this is looked up, and only what the asker may see. */
+struct thing {
+    char id[ITEM_ID_BYTES_MAX + 1], type[ITEM_TYPE_BYTES_MAX + 1];
+    struct title title;
+};
+
+/* Reads the first item of the row's block, or the first object that an act names by its id. */
+static bool thing_find(struct engine *engine, struct object_view *out, const struct disclosure_row *row, struct bytes details) {
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t seq, first;
+    uint32_t count;
+    if (subject_row_block(row, details, node_id, &seq))
+        return store_block(engine->store, node_id, seq, &first, &count) && object_view_at(engine, out, first) == OK;
+    for (struct bytes about = ledger_details_str(details, "about"); about.size > 0;) {
+        const struct bytes word = fields_split(&about, ' ');
+        if (references_is_id(word)) return object_view_newest(engine, out, word, NULL) == OK;
+    }
+    return false;
+}
+
+/* A message between nodes is named by its type alone: reading a request may need a reason. */
+static void thing_read(const struct reading *reading, struct thing *out, const struct disclosure_row *row, struct bytes details) {
+    struct object_view view;
+    if (details.size == 0 || !thing_find(reading->engine, &view, row, details)) return;
+    const struct secrecy secrecy = object_secrecy(reading->engine, &view);
+    if (!secrecy_shown(reading->engine, reading->asker, &secrecy)) return;
+    memcpy(out->type, view.item.type.data, view.item.type.size);
+    if (statement_is(view.item.type)) return;
+    memcpy(out->id, view.item.id.data, view.item.id.size);
+    (void)title_of(&out->title, &view.item);
+}
+
 static bool row_take(void *context, uint64_t number, const struct disclosure_record *record) {
     struct reading *reading = context;
     const struct ask_rows *ask = reading->ask;
@@ -95,12 +131,15 @@ static bool row_take(void *context, uint64_t number, const struct disclosure_rec
     if (ask->by.size > 0 && (by.size == 0 || !memmem(by.data, by.size, ask->by.data, ask->by.size))) return true;
     if (ask->partner.size > 0 && (details.size == 0 || !concerns_partner(reading, details))) return true;
     struct document_rows fields = {0};
+    struct thing thing = {0};
+    thing_read(reading, &thing, &row, details);
     struct buf text = {0};
     if (details.size > 0) ledger_details_line(&text, details, agency_named, reading->engine);
     if (details.size > 0) fields.count = ledger_details_fields(&fields.values, details, agency_named, reading->engine);
     document_map(out, KEY("by", by), KEY("fields", &fields), KEY("kind", disclosure_kind_name(row.kind)), KEY("number", number),
+                 KEY("object", thing.id),
                  KEY("text", pack_utf8_valid(bytes_of_buf(&text)) ? bytes_of_buf(&text) : bytes_of(NULL, 0)),
-                 KEY("time_ms", row.time_ms));
+                 KEY("time_ms", row.time_ms), KEY("title", thing.title.text), KEY("type", thing.type));
     buf_free(&fields.values);
     buf_free(&text);
     return true;

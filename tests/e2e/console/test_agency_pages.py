@@ -168,7 +168,7 @@ def ledger(page, place, node):
     page.fill("Partner", "agency.c")
     page.fill("Kind", "sent")
     page.click("Filter")
-    page.sees("sent one object to agency.c")
+    page.sees("sent to agency.c")
     must(lambda: {"agency.c" in each for each in page.texts("main summary")} == {True}, 20, "only rows about this partner are left",
          page.text)
     page.fill("Person", HOSTILE)

@@ -38,12 +38,13 @@ export const choice = (label, name, options, chosen, /** @type {Content} */ note
 export const check = (label, props) =>
   el("label", { class: "check" }, el("input", { type: "checkbox", ...props }), el("span", {}, label));
 
-/** A short message that stays when the page changes. An error stays until it is closed. @param {Content | Error} what */
+/** A short message that stays when the page changes. An error stays until it is closed, or the user leaves its page. @param {Content | Error} what */
 export function toast(what) {
   const note = el("div", { class: "toast" }, what instanceof Error ? problem(what) : el("p", {}, what));
   note.append(el("button", { type: "button", class: "link", onclick: () => note.remove() }, t("close")));
   document.querySelector(".toasts")?.replaceChildren(note);
-  if (!(what instanceof Error)) setTimeout(() => note.remove(), 12000);
+  if (what instanceof Error) addEventListener("hashchange", () => note.remove(), { once: true });
+  else setTimeout(() => note.remove(), 12000);
 }
 
 // A disabled button would lose the focus, so a busy one only says so.
@@ -61,7 +62,12 @@ async function busy(node, work, failed) {
 /** @param {Content} text @param {() => any} press may be async @param {"main" | "danger" | "link" | ""} kind */
 export function button(text, press, kind = "") {
   const node = el("button", { type: "button", class: kind || null }, text);
-  node.addEventListener("click", () => busy(node, press, toast));
+  node.addEventListener("click", () => {
+    const page = location.hash;
+    // A failure that comes after the user has gone on says where it is from.
+    const late = (error) => toast([t("error.earlier"), " ", problem(error).textContent]);
+    busy(node, press, (error) => (page === location.hash ? toast : late)(error));
+  });
   return node;
 }
 

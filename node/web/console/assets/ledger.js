@@ -3,8 +3,8 @@ import { may, request } from "./act.js";
 import { day_end, explained } from "./agency.js";
 import { ask } from "./ask.js";
 import { button, choice, field, progress, toast } from "./forms.js";
-import { address, badge, card, el, empty, facts, foreign, head, person, put, table, tlp, when } from "./show.js";
-import { type_name } from "./terms.js";
+import { address, badge, card, el, empty, facts, foreign, head, node_says, person, put, table, tlp, when } from "./show.js";
+import { link_to, title_of, type_name } from "./terms.js";
 import { has, number, sentence, t, t_or } from "./words.js";
 
 const strong = (content) => el("strong", {}, content);
@@ -16,10 +16,16 @@ const OBJECT_ID = /([a-z][a-z0-9-]*--[0-9a-f-]{36})/;
 const GRANT = /^(\S+) (.*), (at|from) node (\w+)(?: by (.*))?$/s; // ledger_write in engine/siblings/origins.c
 const HIT = /^question \w+ of case \w+, [^:]*: (?:to )?/;
 
-const object_name = (id) => [type_name(id.split("--")[0]), " ", el("code", {}, id.slice(-36, -28))];
+// The ledger keeps no content. The node adds the title of a row's first object while that is stored and the user may see it.
+function thing(row) {
+  const title = title_of(row),
+    kind = type_name(row.type);
+  return title === kind ? kind : [kind, " ", el("q", {}, link_to({ id: row.object, title, type: row.type }, 80))];
+}
+const object_name = (id, row) => (id === row.object ? thing(row) : t("ledger.unnamed", { type: type_name(id.split("--")[0]) }));
 
 // What an action was about, without the long ids. The row's details have the node's own text.
-function subject(act, about) {
+function subject(act, about, row) {
   const [, kind, name, where, node, by] = (act.startsWith("grant") && GRANT.exec(about)) || [];
   if (has("ledger.grant." + kind)) {
     const origin = [
@@ -30,11 +36,13 @@ function subject(act, about) {
   }
   const pieces = (act.startsWith("hit ") ? about.replace(HIT, "") : about).split(OBJECT_ID);
   const text = (piece) => foreign(piece.replace(/\b([0-9a-f]{8})[0-9a-f]{24,}\b/g, "$1…"), 160);
-  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece) : text(piece))), pieces.length > 7 && "…"];
+  return [pieces.slice(0, 7).map((piece, at) => (at % 2 === 1 ? object_name(piece, row) : text(piece))), pieces.length > 7 && "…"];
 }
 
-function act_sentence(who, { act: [act] = [""], about: [about] = [""] }) {
-  const values = { who, about: subject(act, about) };
+function act_sentence(who, { act: [act] = [""], about: [about] = [""] }, row) {
+  const values = { who, about: subject(act, about, row) };
+  if (act === "hit asked" && about.endsWith(" to nobody")) return sentence("ledger.act.hit unsent", values);
+  if (act === "request send" && about) return sentence("ledger.act.request to", values);
   if (act === "publish") return sentence("ledger.act.publish", { who, count: parseInt(about, 10) || 0 });
   if (has("ledger.act." + act)) return sentence("ledger.act." + act, values);
   const asked = has("ledger.asked." + act)
@@ -57,16 +65,19 @@ function row_sentence(row, details) {
     count = Number(details.count?.[0] ?? 0),
     names = (key) => strong(foreign((details[key] ?? []).join(", "), 200));
   if (row.fields.length === 0) return el("span", { class: "quiet" }, t("ledger.gone"));
-  if (row.kind === "act") return act_sentence(who, details);
+  if (row.kind === "act") return act_sentence(who, details, row);
   if (row.kind === "look") return look_sentence(who, details);
-  if (row.kind === "in") return sentence("ledger.in", { from: names("from"), count });
+  const what = (row.object || has("type." + row.type)) && [thing(row), count > 1 && [" ", t("ledger.and.more", { count: count - 1 })]];
+  if (row.kind === "in")
+    return sentence(what ? "ledger.in.named" : row.type ? "ledger.in.upkeep" : "ledger.in", { from: names("from"), count, what });
   if (row.kind === "erase") return sentence("ledger.erase", { who, reason: foreign(details.reason?.[0], 160) });
   if (row.kind !== "out") return t("ledger.begin");
   // The node's own statements, such as receipts and changes of a group, are no objects.
   const key =
     (details.rules?.some((each) => each === "statement" || each === "recall") ? "ledger.told" : "ledger.out") +
     (details.to?.length > 0 ? "" : ".own");
-  return [sentence(key, { who, count, to: names("to") }), (details.labels ?? []).map((each) => [" ", tlp(each)])];
+  const named = what && details.to?.length > 0 ? "ledger.out.named" : key;
+  return [sentence(named, { who, count, what, to: names("to") }), (details.labels ?? []).map((each) => [" ", tlp(each)])];
 }
 
 function entry(row) {
@@ -94,9 +105,9 @@ async function verify(notes, signal) {
     if (!("answered" in node)) return [];
     const name = node.here ? t("ledger.this.node") : t("ledger.that.node", { name: node.node.slice(0, 8) }),
       result = node.answered ? documents[node.here ? 0 : at + 1] : null;
-    if (!result) return el("p", {}, badge(t("ledger.unchecked"), "warn"), " ", name, ": ", foreign(node.why));
+    if (!result) return el("p", {}, badge(t("ledger.unchecked"), "warn"), " ", name, ": ", node_says(node.why));
     const faults = result.faults.map((each) =>
-      el("p", { class: "problem" }, t("ledger.row", { row: each.row }), " ", foreign(each.text)),
+      el("p", { class: "problem" }, t("ledger.row", { row: each.row }), " ", node_says(each.text)),
     );
     const verdict = result.whole
       ? badge(t("ledger.whole"), "good")

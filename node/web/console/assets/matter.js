@@ -41,8 +41,5 @@ export function matter(each, page) {
       joined(notes, " · "),
     ),
     buttons,
-    each.command &&
-      buttons.childNodes.length === 0 &&
-      el("p", { class: "quiet" }, t("matter.shell"), " ", el("code", {}, foreign(each.command, 200))),
   );
 }

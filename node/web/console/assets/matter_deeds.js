@@ -55,8 +55,8 @@ export function matter_buttons(matter, page) {
   const seen = async () => (await import("./alerts.js")).mark_seen(alert, page);
   const acknowledges = !alert && !waits && may("decide") && !matter.acknowledged_by;
   return [
-    // Acknowledging settles nothing, so the command that does stays in sight.
-    acknowledges && !place && matter.command ? el("code", {}, foreign(matter.command, 200)) : null,
+    // Acknowledging settles nothing, so the user learns who can.
+    !waits && matter.command && !place_of(matter) && el("span", { class: "quiet" }, t("matter.operator")),
     place && el("a", { href: place }, t("settle.open." + matter.command.split(" ")[1])),
     waits &&
       may("confirm") && [

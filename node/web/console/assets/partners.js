@@ -15,6 +15,7 @@ import {
   facts,
   foreign,
   head,
+  node_says,
   picture,
   plain,
   put,
@@ -93,10 +94,10 @@ const reason = (each) =>
     "details",
     {},
     el("summary", {}, t_or("partners.cause." + each.cause, t("partners.cause.other"))),
-    el("p", { class: "quiet" }, foreign(each.why)),
+    el("p", { class: "quiet" }, node_says(each.why)),
   );
 
-function partner_card(partner, user) {
+function partner_card(partner, profile, user) {
   const ledger = is_officer(user) ? el("a", { href: address("ledger", { partner: partner.agency }) }, t("page.ledger")) : null;
   const node = card(
     el(
@@ -110,6 +111,9 @@ function partner_card(partner, user) {
     ),
     facts([
       [t("partners.contact"), contact(partner)],
+      [t("partners.country"), profile?.country && foreign(profile.country, 40)],
+      [t("partners.phone"), profile?.phone && foreign(profile.phone, 60)],
+      [t("partners.email"), profile?.email && foreign(profile.email, 128)],
       [t("partners.reliability"), reliability(partner)],
       partner.agreements ? [t("partners.agreements"), list(partner.agreements, agreement)] : null,
       [t("agency.groups"), list(partner.groups, (name) => el("a", { href: address("groups", { name }) }, foreign(name)))],
@@ -203,7 +207,7 @@ function fetched(lists) {
   const tones = { current: "good", failing: "bad" };
   const state = (row) => [
     badge(t_or("fetched." + row.state, row.state), tones[row.state]),
-    row.error && el("p", { class: "quiet note", lang: "en" }, foreign(row.error, 200)),
+    row.error && el("p", { class: "quiet note", lang: "en" }, node_says(row.error, 200)),
   ];
   const columns = [
     {
@@ -221,6 +225,14 @@ function fetched(lists) {
   );
 }
 
+// An agency tells its country and contacts to the communities that it is in.
+async function profiles_of(partners, signal) {
+  const groups = [...new Set(partners.flatMap((each) => each.groups))].slice(0, 10),
+    answers = await Promise.all(groups.map((name) => told("group directory", { name }, signal).catch(() => ({}))));
+  const rows = answers.flatMap((each) => each.directory ?? []).filter((row) => row.country || row.phone || row.email);
+  return new Map(rows.map((row) => [row.agency, row]));
+}
+
 /** @param {import("./app.js").Page} page */
 export async function show(page) {
   const { main, signal, user } = page;
@@ -231,11 +243,12 @@ export async function show(page) {
     is_officer(user) ? told("fetch list", {}, signal) : null,
     user.role === "operator" ? told("parcel status", {}, signal) : null,
   ]);
+  const profiles = await profiles_of(partners, signal);
   const linked = t("partners.linked", { count: partners.filter((each) => each.state === "linked").length, all: partners.length });
   const cards = el(
     "div",
     { class: "partners" },
-    partners.map((each) => partner_card(each, user)),
+    partners.map((each) => partner_card(each, profiles.get(each.agency), user)),
   );
   put(
     main,

@@ -3,7 +3,24 @@
 import { request, told } from "./act.js";
 import { ask, asker } from "./ask.js";
 import { button } from "./forms.js";
-import { badge, el, empty, facts, foreign, line, picture, plain, problem, put, style, svg, table, when } from "./show.js";
+import {
+  badge,
+  el,
+  empty,
+  facts,
+  foreign,
+  line,
+  node_says,
+  picture,
+  plain,
+  problem,
+  put,
+  style,
+  svg,
+  table,
+  when,
+  without_shell,
+} from "./show.js";
 import { has, language, t } from "./words.js";
 
 await style("act.css");
@@ -62,7 +79,7 @@ const state_text = (state) => (has("reach." + state) ? t("reach." + state) : sta
 /** Why the policy decides so: the node's sentence in English, and else the sentence for the rule's family. @param {any} row */
 export function why(row) {
   const key = "rule." + String(row.rule).split(".")[0];
-  return language !== "en" && !row.may && has(key) ? t(key) : row.reason;
+  return language !== "en" && !row.may && has(key) ? t(key) : without_shell(row.reason);
 }
 
 // --- rows from the node's answers ---
@@ -280,7 +297,7 @@ const recall_line = (answer) =>
       " ",
       when(answer.recalled),
       ": ",
-      foreign(answer.reason),
+      node_says(answer.reason),
     ),
   );
 

@@ -10,7 +10,23 @@ import { moment_field } from "./moment.js";
 import { object_link } from "./object.js";
 import { permissions } from "./permissions.js";
 import { new_object, one_sent } from "./sending.js";
-import { address, badge, card, deadline, el, empty, foreign, head, plain, put, section, style, tlp, when } from "./show.js";
+import {
+  address,
+  badge,
+  card,
+  deadline,
+  el,
+  empty,
+  foreign,
+  head,
+  plain,
+  put,
+  section,
+  style,
+  tlp,
+  when,
+  without_shell,
+} from "./show.js";
 import { joined } from "./terms.js";
 import { sentence, t, t_or } from "./words.js";
 
@@ -66,7 +82,7 @@ function cases_line(row, page) {
     const links = cases.map(({ name }) => el("a", { href: address("cases", { name }) }, t("case"), " ", foreign(name, 64)));
     put(node, joined([...links, may("cases") && button(t("requests.file"), file, "link")], " · "));
   };
-  told("case having", { name: row.id }, page.signal).then(draw, (error) => put(node, error.name !== "AbortError" && error.message));
+  told("case having", { name: row.id }, page.signal).then(draw, (error) => put(node, error.name !== "AbortError" && without_shell(error.message)));
   return node;
 }
 

@@ -3,7 +3,7 @@
 import { label_choice, reasoned, told } from "./act.js";
 import { check, choice, field } from "./forms.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
-import { el, empty, foreign, problem, put, tlp } from "./show.js";
+import { el, empty, foreign, node_says, problem, put, tlp } from "./show.js";
 import { t } from "./words.js";
 
 const PAUSE_MS = 300; // after the last change, before the node is asked
@@ -166,7 +166,7 @@ function outcome(answer, fields, rows) {
     el("p", {}, el("strong", {}, counts(answer, "sending.will"))),
     refused.length > 0
       ? el("p", { class: "problem" }, t("sending.all.or.none"), " ", foreign(refused.join(", ")))
-      : reasons.slice(0, 3).map((reason) => el("p", { class: "problem" }, foreign(reason))),
+      : reasons.slice(0, 3).map((reason) => el("p", { class: "problem" }, node_says(reason))),
   ];
 }
 

@@ -5,7 +5,7 @@ import { area, button, check, field, toast } from "./forms.js";
 import { never_block_note } from "./lookup.js";
 import { publication_reach, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
-import { address, badge, card, el, empty, foreign, head, plain, put, section, table, tlp } from "./show.js";
+import { address, badge, card, el, empty, foreign, head, node_says, plain, put, section, table, tlp } from "./show.js";
 import { searched, type_name } from "./terms.js";
 import { t, t_or } from "./words.js";
 
@@ -135,9 +135,9 @@ export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_r
       el("div", { class: "notice untaken" }, el("p", {}, t("share.untaken")), el("ul", {}, untaken.map(untaken_kind))),
     aside_count > 0 ? el("p", {}, t("share.aside", { count: aside_count }), " ", foreign(aside.join(", "), 4000)) : null,
     [...left_out, ...left_out_and_refused].map(({ count, reason }) =>
-      el("p", {}, t("share.left.out", { count }), " ", foreign(reason, 300)),
+      el("p", {}, t("share.left.out", { count }), " ", node_says(reason, 300)),
     ),
-    notes.map((note) => el("p", { class: "quiet" }, foreign(note, 400))),
+    notes.map((note) => el("p", { class: "quiet" }, node_says(note, 400))),
   );
 
 // Gives each row the never-block `list` that has its value. Returns the warning, if there is one.

@@ -132,7 +132,9 @@ export const line = (text) => el("bdi", { class: "foreign line", title: plain(te
 /** Who acted, as the node records it: "user anna", "login 1000", "token soc", "node 1a2b3c4d login 1000". @param {string} by */
 export function person(by, within = false) {
   const [, role, name] = /^(\w*) ?(.*)$/s.exec(by),
-    key = "by." + (role || "none");
+    key = by === "login 0" ? "by.root" : "by." + (role || "none"),
+    [, node, asker] = (role === "node" && /^(\w+) (.+)$/s.exec(name)) || [];
+  if (asker) return sentence("by.there", { who: person(asker, within), name: foreign(node) });
   if (role === "user" || !has(key)) return foreign(role === "user" ? name : by);
   const [first, ...rest] = sentence(key, { name: foreign(name) });
   // Within a sentence, an article loses its capital.
@@ -200,15 +202,29 @@ export function distance(moment) {
   return relative.format(Math.round(seconds), "second");
 }
 
-// --- commands ---
+// --- the node's own sentences ---
 
-const quoted = (word) => (/^[A-Za-z0-9_@%+=:,./-]+$/.test(word) ? word : "'" + word.replace(/'/g, "'\\''") + "'");
-export const command = (...words) =>
-  "comity " +
-  words
-    .filter((each) => each !== null && each !== undefined && each !== "")
-    .map((each) => quoted(String(each)))
-    .join(" ");
+const FLAG = /(^|[\s(])--([a-z][a-z-]*)(?: [A-Z]{2,}\b)?/g;
+const COMMAND = /`comity |\bCOMITY_[A-Z]/;
+
+/**
+ * A refusal or a note of the node, which words it for the command line. A flag that has a field here is called by that field's
+ * name (the text flag.NAME). A clause that needs a command or any other flag is left out.
+ * @param {string} text
+ */
+export function without_shell(text) {
+  const named = String(text ?? "").replace(FLAG, (all, lead, flag) => (has("flag." + flag) ? lead + t("flag." + flag) : all)),
+    of_shell = (piece) => COMMAND.test(piece) || piece.search(FLAG) >= 0;
+  if (!of_shell(named)) return named;
+  const clauses = named.replace(/ \([^()]*\)/g, (aside) => (of_shell(aside) ? "" : aside)).split(/(?=[;:.] |, (?:or|and) )/);
+  // What follows advice within its sentence belongs to it.
+  let skips = false;
+  const kept = clauses.filter((clause) => !(skips = of_shell(clause) || (skips && !/^[;.] /.test(clause))));
+  return kept.join("").replace(/^[;:.] /, "") || t("error.operator");
+}
+
+/** Such a sentence, to be shown. @param {string} text */
+export const node_says = (text, most = 600) => foreign(without_shell(text), most);
 
 export function copier(text) {
   const button = el("button", { type: "button", class: "copy" }, t("copy"));
@@ -228,7 +244,7 @@ export const empty = (text, ...next) =>
 
 /** @param {{code?: string, message: string}} error */
 export const problem = (error) =>
-  el("p", { class: "problem", role: "alert" }, foreign(t_or("error." + error.code, error.message || t("error.other")), 600));
+  el("p", { class: "problem", role: "alert" }, node_says(t_or("error." + error.code, error.message || t("error.other"))));
 
 // --- the parts of a page ---
 

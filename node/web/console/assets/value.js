@@ -36,6 +36,12 @@ function score(told, terms) {
   );
 }
 
+// The score weighs the reports and decides nothing, so it may point the other way than the verdict.
+function scored_apart({ verdict: word, score: points }, never) {
+  const alarms = !never && ["block", "detect"].includes(word);
+  return (alarms ? points < 25 : points >= 50) && el("p", {}, t(alarms ? "score.low" : "score.high"));
+}
+
 /** The verdict, its reason, and what other reports of the value say. `search` is null if no object has the value. */
 export function verdict(told, search) {
   const never = told.verdict_reason === "never-block" || !search,
@@ -56,6 +62,7 @@ export function verdict(told, search) {
         detail && [" (", foreign(detail, 80), ")"],
         ".",
       ),
+      search && scored_apart(told, never),
       others.length > 0 && el("p", {}, t("verdict.others"), " ", others.map((each) => t("reason." + each)).join("; "), "."),
       search && el("p", {}, t("value.sources"), ": ", sources(told.authors.map((each) => each.agency))),
     ),

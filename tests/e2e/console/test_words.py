@@ -1,0 +1,133 @@
+#!/usr/bin/python3
+"""People's words: no page shows a STIX pattern, an id as a name, a type of the program, a command or a flag."""
+import glob
+import json
+import os
+import re
+import sys
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+import web  # noqa: E402
+from browser import Browser  # noqa: E402
+from lib import ROOT, check, check_equal, indicator, main, must, settle, story  # noqa: E402
+
+JARGON = re.compile(r"\[[\w-]+:[\w.'-]+ (?:=|IN|LIKE|MATCHES) |[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|x-comity-|x-misp-"
+                    r"|without a name|ohne Namen|\bcomity [a-z]+|(?<![\w-])--[a-z]|\blogin \d|\d{4}-\d\d-\d\dT\d\d:")
+# A time of day that no zone follows.
+ZONELESS = re.compile(r"\b\d\d:\d\d(?!\s(?:[AP]M\s)?(?:UTC|GMT|[A-Z]{2,4}T|ME))(?![:\d])")
+GROUNDS = ("--personal", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
+EBURY = os.path.join(ROOT, "..", "shared", "data", "misp", "eset-events", "windigo", "ebury.misp.json")
+RIGHTS = "act,records,cases,amend,hold,pass-on,evidence,privacy,groups,pin,join,accounts,confirm"
+
+
+def jargon(text):
+    return sorted({text[max(0, each.start() - 40):each.end() + 40] for each in JARGON.finditer(text)})
+
+
+@story
+def catalogues(place):
+    """No text of any language has jargon. A key may: it can be the node's own word."""
+    for path in glob.glob(os.path.join(ROOT, "node", "web", "console", "languages", "*.json")):
+        with open(path, encoding="utf-8") as file:
+            check_equal(jargon("\n".join(json.load(file).values())), [], os.path.basename(path) + " is in people's words")
+
+
+def thing(kind, **more):
+    return dict(type=kind, spec_version="2.1", id="%s--%s" % (kind, uuid.uuid4()), created="2024-01-01T00:00:00.000Z",
+                modified="2024-01-01T00:00:00.000Z", **more)
+
+
+def week(place, node, partner):
+    """Objects without names, a case, a group with a task, a request, an alert, and a matter that needs an operator."""
+    def done(one, *words, **more):
+        result = one(*words, **more)
+        check_equal(result.code, 0, "comity " + " ".join(words[:2]), result)
+
+    phone = thing("indicator", pattern="[x-misp-attribute:phone_number = '+31655501234']", pattern_type="stix",
+                  valid_from="2024-01-01T00:00:00Z")
+    old = indicator("old.example", **{key: "2020-01-01T00:00:00.000Z" for key in ("created", "modified", "valid_from")})
+    malware = thing("malware", name="Nightjar", is_family=True)
+    parts = [phone, old, malware, thing("relationship", relationship_type="indicates", source_ref=old["id"],
+                                        target_ref=malware["id"]), thing("sighting", sighting_of_ref=old["id"]),
+             thing("x-acme-thing"), thing("note", content="Seen twice.", object_refs=[malware["id"]])]
+    report = thing("report", name="Nightjar returns", published="2024-01-01T00:00:00Z", object_refs=[each["id"] for each in parts])
+    partner.publish_good([*parts, report], "TLP:GREEN", [node])
+    if os.path.exists(EBURY):
+        partner("publish", EBURY, "--tlp", "green", "--to", node.name)
+    done(node, "case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:])
+    done(node, "case", "add", "K-17", place.path("phone.json", json.dumps(phone).encode()), "--personal")
+    done(partner, "group", "create", "kestrel")
+    done(partner, "group", "add", "kestrel", node.name)
+    must(lambda: node("group", "join", "kestrel").code == 0, 20, "the agency joins a group")
+    done(partner, "group", "task", "kestrel", "--text", "Seize the server", "--at", "2d")
+    done(partner, "request", "send", "--to", node.name, "--kind", "context", "--about", "+31655501234", "--deadline", "3d", *GROUNDS)
+    done(partner, "alert", "send", "--kind", "warning", "--text", "Clinics are next", "--tlp", "amber", "--to", node.name)
+    done(node, "evidence", "hold", malware["id"], "--order", "12 St 7")
+    settle([node, partner])
+
+
+def read(page, node, address):
+    """What the page shows, and the pages that it links to."""
+    page.driver.execute_script("location.hash = arguments[0]", address)
+    must(lambda: page.all("main:not([aria-busy]) h1") and not page.all("main .progress"), 30, address + " opens", page.text)
+    # An object's own pattern stands under that heading, for analysts.
+    page.driver.execute_script("""for (const name of document.querySelectorAll("dt"))
+        if (name.textContent === "Pattern") name.parentElement.remove()""")
+    return page.text(), page.driver.execute_script(
+        "return [...document.querySelectorAll('a[href^=\"#\"]')].map((each) => each.getAttribute('href'))")
+
+
+def refusals(page):
+    said = page.driver.execute_async_script("""const [texts, done] = arguments;
+        import("./show.js").then(({ problem }) => done(texts.map((message) => problem({ message }).textContent)))""", [
+        "it contains personal data, and no purpose is stated: give --purpose",
+        "refused for b: no agreement allows it (`comity help hit`)",
+        "user a lacks the right 'hold': an operator gives it with `comity user change a --may`",
+        "could be two dates; say which with --dates day-first or --dates month-first",
+        "run `comity rebuild`", "a--b is no value: x -- y"])
+    check_equal(said, ["it contains personal data, and no purpose is stated: give a purpose",
+                       "refused for b: no agreement allows it", "user a lacks the right 'hold'", "could be two dates",
+                       "This cannot be done in the console. Ask your node's operator.", "a--b is no value: x -- y"],
+                "a refusal keeps its cause, and loses the shell's advice")
+    page.driver.execute_async_script("import('./forms.js').then(({ toast }) => arguments[0](toast(new Error('No PDF'))))")
+    page.sees("No PDF")
+    page.go("Dossiers")
+    check("No PDF" not in page.text(), "an error ends with its page")
+
+
+@story
+def pages(place):
+    """A user with every right follows the links, up to four of each kind."""
+    node, partner = place.mesh("cert.example", "police.example", start=False)
+    web.enable(node)
+    web.configure(node, "web.second_factor", "optional")
+    with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
+        file.write("version: 1\nexits: {console: {own_records: yes}}\n")
+    place.start(node, partner)
+    must(lambda: web.listens(node), 30, "the console listens", node.log_tail)
+    week(place, node, partner)
+    page, seen, wrong = Browser(), {}, {}
+    try:
+        page.enter(node, "anna", "operator", "--may", RIGHTS, "--max-label", "amber+strict", "--groups", "*")
+        queue = ["#feed", "#search?value=old.example", "#ledger?kind=all", "#ledger"]
+        for address in queue:
+            seen[address], links = read(page, node, address)
+            wrong[address] = jargon(seen[address]) + ZONELESS.findall(seen[address])
+            for link in links:
+                kind = link.split("=")[0]
+                if link != "#" and link not in queue and sum(each.split("=")[0] == kind for each in queue) < 4:
+                    queue.append(link)
+        check(len(seen) > 25, "she has seen %d pages" % len(seen), list(seen))
+        check_equal({key: found for key, found in wrong.items() if found}, {}, "none has jargon, or a time without its zone")
+        check("so they weigh little" in seen["#search?value=old.example"], "Block beside a low score is explained")
+        for sentence in ("police.example sent this agency: Alert Clinics are next", "police.example sent this agency: Request",
+                         "The node's administrator asked to preserve evidence: Malware Nightjar"):
+            check(sentence in seen["#ledger"], "the ledger says: " + sentence, seen["#ledger"])
+        refusals(page)
+    finally:
+        page.close()
+
+
+if __name__ == "__main__":
+    main()
