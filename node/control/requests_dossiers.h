@@ -7,8 +7,8 @@ VERBS(181, ASK_DOSSIER)
    subject_name_term. Hits are not compared with the terms. Reply: ANSWER_OBJECT frames, newest first, then struct told_gathered. */
 VERB(ASK_DOSSIER, "gather", "dossier gather", TABLE(ask_gather), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_gather)
 /* Lists subjects (node/formats/stix/subject.h), newest first, after those that have exactly this name. Reply: a document {cursor:
-   `before` for the next part, or 0 at the end; subjects: [{arrived_ms, author, class, code, concerns, cut, date_ms, exact, id, indicators,
-   own, revoked, techniques, title, tlp, type}...]}. */
+   `before` for the next part, or 0 at the end; subjects: [{arrived_ms, author, class, code, concerns, cut, date_ms, exact, id,
+   indicators, own, revoked, techniques, title, tlp, type}...]}. */
 VERB(ASK_DOSSIER, "list", "dossier list", TABLE(ask_subjects), BY_LOGIN | BY_USERS, SHOWS, dossiers_ask_list)
 /* The sorted and filtered lists of subjects and of objects (node/engine/dossiers/lists.c). Reply: a document {authors: [{name}...],
    damaged: a part of the store could not be read, rows, upto, waiting: items that must be read before there are rows; place: for

@@ -15,8 +15,12 @@
 #define RUN_GAP    64   /* cursors of other shelves that a run may span */
 #define QUIET_MS   1000 /* unless a list waits, the work begins when nothing has arrived for so long */
 
-#define SHELF_WORD(name, word) word,
-const char *shelf_kind_name(enum shelf_kind kind) { return (const char *const[]){SHELF_KINDS(SHELF_WORD)}[kind]; }
+const char *shelf_kind_name(enum shelf_kind kind) {
+    static const char *const names[SHELF_KIND_COUNT] = {"actor",     "campaign", "domain",       "email",  "hash",
+                                                        "ip",        "malware",  "relationship", "remark", "report",
+                                                        "technique", "url",      "other"};
+    return names[kind];
+}
 
 static enum shelf_kind kind_of_value(enum observable_kind kind) {
     switch (kind) {

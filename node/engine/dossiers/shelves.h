@@ -14,13 +14,22 @@
 #include "node/formats/stix/subject.h"
 
 /* What a person would call an object's kind, in the order of sorting. An object without a subject's class or a value is "other". */
-#define SHELF_KINDS(X)                                                                                                             \
-    X(ACTOR, "actor")                                                                                                              \
-    X(CAMPAIGN, "campaign")                                                                                                        \
-    X(DOMAIN, "domain") X(EMAIL, "email") X(HASH, "hash") X(IP, "ip") X(MALWARE, "malware") X(RELATIONSHIP, "relationship")        \
-        X(REMARK, "remark") X(REPORT, "report") X(TECHNIQUE, "technique") X(URL, "url") X(OTHER, "other")
-#define SHELF_KIND(name, word) SHELF_##name,
-enum shelf_kind { SHELF_KINDS(SHELF_KIND) SHELF_KIND_COUNT };
+enum shelf_kind {
+    SHELF_ACTOR,
+    SHELF_CAMPAIGN,
+    SHELF_DOMAIN,
+    SHELF_EMAIL,
+    SHELF_HASH,
+    SHELF_IP,
+    SHELF_MALWARE,
+    SHELF_RELATIONSHIP,
+    SHELF_REMARK,
+    SHELF_REPORT,
+    SHELF_TECHNIQUE,
+    SHELF_URL,
+    SHELF_OTHER,
+    SHELF_KIND_COUNT
+};
 const char *shelf_kind_name(enum shelf_kind kind);
 
 /* Has no padding, since it is hashed and compared as bytes. */

@@ -37,7 +37,8 @@ static bool refuse(struct exporting *exporting, enum err err, const char *text) 
 }
 
 static enum err file_open(void *context, const char *name) {
-    (void)context, (void)name;
+    (void)context;
+    (void)name;
     return OK;
 }
 

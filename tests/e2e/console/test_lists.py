@@ -1,6 +1,6 @@
 #!/usr/bin/python3
-"""Dossiers and Feed in Chromium: sorted and filtered by their controls, rows exported and put into a case; and the dossier of a real
-MISP event."""
+"""Dossiers and Feed in Chromium: sorted and filtered by their controls, rows exported and put into a case; and the dossier of a
+real MISP event."""
 import csv
 import glob
 import io
@@ -122,7 +122,8 @@ def worked_on(place):
     report(police, node, "Anchor", "amber", ["anchor.example"], "--pap", "amber")
     report(bank, node, "Mule accounts", "green", ["203.0.113.9"])
     settle([node, police, bank])
-    bank("publish", "-", "--tlp", "green", "--to", node.name, input=b"".join(b"filler-%d.example\n" % number for number in range(600)))
+    bank("publish", "-", "--tlp", "green", "--to", node.name,
+         input=b"".join(b"filler-%d.example\n" % number for number in range(600)))
     check_equal(node("case", "open", "Kestrel", "--tlp", "green").code, 0, "there is a case")
     settle([node, police, bank])
     low = Asker(node).enter("rita", "reader", "--tlp-max", "green")
@@ -130,7 +131,8 @@ def worked_on(place):
     check("zebra.example" in answer["file"] and "anchor" not in answer["file"] and answer["withheld"] == 0,
           "an export keeps to the user's label")
     check_equal([low("export", **each)[0] for each in ({"format": "pdf"}, {"format": "csv", "cursors": "x"},
-                                                       {"format": "csv", "dossiers": "," * 200})], [400] * 3, "bad fields are refused")
+                                                       {"format": "csv", "dossiers": "," * 200})], [400] * 3,
+                "bad fields are refused")
     page = Browser()
     try:
         page.enter(node, "anna", "analyst", "--may", "records,cases")
@@ -151,7 +153,8 @@ def a_misp_event(place):
                       "Tag": [{"name": 'misp-galaxy:mitre-attack-pattern="Data Destruction - T0809"'}],
                       "Attribute": [{"uuid": str(uuid.uuid4()), "type": "domain", "value": "bare.example", "to_ids": True}]}}
     for words in ((EBURY,), ("-",)):
-        check_equal(police("publish", *words, "--tlp", "green", "--to", node.name, input=json.dumps(bare).encode()).code, 0, "an event")
+        check_equal(police("publish", *words, "--tlp", "green", "--to", node.name, input=json.dumps(bare).encode()).code, 0,
+                    "an event")
     settle([node, police])
     page = Browser()
     try:
@@ -162,14 +165,16 @@ def a_misp_event(place):
         page.sees("209 indicators", "56 techniques", "Reconnaissance", "Credential access", "exfiltrates to")
         check("No tactic given" not in page.text() and "bb3ab4f3" not in page.text(), "it needs no ATT&CK, and shows no UUID")
         boxes = page.driver.execute_script("return [...document.querySelectorAll('.graph .box')].map((each) => each.textContent)")
-        check({"EburyActor", "58 objectsfile", "15 objectsdomain-ip"} <= set(boxes), "the graph has its actor and its objects", boxes)
+        check({"EburyActor", "58 objectsfile", "15 objectsdomain-ip"} <= set(boxes),
+              "the graph has its actor and its objects", boxes)
         page.judge("event")
         page.go("Dossiers")
         page.click("Bare tags")
         page.sees("No tactic given", "enterprise-attack.json")
         with open(ATTACK, encoding="utf-8") as file:
             techniques = [each for each in json.load(file)["objects"] if each["type"] in ("attack-pattern", "marking-definition")]
-        done = node("publish", "-", "--tlp", "clear", "--to", "self", input=json.dumps({"type": "bundle", "objects": techniques}).encode())
+        done = node("publish", "-", "--tlp", "clear", "--to", "self",
+                    input=json.dumps({"type": "bundle", "objects": techniques}).encode())
         check_equal(done.code, 0, "the operator imports ATT&CK as the manual says", done)
         page.driver.refresh()
         page.sees("Inhibit response function")

@@ -23,8 +23,8 @@ STAMP = "2026-01-01T00:00:00.000Z"
 
 
 def thing(kind, number, **more):
-    return dict(type=kind, spec_version="2.1", id="%s--7d0e5c1a-3b44-4c6f-9a21-%012d" % (kind, number), created=STAMP, modified=STAMP,
-                **more)
+    return dict(type=kind, spec_version="2.1", id="%s--7d0e5c1a-3b44-4c6f-9a21-%012d" % (kind, number), created=STAMP,
+                modified=STAMP, **more)
 
 
 def add(page, kind, name, code=None, tactic=None):
@@ -52,7 +52,8 @@ def label(page, text):
 
 
 def boxes(page):
-    return sorted(page.driver.execute_script("return [...document.querySelectorAll('.graph .box')].map((each) => each.textContent)"))
+    script = "return [...document.querySelectorAll('.graph .box')].map((each) => each.textContent)"
+    return sorted(page.driver.execute_script(script))
 
 
 def send(page):
@@ -147,7 +148,8 @@ def from_a_list(page, node, police):
     relate(page, "parcel.example", "indicates", "Postman")
     page.click(police.name, ".recipients")
     send(page)
-    must(lambda: "parcel.example indicates Postman" in police("show", "Parcel fees").text, 30, "the new recipient has old and new parts")
+    must(lambda: "parcel.example indicates Postman" in police("show", "Parcel fees").text, 30,
+         "the new recipient has old and new parts")
     check_equal(police("search", "parcel.example", "--json").values[0]["tlp"], "TLP:GREEN", "under the report's label")
 
 
@@ -176,7 +178,8 @@ def written_and_continued(place):
         check("Only for the CERT" not in police("export", "stix").text, "of a known object only the name was taken")
         [event] = misp_events(place, police)
         check_equal(sorted(each["value"] for each in event["Attribute"]), sorted(DOMAINS + ADDRESSES), "MISP gets one event")
-        tags = ['campaign="Nightfall"', 'malpedia="Mudflat"', 'malpedia="Reedbed"', 'mitre-attack-pattern="Data Destruction - T1485"',
+        tags = ['campaign="Nightfall"', 'malpedia="Mudflat"', 'malpedia="Reedbed"',
+                'mitre-attack-pattern="Data Destruction - T1485"',
                 'mitre-attack-pattern="Spearphishing Link - T1566.002"', 'threat-actor="Grey Heron"']
         check_equal(galaxies(event), tags, "with the context as galaxies")
         go_on(page, energy)
@@ -186,9 +189,11 @@ def written_and_continued(place):
         page.close()
     settle(nodes)
     second = dossier(police)
-    check_equal((second["id"], second["heads"][0]["stored"]["object"]["created"]), (first["id"], first["heads"][0]["stored"]["object"]["created"]),
+    check_equal((second["id"], second["heads"][0]["stored"]["object"]["created"]),
+                (first["id"], first["heads"][0]["stored"]["object"]["created"]),
                 "it is a version of the same report")
-    check_equal(lines(second), sorted([each for each in DEMO if each[0] != ADDRESSES[2]] + [("Reedbed", "exploits", "CVE-2026-12345")]),
+    check_equal(lines(second),
+                sorted([each for each in DEMO if each[0] != ADDRESSES[2]] + [("Reedbed", "exploits", "CVE-2026-12345")]),
                 "which has the changes")
     [later] = misp_events(place, police)
     check_equal((later["uuid"], galaxies(later)), (event["uuid"], tags + ['vulnerability="CVE-2026-12345"']), "as has MISP's event")
@@ -213,9 +218,10 @@ def bound_by_its_parts(place):
     place.start(*nodes)
     must(lambda: web.listens(node), 20, "the web process listens")
     anna, bert = (Asker(node).enter(name, "analyst", "--may", "share", "--groups", "*") for name in ("anna", "bert"))
-    check_equal((node("group", "create", "kestrel", "--tlp-max", "amber").code, node("group", "add", "kestrel", police.name).code), (0, 0),
-                "there is a group")
-    fields = {"text": "value,tlp\nopen.example,green\nquiet.example,amber\n", "tlp": "TLP:GREEN", "to": "group:kestrel", "pap": "PAP:AMBER"}
+    check_equal((node("group", "create", "kestrel", "--tlp-max", "amber").code,
+                 node("group", "add", "kestrel", police.name).code), (0, 0), "there is a group")
+    fields = {"text": "value,tlp\nopen.example,green\nquiet.example,amber\n", "tlp": "TLP:GREEN", "to": "group:kestrel",
+              "pap": "PAP:AMBER"}
     values = [row["id"] for row in anna("share", step="read", **fields)[1]["rows"]]
     actor = thing("threat-actor", 1, name="Kite")
     report = thing("report", 2, name=TITLE, published=STAMP, object_refs=values + [actor["id"]])
@@ -226,8 +232,8 @@ def bound_by_its_parts(place):
     again = {"text": "new.example", "tlp": "TLP:CLEAR", "to": "group:kestrel", "continues": report["id"], "modified": STAMP,
              "keep": ",".join(report["object_refs"]), "context": bundle([dict(report, modified="2026-01-02T00:00:00.000Z")])}
     status, answer = bert("share", step="send", **again)
-    check_equal((status, sorted(row["state"] for row in answer["rows"])), (200, ["goes"] * 2 + ["known"] * 3), "a colleague continues",
-                answer)
+    check_equal((status, sorted(row["state"] for row in answer["rows"])), (200, ["goes"] * 2 + ["known"] * 3),
+                "a colleague continues", answer)
     settle(nodes)
     new = police("search", "new.example", "--json").values[0]
     check("TLP:AMBER" == new["tlp"] and "PAP:AMBER" in json.dumps(new), "a new value has the report's label and conditions", new)

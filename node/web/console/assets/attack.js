@@ -4,9 +4,10 @@ import { joined, link_to, long_table, sources } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
 // ATT&CK's tactics for enterprises, mobile devices and industrial systems, in one order.
-export const tactics = `reconnaissance resource-development initial-access execution persistence privilege-escalation defense-evasion evasion
-  credential-access discovery lateral-movement collection command-and-control exfiltration inhibit-response-function
-  impair-process-control impact`.split(/\s+/);
+export const tactics =
+  `reconnaissance resource-development initial-access execution persistence privilege-escalation
+  defense-evasion evasion credential-access discovery lateral-movement collection command-and-control exfiltration
+  inhibit-response-function impair-process-control impact`.split(/\s+/);
 const COLUMN_MOST = 40; // techniques of one tactic in the picture; the table has all
 
 const tactics_of = (technique) => (technique.tactics ? [...new Set(technique.tactics.split(" "))] : [""]);

@@ -22,7 +22,7 @@ const NAMES = ["author", "label", "kind", "from", "to", "sort"];
  * @property {boolean} [utc] its days are those of UTC, and not the browser's
  */
 
-/** The choice that an address has; what is not valid there is not chosen. @param {List} list @param {Record<string, string>} fields */
+/** The valid parts of an address's choice. @param {List} list @param {Record<string, string>} fields */
 export function chosen(list, fields) {
   const day = (text) => (/^\d{4}-\d\d-\d\d$/.test(text) && Date.parse(text) > DAY_MS ? text : ""),
     among = (all, one) => (all?.includes(one) ? one : "");
@@ -102,7 +102,7 @@ export function choices(list, now, changed, signal) {
     dated = list.utc ? "list.date" : "list.arrived";
   const node = el(
     "form",
-    { class: "choices", "aria-label": t("list.choices"), onchange: take, onsubmit: (event) => event.preventDefault() },
+    { "class": "choices", "aria-label": t("list.choices"), "onchange": take, "onsubmit": (event) => event.preventDefault() },
     choice(t("list.author"), "author", [any, ...pairs(kept([], now.author), (name) => plain(name, 60))], now.author),
     choice(t("act.label"), "label", [any, ...pairs(kept(own, now.label), String)], now.label),
     list.kinds && choice(t("kind"), "kind", [any, ...pairs(list.kinds, (name) => t("list.kind." + name))], now.kind),

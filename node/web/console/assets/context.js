@@ -22,7 +22,10 @@ import { t } from "./words.js";
  * @property {boolean} [kept] it is a part of the earlier version
  * @property {{tlp: string, author: string}} [known] where its name was taken from
  */
-/** @typedef {{from: string, verb: string, to: string, kept?: any[]}} Link `from` is an id, "values", "values KIND", or "kept" for the earlier version's values */
+/**
+ * `from` is an id, "values", "values KIND", or "kept" for the earlier version's values.
+ * @typedef {{from: string, verb: string, to: string, kept?: any[]}} Link
+ */
 
 /** The types that the form adds, and the section of a dossier that has each. */
 export const sections = {
@@ -36,7 +39,7 @@ export const sections = {
 };
 
 // The relationships of STIX 2.1, appendix B, among these types. Any two may be "related-to".
-const USED = { "uses": "attack-pattern malware tool", "targets": "vulnerability" };
+const USED = { uses: "attack-pattern malware tool", targets: "vulnerability" };
 const VERBS = {
   "indicator": { indicates: "attack-pattern campaign intrusion-set malware threat-actor tool" },
   "campaign": { ...USED, "attributed-to": "intrusion-set threat-actor" },
@@ -225,7 +228,12 @@ export function context(report, changed, signal) {
       title = (id) => everything().find((each) => each.id === id).title;
     const from = ends.length === 1 ? title(ends[0].source_ref ?? ends[0].id) : t("count.indicators", { count: ends.length });
     const words = [from, verb_name(link.verb, ends.length), title(link.to)];
-    return row(report.links, at, [el("strong", {}, cut(from, 60)), ` ${words[1]} `, el("strong", {}, cut(words[2], 60))], words.join(" "));
+    return row(
+      report.links,
+      at,
+      [el("strong", {}, cut(from, 60)), ` ${words[1]} `, el("strong", {}, cut(words[2], 60))],
+      words.join(" "),
+    );
   };
   function draw() {
     const ids = new Set(everything().map((each) => each.id));
@@ -233,7 +241,10 @@ export function context(report, changed, signal) {
     const stands = (link) => ids.has(link.to) && (ids.has(link.from) || /^(values|kept|indicator--)/.test(link.from));
     report.links = report.links.filter(stands);
     put(things, report.things.map(thing_row));
-    put(links, report.links.map((link, at) => link_row(link, at, ids)));
+    put(
+      links,
+      report.links.map((link, at) => link_row(link, at, ids)),
+    );
     linking.refresh();
     hint.hidden = !linking.node.hidden;
   }

@@ -42,7 +42,11 @@ const is_event = (each) => each.type === "x-misp-event";
 const acted_on = (each) => ({ ...each, whole: each.id, id: each.stored.object.id, title: title_of(each) });
 
 const continuation = ({ own, type, id, revoked }) =>
-  own && type === "report" && !revoked && may("share") && button(t("report.continue"), () => (location.hash = address("report", { id })));
+  own &&
+  type === "report" &&
+  !revoked &&
+  may("share") &&
+  button(t("report.continue"), () => (location.hash = address("report", { id })));
 
 function statement(each, dossier, page) {
   const line = [
@@ -137,8 +141,8 @@ function values(dossier, name) {
     put(place, found.length > 0 ? long_table(title, columns, found) : empty(t("values.none")));
   });
   const lines = () => rows.map((row) => [row.title, row.kind, row.verdict, row.tlp, row.sources.join(" "), row.text]);
-  const save = () =>
-    save_as(dossier, "csv", "indicators.csv", csv([["value", "kind", "verdict", "tlp", "sources", "comment"], ...lines()]), "text/csv");
+  const heading = ["value", "kind", "verdict", "tlp", "sources", "comment"],
+    save = () => save_as(dossier, "csv", "indicators.csv", csv([heading, ...lines()]), "text/csv");
   const tools = el("div", { class: "buttons" }, rows.length > 25 && filter, name === "value" && button(t("download.csv"), save));
   const bar = el("div", { class: "bar" }, el("h2", {}, title, " ", el("small", {}, number(rows.length))), tools);
   return el("section", { id: "part-" + name }, bar, place);

@@ -14,7 +14,7 @@ export async function show({ main, fields, signal }) {
   const kind = classes.includes(fields.class) ? fields.class : classes[0],
     list = { page: "dossiers", request: "dossier sorted", always: { kind }, sorts, utc: true };
   const now = { class: kind, words: fields.words || "", ...chosen(list, fields) };
-  const tabs = el("div", { class: "switch", role: "group", "aria-label": t("kind") }),
+  const tabs = el("div", { "class": "switch", "role": "group", "aria-label": t("kind") }),
     place = el("div", { class: "long" }),
     status = el("p", { class: "quiet", role: "status" });
   let rows = [],
@@ -50,12 +50,21 @@ export async function show({ main, fields, signal }) {
     rows = [];
     selected.clear();
     const tab = (name) =>
-      el("a", { href: address("dossiers", { ...now, class: name }), "aria-current": name === kind && "true" }, t("section." + name));
+      el(
+        "a",
+        { "href": address("dossiers", { ...now, class: name }), "aria-current": name === kind && "true" },
+        t("section." + name),
+      );
     put(tabs, classes.map(tab));
     return load({ words: now.words }).catch((error) => error.name === "AbortError" || put(place, problem(error)));
   };
   signal.addEventListener("abort", () => running.abort());
-  const words = el("input", { type: "search", value: now.words, "aria-label": t("dossiers.words"), placeholder: t("dossiers.words") });
+  const words = el("input", {
+    "type": "search",
+    "value": now.words,
+    "aria-label": t("dossiers.words"),
+    "placeholder": t("dossiers.words"),
+  });
   const onsubmit = (event) => {
     event.preventDefault();
     location.hash = address("dossiers", { ...now, words: words.value.trim() });

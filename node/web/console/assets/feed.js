@@ -17,12 +17,13 @@ const kinds = "domain ip url email hash report actor campaign malware technique 
 const list = { page: "feed", request: "dossier objects", always: {}, sorts, kinds };
 
 // An indicator is known by the kind of its value.
-const kind_of = ({ type, kind }) => (["domain", "ip", "url", "email", "hash"].includes(kind) ? t("list.kind." + kind) : type_name(type));
+const kind_of = ({ type, kind }) =>
+  ["domain", "ip", "url", "email", "hash"].includes(kind) ? t("list.kind." + kind) : type_name(type);
 
 const headings = () =>
   el(
     "p",
-    { class: "headings", "aria-hidden": "true" },
+    { "class": "headings", "aria-hidden": "true" },
     ["time", "feed.label", "name", "kind", "agency"].map((key) => el("span", {}, t(key))),
   );
 
@@ -75,7 +76,11 @@ function row_draw(row, box, open) {
 
 function typed_filter(now) {
   const props = { name: "filter", value: now.filter, spellcheck: "false", autocapitalize: "none", class: "value" };
-  const entry = el("input", { ...props, "aria-label": t("feed.typed"), placeholder: "confidence >= 70 and value = *.example.com" });
+  const entry = el("input", {
+    ...props,
+    "aria-label": t("feed.typed"),
+    "placeholder": "confidence >= 70 and value = *.example.com",
+  });
   const onsubmit = (event) => {
     event.preventDefault();
     location.hash = address("feed", { ...now, filter: entry.value.trim() });
@@ -99,7 +104,7 @@ export async function show(page) {
     many = false;
   const status = el("p", { class: "quiet", role: "status" }),
     space = el("ol", { class: "rows" }),
-    box = el("div", { class: "scroll", tabindex: "0", role: "region", "aria-label": t("page.feed") }, space),
+    box = el("div", { "class": "scroll", "tabindex": "0", "role": "region", "aria-label": t("page.feed") }, space),
     detail = el("div", { class: "detail" }, el("p", { class: "empty wide" }, t("choose")));
   const way = scroller(box, space),
     seen = () => Math.ceil(box.clientHeight / HIGH),
@@ -108,7 +113,10 @@ export async function show(page) {
   const open = async (row) => {
     for (const each of space.children) each.classList.toggle("chosen", each.getAttribute("data-key") === String(row.cursor));
     try {
-      put(detail, (await ask("search", { value: row.id }, signal)).objects.map((each) => object(each, page)));
+      put(
+        detail,
+        (await ask("search", { value: row.id }, signal)).objects.map((each) => object(each, page)),
+      );
     } catch (error) {
       put(detail, problem(error));
     }

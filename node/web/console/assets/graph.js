@@ -20,9 +20,9 @@ const HIGH = 38,
 const classes = {
   "threat-actor": "actor",
   "intrusion-set": "actor",
-  campaign: "campaign",
-  incident: "campaign",
-  malware: "malware",
+  "campaign": "campaign",
+  "incident": "campaign",
+  "malware": "malware",
 };
 function column_of(part) {
   if (part.type === "x-misp-event") return "misp";
@@ -181,7 +181,11 @@ function box_draw(box, wide, subject, open) {
     open(box);
   };
   const node = bundle
-    ? svg("g", { ...props, role: "button", tabindex: "0", "aria-expanded": "false", onclick: () => open(box), onkeydown }, shape)
+    ? svg(
+        "g",
+        { ...props, "role": "button", "tabindex": "0", "aria-expanded": "false", "onclick": () => open(box), onkeydown },
+        shape,
+      )
     : svg(part === subject ? "g" : "a", { ...props, href: part !== subject && href }, shape);
   for (const type of ["pointerenter", "pointerleave", "focusin", "focusout"])
     node.addEventListener(type, () => box.lines.forEach((line) => line.node?.classList.toggle("lit", /enter|in$/.test(type))));
@@ -198,20 +202,21 @@ function line_draw(line, wide, taken) {
     return `M${x} ${box.y}l${back} -4v8z`;
   };
   const places = [
-    { x: right.x - 10, y: right.y - 6, "text-anchor": "end" },
-    { x: left.x + wide + 10, y: left.y - 6, "text-anchor": "start" },
+    { "x": right.x - 10, "y": right.y - 6, "text-anchor": "end" },
+    { "x": left.x + wide + 10, "y": left.y - 6, "text-anchor": "start" },
   ];
   if (left.lines.length < right.lines.length) places.reverse();
   const long = plain(verbs, 17).length * 5.4,
     span = ({ x, y, "text-anchor": anchor }) => ({ from: anchor === "end" ? x - long : x, to: anchor === "end" ? x : x + long, y });
-  const free = (one) => ![...taken].some((other) => Math.abs(one.y - other.y) < 11 && one.from < other.to + 4 && other.from < one.to + 4);
+  const free = (one) =>
+    ![...taken].some((other) => Math.abs(one.y - other.y) < 11 && one.from < other.to + 4 && other.from < one.to + 4);
   const place = [...places, ...places.map((each) => ({ ...each, y: each.y + 19 }))].find((each) => free(span(each)));
   if (place && !level) taken.add(span(place));
   return svg(
     "g",
     { class: "line" },
     svg("title", {}, plain([label(line.from)[0], verbs, label(line.to)[0]].join(" · "))),
-    svg("path", { d: path(line, wide), "stroke-width": 1.2 + Math.min(2, Math.log2(line.count) / 2) }),
+    svg("path", { "d": path(line, wide), "stroke-width": 1.2 + Math.min(2, Math.log2(line.count) / 2) }),
     svg("path", { class: "tip", d: tip(line.to) }),
     place && !level && svg("text", place, plain(verbs, 17)),
   );
@@ -234,7 +239,7 @@ function drawn(dossier, room, opened, open) {
   for (const line of lines.filter((each) => each.from !== each.to)) line.node = line_draw(line, wide, taken);
   const drawing = svg(
     "svg",
-    { class: "graph", width, height, viewBox: `0 0 ${width} ${height}`, role: "group", "aria-label": t("graph") },
+    { "class": "graph", width, height, "viewBox": `0 0 ${width} ${height}`, "role": "group", "aria-label": t("graph") },
     columns.map(([stop], at) => svg("text", { x: stop.x, y: 12, class: "heading" }, names[at])),
     lines.map((line) => line.node),
     boxes.map((box) => box_draw(box, wide, dossier.parts[0], open)),
@@ -253,7 +258,9 @@ function drawn(dossier, room, opened, open) {
 // A MISP event states no relationships of its own: it names what its tags name, and contains its objects and loose attributes.
 function event_lines({ parts, relationships }) {
   const verb = ({ section, in_object }) =>
-    ["actor", "malware", "technique"].includes(section) ? "names" : ["object", "value"].includes(section) && !in_object && "contains";
+    ["actor", "malware", "technique"].includes(section)
+      ? "names"
+      : ["object", "value"].includes(section) && !in_object && "contains";
   const own = parts.map((part, to) => ({ from: 0, verb: verb(part), to, sources: part.sources })).filter((each) => each.verb);
   return [...relationships, ...own];
 }

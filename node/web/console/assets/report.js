@@ -134,7 +134,12 @@ function dossier_make(report, words, agency, label) {
   const places = new Map(named.map((each, at) => [each.id, at + 1])),
     common = { sources: [agency], tlp: label };
   const part = (each) => ({ ...each, ...common, section: each.type === "indicator" ? "value" : (sections[each.type] ?? "other") });
-  const line = (each) => ({ ...common, from: places.get(each.source_ref), verb: each.relationship_type, to: places.get(each.target_ref) });
+  const line = (each) => ({
+    ...common,
+    from: places.get(each.source_ref),
+    verb: each.relationship_type,
+    to: places.get(each.target_ref),
+  });
   return {
     type: "report",
     title: words.title,
@@ -165,7 +170,12 @@ function notices(report, words, answer, label) {
 
 // Takes the pasted values, and the kinds of the kept ones, from a dry run. True: the report's parts have changed.
 function values_take(report, rows, fields) {
-  const others = new Set([...(fields?.keep?.split(",") ?? []), ...report.things.map((each) => each.id), ...report.ids.values(), report.id]);
+  const others = new Set([
+    ...(fields?.keep?.split(",") ?? []),
+    ...report.things.map((each) => each.id),
+    ...report.ids.values(),
+    report.id,
+  ]);
   const values = new Map(report.values.filter((each) => each.kept).map((each) => [each.id, each])),
     listed = () => report.values.map((each) => each.id + each.kind).join(),
     before = listed();
@@ -190,7 +200,8 @@ function words_form(report, first, changed) {
     field(t("share.source"), { name: "source", autocomplete: "off", placeholder: t("share.source.hint") }),
     area(t(report.earlier ? "report.values.more" : "report.values"), values),
   );
-  const words = () => Object.fromEntries([...new FormData(node)].map(([key, text]) => [key, String(text).replaceAll("\r\n", "\n").trim()]));
+  const words = () =>
+    Object.fromEntries([...new FormData(node)].map(([key, text]) => [key, String(text).replaceAll("\r\n", "\n").trim()]));
   return { node, words };
 }
 
@@ -201,7 +212,8 @@ function kept_values(report, changed) {
     report.values = report.values.filter((each) => each.id !== value.id).concat(stays ? [value] : []);
     changed();
   };
-  const box = (value) => check(plain(value.title, 120), { checked: true, onchange: (event) => toggle(value, event.target.checked) });
+  const box = (value) =>
+    check(plain(value.title, 120), { checked: true, onchange: (event) => toggle(value, event.target.checked) });
   const list = el("div", { class: "kept" });
   const ontoggle = () => list.childElementCount === 0 && put(list, kept.map(box));
   return kept.length > 0 && el("details", { ontoggle }, el("summary", {}, t("report.kept", { count: kept.length })), list);
@@ -258,7 +270,8 @@ export async function show(page) {
     put(warned, notices(report, words, answer, label));
     put(drawn, preview(dossier_make(report, words, user.agency, label), main.clientWidth - 124));
     // A report goes whole or not at all, and the button follows this count.
-    if (answer && (!asked.context || rows.some((row) => row.state === "refused" && (row.type || own.has(row.id))))) answer.accepted = 0;
+    if (answer && (!asked.context || rows.some((row) => row.state === "refused" && (row.type || own.has(row.id)))))
+      answer.accepted = 0;
   };
   const content = () => {
     const made = fields_make(report, written.words());
@@ -278,7 +291,10 @@ export async function show(page) {
   };
   put(
     main,
-    head(t(earlier ? "report.continue" : "page.report"), el("div", { class: "buttons" }, button(t("share.discard"), page.reload, "link"))),
+    head(
+      t(earlier ? "report.continue" : "page.report"),
+      el("div", { class: "buttons" }, button(t("share.discard"), page.reload, "link")),
+    ),
     el(
       "div",
       { class: "columns even" },

@@ -27,7 +27,10 @@ async function exported(format, fields) {
   const answer = await reasoned("export", { ...fields, format });
   const [name, type] = format === "csv" ? ["comity-export.csv", "text/csv"] : ["comity-export.json", "application/json"];
   if (answer.written > 0) download(name, answer.file, type);
-  return [answer.written > 0 ? t("selection.saved." + format, { count: answer.written }) : t("selection.nothing"), omissions(answer)];
+  return [
+    answer.written > 0 ? t("selection.saved." + format, { count: answer.written }) : t("selection.nothing"),
+    omissions(answer),
+  ];
 }
 
 // The values go by way of the exported table, so they keep their labels and conditions.
@@ -50,7 +53,12 @@ async function into_case(fields) {
     return [el("a", { href: address("cases", { name }) }, foreign(name, 80)), ": ", t("case.added", sum), omissions(answer)];
   };
   const names = cases.map((each) => [each.name, plain(each.name, 64)]);
-  return dialog(t("selection.case"), choice(t("selection.which"), "name", names, "", t("selection.case.note")), t("case.add"), submit);
+  return dialog(
+    t("selection.case"),
+    choice(t("selection.which"), "name", names, "", t("selection.case.note")),
+    t("case.add"),
+    submit,
+  );
 }
 
 /**
@@ -100,7 +108,11 @@ export function selection(by, listed, within) {
     box(key, title) {
       const onchange = (event) => tick([key], event.target.checked),
         props = { type: "checkbox", class: "tick", value: key, checked: keys.has(key), onchange };
-      return el("label", { class: "tick" }, el("input", { ...props, "aria-label": t("selection.row", { title: plain(title, 80) }) }));
+      return el(
+        "label",
+        { class: "tick" },
+        el("input", { ...props, "aria-label": t("selection.row", { title: plain(title, 80) }) }),
+      );
     },
     /** Rows that another choice hides must not stay selected. */
     clear() {
