@@ -18,6 +18,7 @@ s,\([a-z./]*/\)\{0\,1\}concepts/[a-z-]*\.md,comity-promises(7),g
 s,\([a-z./]*/\)\{0\,1\}MONITOR\.md,comity-operations(8),g
 s,\([a-z./]*/\)\{0\,1\}monitor/[a-z-]*\.md,comity-operations(8),g
 s,\([a-z./]*/\)\{0\,1\}INSTALL\.md,comity-install(7),g
+s,\([a-z./]*/\)\{0\,1\}install/oneway\.md,comity-oneway(7),g
 s,\([a-z./]*/\)\{0\,1\}install/[a-z-]*\.md,comity-install(7),g
 s,\([a-z./]*/\)\{0\,1\}PUBLISH\.md,comity-publishing(7),g
 s,\([a-z./]*/\)\{0\,1\}publish/[a-z-]*\.md,comity-publishing(7),g

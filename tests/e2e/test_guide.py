@@ -54,6 +54,7 @@ ASKED = {
     "shutdown": "stop",
     "recall indicator": "recall",
     "rollback": "restore",
+    "air gap": "parcel",
     "allowlist": "never-block add",
     "whitelist": "never-block add",
     "IOC": "search VALUE",

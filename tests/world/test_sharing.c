@@ -54,7 +54,7 @@ static void test_why_tells_what_went(void **state) {
     assert_int_equal(world_ask(world, A, "why absent.example c"), 1);
     assert_non_null(strstr(world_blamed(world), "not an object id"));
     assert_int_equal(world_ask(world, A, "recall absent.example --reason wrong"), 1);
-    assert_non_null(strstr(world_blamed(world), "not an object id"));
+    assert_non_null(strstr(world_blamed(world), "has published no object with the id or value absent.example"));
     assert_int_equal(world_ask(world, A, "get absent.example"), 1);
     assert_non_null(strstr(world_blamed(world), "not an object id"));
     world_close(world);
