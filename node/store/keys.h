@@ -329,6 +329,7 @@
 #define META_OUTWARD_LEFT      "secret/~crossed/"
 #define META_INWARD            "secret/inward/"           /* per name: the keys of a link that leads in, and its newest parcel */
 #define META_INWARD_SETS       "secret/~inward/"          /* per name: that link's inventory, and where its objects are stored */
+#define META_INWARD_REPAIRED   "inward-repaired"          /* a repair has lost pages of links, which have yet to count them */
 
 /* --- Cases (cases/) --- */
 /* followed by a serial number; stores a case, an own record or a note that lies with a case. The name sorts just before

@@ -12,6 +12,10 @@
 #include "tests/world/helpers/police.h"
 #include "tests/world/helpers/restoring.h"
 #include "tests/world/parts.h"
+#include "node/engine/siblings/shared_access.h"
+#include "node/store/manifest.h"
+#include "node/access/access_files.h"
+#include "node/formats/parcel/parcel.h"
 
 #include <dirent.h>
 #include <setjmp.h>
@@ -187,7 +191,8 @@ static void test_same_answers(void **unused) {
     /* Authors and groups are names only: nothing can be sent to them, and what is said of their objects stays inside. */
     world_refused(world, diode.inner, "pinned", "publish %s --tlp green --to a", world_file(world, "x.txt", "x.example\n"));
     assert_int_not_equal(world_ask(world, diode.inner, "publish %s --tlp green --to group:nightfall", world->file), 0);
-    world_must(world, diode.inner, "sighting %s --seen", said_id(0));
+    assert_non_null(strstr(world_must(world, diode.inner, "sighting %s --seen", said_id(0)), "nobody"));
+    world_refused(world, diode.inner, "carries no proofs", "share %s --to b", said_id(0));
     world_crash(world, diode.inner);
     world_start(world, diode.inner);
     assert_same(&diode, "export list --filter 'group = nightfall'", "v3.example");
@@ -395,6 +400,7 @@ static void test_what_leaves(void **unused) {
     diode_policy(&diode, B, DIODE_OPEN);
     diode_pass(&diode, false);
     assert_int_equal(diode_number(&diode, diode.inner, "objects"), 1);
+    assert_int_equal(diode_number(&diode, B, "personal_withheld"), 1);
     diode_policy(&diode, B, "exits:\n  oneway: {open: yes, label_max: TLP:RED}\n");
     diode_pass(&diode, false);
     assert_true(world_finds(world, diode.inner, "v2.example") && !world_finds(world, diode.inner, "v3.example"));
@@ -452,6 +458,77 @@ static void test_times_are_the_outer_ones(void **unused) {
     world_close(world);
 }
 
+/* An alert is a matter inside too, and its receipt goes nowhere. */
+static void test_alerts(void **unused) {
+    struct diode diode;
+    char id[64];
+    (void)unused;
+    diode_open(&diode, 19, AMBER);
+    struct world *world = diode.world;
+    const char *said = world_must(world, A, "alert send --kind imminent-threat --tlp green --to b --text Beware");
+    assert_int_equal(sscanf(strstr(said, "Alert "), "Alert %63s", id), 1);
+    diode_pass(&diode, false);
+    assert_says(world, diode.inner, "matter list", "a sent an urgent alert");
+    assert_non_null(strstr(world_must(world, diode.inner, "alert show %s", id), "Beware"));
+    assert_silent(world, diode.inner, "matter list", "alert");
+    world_close(world);
+}
+
+static void pages_delete(const char *dir) {
+    char store[DIR_PATH_MAX], name[FILE_NAME_BYTES];
+    struct manifest list;
+    assert_int_equal(dir_path(store, dir, DIR_STORE), OK);
+    assert_int_equal(manifest_read(&list, store, &(struct watermark){0}), OK);
+    for (const struct manifest_table *table = list.tables; table < list.tables + list.count; table++) {
+        (void)file_name_of(name, "", table->number, TABLE_SUFFIX);
+        if (strcmp(rocks_family_name(table->family), "pages") == 0) assert_int_equal(dir_remove(store, name), OK);
+    }
+    manifest_free(&list);
+}
+
+/* More objects than a parcel takes. What a repair then loses is lacking, and the parcels in the folder bring it back. */
+static void test_large_round_and_repair(void **unused) {
+    struct diode diode;
+    struct buf list = {0};
+    const unsigned count = PARCEL_OBJECTS_MAX + 10;
+    (void)unused;
+    diode_open(&diode, 20, AMBER);
+    struct world *world = diode.world;
+    for (unsigned i = 0; i < count; i++) buf_put_format(&list, "v%u.example\n", i);
+    buf_put_u8(&list, 0);
+    world_must(world, B, "publish %s --tlp green --to self", world_file(world, "list.txt", (const char *)list.data));
+    diode_pass(&diode, false);
+    assert_true(diode.writer.written >= 2);
+    diode_assert_equal(&diode);
+    world_stop(world, diode.inner);
+    world_start(world, diode.inner);
+    world_stop(world, diode.inner);
+    pages_delete(world_dir(world, diode.inner));
+    world_ask(world, diode.inner, "rebuild --quiet --accept-loss");
+    world_start(world, diode.inner);
+    assert_int_equal(diode_number(&diode, diode.inner, "lacking"), count);
+    world_must(world, diode.inner, "parcel read %s", diode.in);
+    assert_int_equal(diode_number(&diode, diode.inner, "lacking"), 0);
+    diode_assert_equal(&diode);
+    buf_free(&list);
+    world_close(world);
+}
+
+/* 0.4.0 takes a policy whose count of earlier versions, without the two highest bits, is at most 16. */
+static void test_policy_is_kept_from_0_4_0(void **unused) {
+    struct diode diode;
+    struct access_line line;
+    (void)unused;
+    diode_open(&diode, 21, AMBER);
+    for (int named = 1; named >= 0; named--) {
+        diode_policy(&diode, B, named ? "exits:\n  oneway: closed\n" : "exits:\n  taxii: closed\n");
+        world_run(diode.world, 5 * SECOND);
+        assert_true(access_said(diode.world->nodes[B].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
+        assert_int_equal((line.text.data[0] & 0x3f) > 16, named);
+    }
+    world_close(diode.world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_any_carriage),
                                        world_test(test_same_answers),
@@ -461,6 +538,9 @@ int main(void) {
                                        world_test(test_changed_bytes_and_keys),
                                        world_test(test_four_hundred_days),
                                        world_test(test_what_leaves),
-                                       world_test(test_times_are_the_outer_ones)};
+                                       world_test(test_times_are_the_outer_ones),
+                                       world_test(test_alerts),
+                                       world_test(test_large_round_and_repair),
+                                       world_test(test_policy_is_kept_from_0_4_0)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

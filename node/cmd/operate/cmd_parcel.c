@@ -132,6 +132,14 @@ static enum outcome remove_link(const struct invocation *invocation) {
 
 /* --- status --- */
 
+static void withheld_words(void *out, struct bytes row) {
+    const struct bytes link = document_string(row, "link");
+    if (document_number(row, "personal_withheld") > 0)
+        buf_put_format(
+            out, "Objects with personal or police data that stay, since the hook %.*s lacks `personal-data: yes`: %" PRIu64 "\n",
+            (int)link.size, link.data, document_number(row, "personal_withheld"));
+}
+
 static enum err status_words(struct buf *out, struct bytes document) {
     const size_t in =
         print_table(out, document, "oneway_in",
@@ -140,6 +148,7 @@ static enum err status_words(struct buf *out, struct bytes document) {
     const size_t leading_out =
         print_table(out, document, "oneway_out",
                     "link, exit: state, objects, parcel, written, removals unconfirmed: removals_unconfirmed, key", NULL);
+    document_each(document, "oneway_out", withheld_words, out);
     if (in + leading_out == 0) buf_put_text(out, "This node has no one-way link. `comity parcel --help` says how to set one up.\n");
     if (document_number(document, "refused_files") > 0)
         buf_put_format(out, "Files refused since the node started: %" PRIu64 "\n", document_number(document, "refused_files"));

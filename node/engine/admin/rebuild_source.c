@@ -122,6 +122,15 @@ static enum salvage_answer loss_note(struct rebuild_source *source, const struct
     return fetched ? SALVAGE_FETCH : SALVAGE_GONE;
 }
 
+/* What came by a one-way link comes again by rotation. */
+static enum salvage_answer carried_loss_note(struct rebuild_source *source) {
+    struct store_batch *batch = store_batch_new(source->store);
+    if (batch) store_batch_meta(batch, META_INWARD_REPAIRED, bytes_of_text("1"));
+    const enum err err = salvage_commit(source->store, batch);
+    if (source->err == OK) source->err = err;
+    return SALVAGE_GONE;
+}
+
 enum salvage_answer rebuild_source_find(void *context, struct salvage_block *out) {
     struct rebuild_source *source = context;
     struct block_body body;
@@ -129,7 +138,7 @@ enum salvage_answer rebuild_source_find(void *context, struct salvage_block *out
     uint64_t cursor;
     uint32_t items;
     out->time_ms = 0;
-    if (store_carried(out->node_id)) return SALVAGE_GONE; /* they come again by rotation */
+    if (store_carried(out->node_id)) return carried_loss_note(source);
     for (uint64_t seq = out->seq;; seq = row.recall.replacement) {
         /* A replacement with pages of its own has all that is left. */
         if (seq != out->seq && store_block(source->store, out->node_id, seq, &cursor, &items)) return SALVAGE_HERE;

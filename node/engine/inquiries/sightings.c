@@ -15,6 +15,7 @@
 #include "node/formats/text/uuid.h"
 #include "node/store/keys.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/runtime/carried.h"
 
 #include <string.h>
 
@@ -324,5 +325,6 @@ enum err sighting_ask(struct engine *engine, struct client *client, const struct
     if (err != OK) return err;
     return reply(client, frame, KEY("author", AGENCY(engine, view.author)),
                  KEY("kind", opinion ? "opinion" : sighting_kind_name(ask->kind)), KEY("object", ask->object),
-                 KEY("to", sightings_to_name(to)), opinion ? KEY("opinion", opinion_name(total)) : KEY("total", total));
+                 KEY("to", carried_only(engine, view.author) ? "nobody" : sightings_to_name(to)),
+                 opinion ? KEY("opinion", opinion_name(total)) : KEY("total", total));
 }

@@ -341,6 +341,7 @@ enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, str
     enum err err = store_page_at(engine->store, cursor, &page);
     if (err != OK) return err;
     const struct page_head head = page.head;
+    if (store_carried(head.node_id)) return ERR_DENIED;
     if (proving_of(engine)->blocks) return proof_put(block_kept(engine, &head), cursor, out, facts);
     block_read(&making, engine, &head);
     err = proof_put(&making, cursor, out, facts);
@@ -361,6 +362,7 @@ void prove_many_end(struct engine *engine) {
 }
 
 const char *prove_failure(enum err err) {
+    if (err == ERR_DENIED) return "it came by a one-way link, which carries no proofs";
     return err != ERR_NOT_FOUND ? err_text(err)
                                 : "other objects of its block have ended, and its proof with them. The proof returns when the "
                                   "author's node has replaced the block, for a list within 40 days";

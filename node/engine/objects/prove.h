@@ -27,7 +27,8 @@ void prove_rest(struct engine *engine, struct store_batch *batch, const uint8_t 
 
 /* Appends the proof of the item at `cursor` to `out` (cleared first), verified against its author's chain; `facts` has views into
    `out`. ERR_NOT_FOUND: part of the item's block is no longer stored, or the block arrived before salt keys were kept.
-   ERR_UNKNOWN_AUTHOR: the author is not pinned. ERR_SIGNATURE, ERR_REVOKED: errors of the entry. ERR_CORRUPT, ERR_MEMORY. */
+   ERR_UNKNOWN_AUTHOR: the author is not pinned. ERR_SIGNATURE, ERR_REVOKED: errors of the entry. ERR_DENIED: it came by a one-way
+   link. ERR_CORRUPT, ERR_MEMORY. */
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) MUST_USE;
 /* A proof takes the hashes of all items of its block. Between these two calls they are kept, for work that proves many items. No
    page may change meanwhile. */

@@ -68,19 +68,51 @@ enum err inward_series_end(struct inward_link *link) {
     return OK;
 }
 
-/* Finds the link's pages when nothing says where they are, as after a repair that has lost its rows. */
-static enum err pages_adopt(struct engine *engine, struct inward_link *link) {
+/* Adds the cursors of the link's pages to the set. */
+static enum err pages_find(struct engine *engine, struct inward_link *link, struct spans *out) {
     struct page_head head;
     uint8_t node_id[NODE_ID_BYTES];
-    enum err err = inward_series_end(link);
+    enum err err = OK;
     inward_node_id(node_id, link);
     for (uint64_t cursor = 1; err == OK && (err = store_page_head(engine->store, cursor, &head)) == OK;) {
         cursor = head.cursor + head.item_count;
         if (memcmp(head.node_id, node_id, NODE_ID_BYTES) != 0) continue;
         link->row.blocks = MAX(link->row.blocks, head.seq);
-        err = spans_add(&link->former, head.cursor, cursor);
+        err = spans_add(out, head.cursor, cursor);
     }
     return err == ERR_NOT_FOUND ? OK : err;
+}
+
+/* Nothing says where the link's pages are, as after a repair that has lost its rows. */
+static enum err pages_adopt(struct engine *engine, struct inward_link *link) {
+    const enum err err = inward_series_end(link);
+    return err == OK ? pages_find(engine, link, &link->former) : err;
+}
+
+/* The objects whose pages are gone are lacking again, and the parcels that are still in the folder may bring them. */
+static enum err lost_forget(struct engine *engine, struct store_batch *batch, struct inward_link *link) {
+    struct spans stored = {0};
+    enum err err = pages_find(engine, link, &stored);
+    if (err == OK) err = placement_keep_inner(&link->placed, &stored);
+    spans_free(&stored);
+    if (err != OK) return err;
+    spans_free(&link->seen);
+    inward_keep(engine, batch, link, true);
+    return OK;
+}
+
+static enum err repair_follow(struct engine *engine) {
+    struct buf flag = {0};
+    enum err err = store_meta(engine->store, META_INWARD_REPAIRED, &flag);
+    buf_free(&flag);
+    if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
+    struct store_batch *batch = store_batch_new(engine->store);
+    if (!batch) return ERR_MEMORY;
+    for (size_t i = 0; err == OK && i < inward_of(engine)->count; i++)
+        err = lost_forget(engine, batch, &inward_of(engine)->links[i]);
+    if (err == OK) store_batch_meta_delete(batch, META_INWARD_REPAIRED);
+    store_commit(engine->store, batch, 0);
+    return err;
 }
 
 /* --- the module --- */
@@ -111,7 +143,8 @@ static enum err link_load(void *context, const char *key, struct bytes value) {
 }
 
 enum err inward_load(struct engine *engine) {
-    const enum err err = meta_load(engine->store, META_INWARD, link_load, engine);
+    enum err err = meta_load(engine->store, META_INWARD, link_load, engine);
+    if (err == OK && inward_of(engine)->count > 0) err = repair_follow(engine);
     if (err == OK) inward_names_apply(engine);
     return err;
 }

@@ -74,7 +74,8 @@ static void outward_row_put(struct document_rows *rows, const struct engine *eng
     char mark[LINK_KEY_MARK_BYTES];
     link_key_mark(mark, &row->key);
     document_row(rows, KEY("key", mark), KEY("link", row->key.name), KEY("objects", row->named), KEY("parcel", row->number),
-                 KEY("removals_unconfirmed", row->unconfirmed), KEY("series", row->series),
+                 KEY("personal_withheld", link->stock.withheld.total), KEY("removals_unconfirmed", row->unconfirmed),
+                 KEY("series", row->series),
                  KEY("state", engine->policy.exits[POLICY_ONEWAY].closed ? "closed"
                               : row->number == 0                         ? "waiting"
                                                                          : "open"),

@@ -59,6 +59,18 @@ enum err placement_keep(struct placement *placement, const struct spans *set, bo
     return take_over(placement, &kept, err);
 }
 
+enum err placement_keep_inner(struct placement *placement, const struct spans *inner) {
+    struct placement kept = {0};
+    enum err err = OK;
+    for (size_t i = 0; i < placement->count; i++)
+        for (uint64_t outer = placement->runs[i].outer; err == OK && outer < end_of(&placement->runs[i]); outer++) {
+            const uint64_t at = inner_at(&placement->runs[i], outer);
+            if (at == PLACEMENT_DECLINED || spans_has(inner, at))
+                err = placement_append(&kept, (struct placement_run){outer, at, 1});
+        }
+    return take_over(placement, &kept, err);
+}
+
 enum err placement_join(struct placement *placement, const struct placement *more) {
     struct placement made = {0};
     struct spans replaced = {0};

@@ -26,6 +26,8 @@ uint64_t placement_find(const struct placement *placement, uint64_t outer);
 enum err placement_append(struct placement *placement, struct placement_run run) MUST_USE;
 /* Keeps the outer cursors that are in `set` (`inside`), or are not. The others are appended to `rest`, unless that is null. */
 enum err placement_keep(struct placement *placement, const struct spans *set, bool inside, struct placement *rest) MUST_USE;
+/* Keeps what was declined, and what is stored at these inner cursors. */
+enum err placement_keep_inner(struct placement *placement, const struct spans *inner) MUST_USE;
 /* Adds the runs of `more`, which replace those of the same outer cursors. */
 enum err placement_join(struct placement *placement, const struct placement *more) MUST_USE;
 /* Adds the inner cursors to a set. */

@@ -39,10 +39,17 @@ bool gate_is_personal(const struct item *item) {
     return about_person(item->type, item->text);
 }
 
-bool gate_passes(const struct gate *gate, const struct object_view *view) {
-    return sight_allows(&gate->sight, view) && (gate->hook->personal || !gate_is_personal(&view->item)) &&
-           selection_matches(&gate->selection, &gate->sight, view) && !versions_superseded(gate->sight.engine, view);
+enum gate_answer { GATE_CLOSED, GATE_PERSONAL, GATE_OPEN };
+
+static enum gate_answer gate_ask(const struct gate *gate, const struct object_view *view) {
+    if (!sight_allows(&gate->sight, view)) return GATE_CLOSED;
+    const bool withheld = !gate->hook->personal && gate_is_personal(&view->item);
+    if (!selection_matches(&gate->selection, &gate->sight, view) || versions_superseded(gate->sight.engine, view))
+        return GATE_CLOSED;
+    return withheld ? GATE_PERSONAL : GATE_OPEN;
 }
+
+bool gate_passes(const struct gate *gate, const struct object_view *view) { return gate_ask(gate, view) == GATE_OPEN; }
 
 /* Changes with everything that decides about all objects alike. */
 static uint64_t gate_terms(const struct gate *gate) {
@@ -77,11 +84,17 @@ static enum err id_note(struct buf *ids, const uint8_t *id) {
 static enum err judge(struct stock *stock, const struct gate *gate, const struct object_view *view) {
     struct marks marks;
     fetch_until_object(&stock->until_ms, &view->item, gate->sight.facts.context.now_ms);
-    if (!gate_passes(gate, view)) return OK;
+    const enum gate_answer answer = gate_ask(gate, view);
+    if (answer != GATE_OPEN) return answer == GATE_PERSONAL ? spans_add(&stock->withheld, view->cursor, view->cursor + 1) : OK;
     enum err err = id_note(&stock->authors, view->author);
     const bool marked = view->item.marks.size > 0 && marks_decode(&marks, view->item.marks) == OK;
     if (err == OK && marked && marks.group.size == MARKS_GROUP_BYTES) err = id_note(&stock->groups, marks.group.data);
     return err == OK ? spans_add(&stock->inventory, view->cursor, view->cursor + 1) : err;
+}
+
+static enum err cursor_drop(struct stock *stock, uint64_t cursor) {
+    const enum err err = spans_remove(&stock->inventory, cursor, cursor + 1);
+    return err == OK ? spans_remove(&stock->withheld, cursor, cursor + 1) : err;
 }
 
 /* A new version takes out the one that counted, whether or not it may leave itself. */
@@ -89,7 +102,7 @@ static enum err replaced_drop(struct stock *stock, struct engine *engine, struct
     const struct stored_versions stored = stored_rivals(engine, id);
     enum err err = stored.err;
     for (size_t i = 0; err == OK && i < stored.count; i++)
-        if (!stored.list[i].current) err = spans_remove(&stock->inventory, stored.list[i].cursor, stored.list[i].cursor + 1);
+        if (!stored.list[i].current) err = cursor_drop(stock, stored.list[i].cursor);
     return err;
 }
 
@@ -133,7 +146,7 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
     const bool expired = row->cause == TOMBSTONE_EXPIRY || row->cause == TOMBSTONE_RETENTION;
     const bool hinted = (expired || row->cause == TOMBSTONE_ERASURE) && spans_has(&stock->inventory, row->cursor);
     enum err err = hinted ? spans_add(expired ? &stock->expired : &stock->erased, row->cursor, row->cursor + 1) : OK;
-    if (err == OK) err = spans_remove(&stock->inventory, row->cursor, row->cursor + 1);
+    if (err == OK) err = cursor_drop(stock, row->cursor);
     if (err == OK && !versions_single_id(following->gate->sight.engine, id)) err = successors_take(stock, following->gate, id);
     stock->gone = row->number;
     following->err = err;
@@ -185,6 +198,7 @@ enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current)
 
 void stock_free(struct stock *stock) {
     spans_free(&stock->inventory);
+    spans_free(&stock->withheld);
     spans_free(&stock->erased);
     spans_free(&stock->expired);
     buf_free(&stock->authors);

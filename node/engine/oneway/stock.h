@@ -30,6 +30,7 @@ struct stock {
     uint64_t began_ms;    /* monotonic */
     uint64_t until_ms;    /* wall time at which a date changes a decision; 0: none does */
     struct spans inventory;
+    struct spans withheld;        /* they stay only because the hook lets no personal data leave */
     struct spans erased, expired; /* of those that have left; the owner empties them */
     struct buf authors, groups;   /* ids of those in the inventory, and of some that were since it began */
 };

@@ -10,6 +10,8 @@ import subprocess
 import sys
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
+import web  # noqa: E402
+from browser import Browser  # noqa: E402
 from lib import BUILD, COMITY, OK, ROOT, check, check_equal, indicator, indicators, main, must, note, skip, story  # noqa: E402
 
 sys.path.append(os.path.join(ROOT, "tests"))
@@ -161,6 +163,37 @@ def guard_and_folder(place):
         os.utime(path, (1, 1))
     must(lambda: not first.exists(), 20, "an old parcel is deleted")
     check(all(path.exists() for path in others), "other files stay")
+
+
+@story
+def console(place):
+    """The operator sees the gap, and an object says which link brought it."""
+    outer, inner = place.node("outer", relayed=False).start(), place.node("inner", relayed=False)
+    web.enable(inner)
+    web.configure(inner, "web.second_factor", "optional")
+    web.start(place, inner, link=False)
+    good(outer("publish", "-", "--tlp", "green", "--to", "self", input=b"lost.example\n"))
+    outgoing = linked(place, outer, inner)
+    must(lambda: parcels(outgoing), 20, "a parcel is written", outer.log_tail)
+    os.unlink(os.path.join(outgoing, parcels(outgoing)[0]))
+    good(outer("publish", "-", "--tlp", "green", "--to", "self", input=b"evil.example\n"))
+    must(lambda: parcels(outgoing), 20, "and another", outer.log_tail)
+    good(inner("parcel", "read", outgoing))
+    page = Browser()
+    try:
+        page.enter(inner, "otto", "operator")
+        page.sees("The one-way link diode")
+        page.open(inner, "#partners")
+        page.sees("One-way links that lead in", "incomplete")
+        page.judge("one-way-link")
+        page.driver.delete_all_cookies()
+        page.enter(inner, "anna", "analyst")
+        page.open(inner, "#search?value=evil.example")
+        page.sees("the one-way link diode; the author is the outer node's word")
+        page.judge("one-way-object")
+        check_equal(page.wrong(), [], "the browser has nothing to complain about")
+    finally:
+        page.close()
 
 
 @story

@@ -236,6 +236,7 @@ static bool word_of_settings(struct policy_case *c, const char *key, char *value
     struct policy_label *label = &c->settings.labels[c->object.tlp];
     if (WORD("exit-up-to")) THEN(limits->label_max = label_of(value));
     if (WORD("exit-closed")) THEN(limits->closed = true);
+    if (WORD("exit-open")) THEN(limits->closed = false);
     if (WORD("exit-world")) THEN(limits->world = true);
     if (WORD("exit-pap")) return pap_parse(&limits->pap_max, bytes_of_text(value));
     if (WORD("green-to-communities")) THEN(c->settings.green_to_communities = true);

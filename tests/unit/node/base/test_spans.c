@@ -46,6 +46,32 @@ static void test_against_flags(void **state) {
     check(&spans, (const bool[NUMBERS]){false});
 }
 
+static void test_two_sets(void **state) {
+    (void)state;
+    struct random random;
+    static const uint8_t seed[32] = {6};
+    random_init_seed(&random, seed);
+    for (unsigned round = 0; round < 300; round++) {
+        struct spans sets[2] = {0}, selected = {0};
+        bool flags[2][NUMBERS] = {0}, wanted[NUMBERS];
+        for (uint64_t i = 0; i < 2 * NUMBERS; i++) {
+            flags[i % 2][i / 2] = random_below(&random, 9) < (i % 2 ? round % 10 : round / 30);
+            if (flags[i % 2][i / 2]) assert_int_equal(spans_add(&sets[i % 2], i / 2, i / 2 + 1), OK);
+        }
+        for (int inside = 0; inside < 2; inside++) {
+            assert_int_equal(spans_select(&selected, &sets[0], &sets[1], inside), OK);
+            for (size_t i = 0; i < NUMBERS; i++) wanted[i] = flags[0][i] && flags[1][i] == inside;
+            check(&selected, wanted);
+        }
+        assert_int_equal(spans_join(&sets[0], &sets[1]), OK);
+        for (size_t i = 0; i < NUMBERS; i++) wanted[i] = flags[0][i] || flags[1][i];
+        check(&sets[0], wanted);
+        spans_free(&sets[0]);
+        spans_free(&sets[1]);
+        spans_free(&selected);
+    }
+}
+
 /* Consecutive numbers are stored as a single run. */
 static void test_one_run(void **state) {
     (void)state;
@@ -59,6 +85,7 @@ static void test_one_run(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_against_flags), cmocka_unit_test(test_one_run)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_against_flags), cmocka_unit_test(test_two_sets),
+                                       cmocka_unit_test(test_one_run)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
