@@ -264,15 +264,35 @@ def task_pages(page, node, partner):
     page.judge("group-plan")
 
 
+def refused_attachment(page, place, node, partner):
+    page.click("Ask a partner")
+    page.fill("Agency to ask", partner.name)
+    page.fill("Question", "Whose is it?")
+    control(page, "Files").send_keys(place.path("warrant.pdf", PDF))
+    page.fill("Label of the files", "TLP:AMBER+STRICT")
+    page.click("Send")
+    page.sees("The request was sent, but")
+    page.wrong()  # the refusal is in the browser's log
+    page.fill("Label of the files", "TLP:GREEN")
+    submit(page, "Send")
+    asked, = must(lambda: partner("request", "list", "--json").value["requests"], 20, "one request arrives")
+    must(lambda: partner("get", asked["attached"][0], "--out", place.path("got")).code == 0, 20, "and its file, at the second try")
+    file, = partner.feed("--type", "file")
+    check_equal((file["conditions"]["purposes"], "K-17" in json.dumps([asked, file])), (["investigation"], False),
+                "under the case's purpose, without its name")
+    check_equal(len(node("request", "list", "--json").value["requests"]), 1, "the request was not repeated")
+
+
 @story
 def pages(place):
     """In Chromium, whose clock is one hour ahead of UTC."""
-    node, partner = agencies(place)
+    node, partner = agencies(place, RECORDS + "agencies: {partner.example: {label_max: TLP:AMBER}}\n")
     page = Browser()
     try:
         page.driver.execute_cdp_cmd("Emulation.setTimezoneOverride", {"timezoneId": "Africa/Lagos"})
-        page.enter(node, "anna", "analyst", "--may", "act,records,cases,amend", "--groups", "*")
+        page.enter(node, "anna", "analyst", "--may", "act,records,cases,amend", "--groups", "*", "--tlp-max", "amber+strict")
         record_pages(page, place, node)
+        refused_attachment(page, place, node, partner)
         task_pages(page, node, partner)
         page.open(node, "#cases?name=K-17")
         page.click("Change the owner")
