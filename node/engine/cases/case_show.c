@@ -162,7 +162,8 @@ void own_record_whole_put(struct buf *out, struct engine *engine, const struct c
     amendment_fields(&fields, &record->item);
     const bool known = case_entered_of(engine, row, &entered);
     document_map(&more, KEY_IF(known, KEY("by", entered.who)), KEY("entered_ms", entered.at_ms), KEY("fields", &fields),
-                 KEY("personal", record->marks.personal), KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
+                 KEY("personal", record->marks.personal),
+                 KEY_IF(pack_utf8_valid(record->item.text), KEY("text", record->item.text)));
     out->failed |= more.failed || document_merge(out, bytes_of_buf(&more)) != OK;
     buf_free(&more);
     buf_free(&fields.values);

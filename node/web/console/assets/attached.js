@@ -89,6 +89,14 @@ export const recorded = (name, signal) => (id) =>
 /** Has this file object a content, or does it only describe a file, such as a malware sample? @param {any} object */
 export const has_content = (object) => Array.isArray(object.x_comity_parts) && object.x_comity_parts.length > 0;
 
+// Uint8Array.from is too slow for megabytes.
+function decoded(base64) {
+  const text = atob(base64),
+    bytes = new Uint8Array(text.length);
+  for (let at = 0; at < text.length; at++) bytes[at] = text.charCodeAt(at);
+  return bytes;
+}
+
 async function save(object, read) {
   const parts = [];
   let size = 0;
@@ -96,7 +104,7 @@ async function save(object, read) {
     const part = String(id).startsWith("artifact--") && (await read(id));
     if (!part) throw new Error(t("file.incomplete"));
     try {
-      parts.push(Uint8Array.from(atob(part.object.payload_bin), (each) => each.charCodeAt(0)));
+      parts.push(decoded(part.object.payload_bin));
     } catch {
       throw new Error(t("file.damaged"));
     }

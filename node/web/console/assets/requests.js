@@ -256,7 +256,8 @@ export function grounds_of(row) {
     if (name === "data") return joined(rest.split(", ").map((each) => t_or("condition." + each.split(" ")[0], each)));
     if (name === "keep until") return [t("condition.retain_until"), " ", when(rest)];
     if (name === "purpose") return rest !== row.purpose && [t("condition.purposes"), " ", foreign(rest)];
-    return name === "basis" ? !row.legal_basis?.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)] : foreign(text);
+    if (name === "basis") return !row.legal_basis?.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)];
+    return foreign(text);
   };
   return [
     row.purpose && [t("condition.purposes"), " ", foreign(row.purpose)],
