@@ -144,9 +144,11 @@ def from_a_list(page, node, police):
     page.click("Parcel fees")
     page.click("Continue the report")
     page.sees("One value of the earlier version")
+    page.fill("Name", "Postman")
+    page.click(police.name, ".recipients")
+    page.sees("“Postman” is not in the report yet")
     add(page, "Actor", "Postman")
     relate(page, "parcel.example", "indicates", "Postman")
-    page.click(police.name, ".recipients")
     send(page)
     must(lambda: "parcel.example indicates Postman" in police("show", "Parcel fees").text, 30,
          "the new recipient has old and new parts")

@@ -268,5 +268,5 @@ export function context(report, changed, signal) {
     section(t("report.things"), el("div", { class: "card" }, things, adding)),
     section(t("section.relationship"), el("div", { class: "card" }, links, hint, linking.node)),
   ];
-  return { nodes, draw };
+  return { nodes, draw, unadded: () => adding.querySelector("input").value.trim() };
 }

@@ -267,7 +267,8 @@ export async function show(page) {
     const parts = [answer && text_notes(answer), warning, pasted.length > 0 && review(pasted, toggle, 10)];
     put(reviewed, (words.text || refused.length > 0) && section(t("share.review"), parts, refused.length > 0 && review(refused)));
     /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
-    put(warned, notices(report, words, answer, label));
+    const unadded = editor.unadded() && el("p", { class: "notice" }, t("report.unadded", { name: plain(editor.unadded(), 80) }));
+    put(warned, notices(report, words, answer, label), unadded || null);
     put(drawn, preview(dossier_make(report, words, user.agency, label), main.clientWidth - 124));
     // A report goes whole or not at all, and the button follows this count.
     if (answer && (!asked.context || rows.some((row) => row.state === "refused" && (row.type || own.has(row.id)))))
