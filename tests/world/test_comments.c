@@ -271,6 +271,19 @@ static void news_is_personal(void **state) {
     no_news(world, A);
 }
 
+/* A permission for a report with its parts is one piece of news, under the report's name. */
+static void whole_permission_is_one(void **state) {
+    struct world *world = *state = world_open(3, 10);
+    const struct id report = report_publish(world, "--tlp amber --to b");
+    world_must(world, B, "permission ask %s --to c --whole", report.text);
+    world_run(world, SETTLE);
+    world_must(world, A, "permission grant %s --whole", report.text);
+    world_run(world, SETTLE);
+    has(news_at(world, B), "\"title\":\"Harbour\"");
+    has(world_must(world, B, "news read --all --json"), "\"read\":1");
+    no_news(world, B);
+}
+
 /* The inbox stops counting a long list, and says so. */
 static void inbox_reads_no_long_list(void **state) {
     struct world *world = *state = world_open(2, 9);
@@ -322,6 +335,7 @@ int main(void) {
         world_test(stricter_label_ends_a_comment),
         world_test(sibling_takes_over),
         world_test(news_is_personal),
+        world_test(whole_permission_is_one),
         world_test(inbox_reads_no_long_list),
         world_test(request_is_followed_up),
     };

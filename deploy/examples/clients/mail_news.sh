@@ -7,6 +7,6 @@ set -eu
 # Even which partner has written may be confidential, so the input is not used.
 cat >/dev/null
 
-printf '%s\r\n' "From: Comity <$2>" "To: $3" "Date: $(date -R)" "Subject: Comity: there is news" "Auto-Submitted: auto-generated" "" \
-    "There is news in the inbox of your Comity console." |
+printf '%s\r\n' "From: Comity <$2>" "To: $3" "Date: $(date -R)" "Subject: Comity: there is news" \
+    "Auto-Submitted: auto-generated" "" "There is news in the inbox of your Comity console." |
     curl --disable --silent --show-error --max-time 50 --url "$1" --mail-from "$2" --mail-rcpt "$3" --upload-file -

@@ -6,6 +6,7 @@
 
 static void row_words(void *out, struct bytes row) {
     print_facts(out, row, "news: id, time (UTC): time_ms, from: agency, kind, label: tlp, about: title, value, text");
+    if (document_number(row, "further") > 0) print_fact(out, "and others", row, "further");
     print_facts(out, row, document_string(row, "comment").size > 0 ? "comment, request" : "object: about, request");
     buf_put_u8(out, '\n');
 }

@@ -6,8 +6,8 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/inquiries/inquiry_row.h"
 #include "node/engine/objects/object.h"
+#include "node/engine/passing/permission_wholes.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/policy/permission_row.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/formats/stix/correction.h"
@@ -27,7 +27,6 @@ struct candidate {
     size_t index; /* of its row */
     const char *kind;
     uint64_t key, at_ms;
-    bool leads; /* of several with one key, this one names them best */
 };
 
 struct gathering {
@@ -39,6 +38,7 @@ struct gathering {
     struct buf candidates;
     struct said *said;
     size_t count;
+    enum err err;
 };
 
 static void candidate_add(struct gathering *gathering, struct candidate candidate) {
@@ -98,38 +98,70 @@ static void requests_gather(struct gathering *gathering) {
         /* The times are by the partner's clock. */
         if (state == INQUIRY_ANSWERED || state == INQUIRY_PARTLY_ANSWERED || state == INQUIRY_REFUSED)
             candidate_add(gathering, (struct candidate){request_tell, i, kind, news_key(kind, row.head.other, id, 0),
-                                                        MAX(row.head.at_ms, row.inquiry.asked_ms), false});
+                                                        MAX(row.head.at_ms, row.inquiry.asked_ms)});
         if (row.until_ms != 0 && !topic_inquiries.states[state].over)
             candidate_add(gathering, (struct candidate){request_tell, i, delay, news_key(delay, row.head.other, id, row.until_ms),
-                                                        MAX(row.term_ms, row.inquiry.asked_ms), false});
+                                                        MAX(row.term_ms, row.inquiry.asked_ms)});
     }
 }
 
 /* --- permissions --- */
 
+/* Null: it is no answer to this agency. */
+static const char *permission_kind(const struct permission_row *row) {
+    const unsigned state = row->head.state;
+    if (row->head.of_us || state == PERMISSION_ASKED) return NULL;
+    return state == PERMISSION_GRANTED ? "granted" : state == PERMISSION_DENIED ? "denied" : "withdrawn";
+}
+
+/* A permission for a report has a row for each part. What was decided in one second is one piece of news, so that no object has to
+   be read to know that the user has had it. */
+static uint64_t permission_key(const struct permission_row *row) {
+    return news_key(permission_kind(row), row->head.other, bytes_of(row->permit.reader, AGENCY_ID_BYTES),
+                    row->head.at_ms / SECOND_MS);
+}
+
+struct deciding {
+    struct gathering *gathering;
+    struct news *news;
+    bool named;
+};
+
+static bool permission_takes(void *context, const struct permission_row *row) {
+    const struct deciding *deciding = context;
+    struct gathering *gathering = deciding->gathering;
+    return permission_kind(row) && permission_key(row) == deciding->news->key &&
+           topic_shown(gathering->engine, gathering->client, &topic_permissions, row);
+}
+
+static void permission_visit(void *context, const struct permission_whole *whole) {
+    struct deciding *deciding = context;
+    const struct permission_row *row = whole->row;
+    deciding->news->further += deciding->named;
+    deciding->named = deciding->named || subject_take(deciding->gathering, deciding->news, whole->id, row->head.other) ||
+                      subject_take(deciding->gathering, deciding->news, row->permit.object_id, row->head.other);
+}
+
 static void permission_tell(struct gathering *gathering, const struct candidate *candidate, struct news *news) {
     struct engine *engine = gathering->engine;
+    struct deciding deciding = {gathering, news, false};
     struct permission_row row;
-    if (!topic_at(engine, &topic_permissions, candidate->index, &row)) return;
-    if (!subject_take(gathering, news, row.permit.object_id, row.head.other)) return;
+    (void)inflight_add(&gathering->done, news->key);
+    if (permission_wholes_each(engine, &(struct permission_wholes){permission_takes, permission_visit, &deciding}) != OK)
+        gathering->err = ERR_MEMORY;
+    if (!deciding.named || !topic_at(engine, &topic_permissions, candidate->index, &row)) return;
     news->agency = AGENCY(engine, row.head.other);
     news->value = bytes_of_text(AGENCY(engine, row.permit.reader));
-    if (row.head.state != PERMISSION_GRANTED) news->text = row.permit.reason;
+    if (row.head.state != PERMISSION_GRANTED && permission_takes(&deciding, &row)) news->text = row.permit.reason;
     news_tell(gathering, news);
 }
 
-/* A permission for a report has a row for each part. Those of one minute are one piece of news. */
 static void permissions_gather(struct gathering *gathering) {
     struct permission_row row;
-    for (size_t i = 0; (i = topic_next(gathering->engine, &topic_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
-        const unsigned state = row.head.state;
-        const char *kind = state == PERMISSION_GRANTED ? "granted" : state == PERMISSION_DENIED ? "denied" : "withdrawn";
-        if (row.head.of_us || state == PERMISSION_ASKED) continue;
-        const uint64_t key =
-            news_key(kind, row.head.other, bytes_of(row.permit.reader, AGENCY_ID_BYTES), row.head.at_ms / MINUTE_MS);
-        const bool report = bytes_equal_text(stixid_type(row.permit.object_id), "report");
-        candidate_add(gathering, (struct candidate){permission_tell, i, kind, key, row.head.at_ms, report});
-    }
+    for (size_t i = 0; (i = topic_next(gathering->engine, &topic_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++)
+        if (permission_kind(&row))
+            candidate_add(gathering,
+                          (struct candidate){permission_tell, i, permission_kind(&row), permission_key(&row), row.head.at_ms});
 }
 
 /* --- readers who doubt an object of this agency --- */
@@ -158,7 +190,7 @@ static void doubts_gather(struct gathering *gathering) {
         if (opinion ? said->total >= OPINION_NEUTRAL : said->kind != SIGHTING_FALSE_POSITIVE) continue;
         if (!agency_is_own(engine, said->author) || agency_is_own(engine, row.agency_id)) continue;
         candidate_add(gathering, (struct candidate){doubt_tell, i, kind, news_key(kind, row.agency_id, said->object_id, 0),
-                                                    opinion ? said->last_ms : said->first_ms, false});
+                                                    opinion ? said->last_ms : said->first_ms});
     }
 }
 
@@ -198,10 +230,10 @@ static void remarks_gather(struct gathering *gathering) {
         const char *kind = corrects ? "corrected" : "comment";
         if (row.inside || !agency_is_own(engine, row.agency_id))
             candidate_add(gathering, (struct candidate){corrects ? correction_tell : comment_tell, i, kind,
-                                                        news_key(kind, row.agency_id, row.id, row.version_ms), row.at_ms, false});
+                                                        news_key(kind, row.agency_id, row.id, row.version_ms), row.at_ms});
         if (row.accepted_ms != 0 && !row.inside)
             candidate_add(gathering, (struct candidate){comment_tell, i, "accepted", news_key("accepted", row.agency_id, row.id, 0),
-                                                        row.accepted_ms, false});
+                                                        row.accepted_ms});
     }
 }
 
@@ -209,7 +241,6 @@ static void remarks_gather(struct gathering *gathering) {
 
 static int newest_first(const void *one, const void *other) {
     const struct candidate *a = one, *b = other;
-    if (a->at_ms / MINUTE_MS == b->at_ms / MINUTE_MS && a->leads != b->leads) return a->leads ? -1 : 1;
     if (a->at_ms != b->at_ms) return a->at_ms > b->at_ms ? -1 : 1;
     return a->index > b->index ? -1 : a->index < b->index;
 }
@@ -234,6 +265,7 @@ enum err news_each(struct engine *engine, struct client *client, news_visit *vis
         looked++;
     }
     *more = gathering.count > NEWS_SHOWN_MAX;
+    if (err == OK) err = gathering.err;
     inflight_free(&gathering.done);
     buf_free(&gathering.candidates);
     said_free(gathering.said);

@@ -1,8 +1,8 @@
 /* news: a matter is what this agency owes; news is what it has been waiting for. Say A asks B an urgent question, and B answers at
    night. Each analyst at A finds the answer in the inbox, until that analyst has read it (news_read.h).
 
-   Like matters, news is not stored. It is derived from the rows of requests, permissions, sightings and remarks, which are in memory,
-   so it ends with its source, and no search of the store is needed. It has no effect on `status`. */
+   Like matters, news is not stored. It is derived from the rows of requests, permissions, sightings and remarks, which are in
+   memory, so it ends with its source, and needs no search of the store. It has no effect on `status`. */
 #ifndef NODE_NEWS_H
 #define NODE_NEWS_H
 
@@ -18,8 +18,8 @@ struct engine;
 /* Views are valid during the visit. */
 struct news {
     uint64_t key;
-    /* answered, partly-answered, refused, extended, preserved; granted, denied, withdrawn; corrected; false-positive, disagreed; comment,
-       proposal, dispute, accepted */
+    /* answered, partly-answered, refused, extended, preserved; granted, denied, withdrawn; corrected; false-positive, disagreed;
+       comment, proposal, dispute, accepted */
     const char *kind;
     uint64_t at_ms;
     const char *agency;   /* who did it */
@@ -28,6 +28,7 @@ struct news {
     struct bytes comment; /* its id, if the news is one */
     struct bytes title, text;
     struct bytes value; /* a proposed value, or the agency that a permission is for */
+    uint64_t further;   /* reports or objects that a permission covers besides */
     struct secrecy secrecy;
 };
 

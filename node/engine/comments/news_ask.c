@@ -23,11 +23,12 @@ static struct bytes id_of(char room[static ID_BYTES], const struct news *news) {
 /* --- listing --- */
 
 static void row_put(void *rows, const struct news *news) {
-    document_row(
-        (struct document_rows *)rows, KEY("about", news->about), KEY("agency", news->agency), KEY("comment", news->comment),
-        KEY("cut", (bool)(news->text.size > TEXT_BYTES)), KEY("id", id_of((char[ID_BYTES]){0}, news)), KEY("kind", news->kind),
-        KEY("request", news->request), KEY("text", said_cut(news->text, TEXT_BYTES)), KEY("time_ms", news->at_ms),
-        KEY("title", said_cut(news->title, TITLE_BYTES)), KEY("tlp", tlp_name(news->secrecy.tlp)), KEY("value", news->value));
+    document_row((struct document_rows *)rows, KEY("about", news->about), KEY("agency", news->agency),
+                 KEY("comment", news->comment), KEY("cut", (bool)(news->text.size > TEXT_BYTES)), KEY("further", news->further),
+                 KEY("id", id_of((char[ID_BYTES]){0}, news)), KEY("kind", news->kind), KEY("request", news->request),
+                 KEY("text", said_cut(news->text, TEXT_BYTES)), KEY("time_ms", news->at_ms),
+                 KEY("title", said_cut(news->title, TITLE_BYTES)), KEY("tlp", tlp_name(news->secrecy.tlp)),
+                 KEY("value", news->value));
 }
 
 static void bare_put(void *rows, const struct news *news) {

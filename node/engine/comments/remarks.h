@@ -24,7 +24,7 @@ struct remark {
     uint64_t at_ms;      /* when it arrived */
     uint64_t version_ms; /* of a correction: its `modified` */
     bool inside;         /* it is this agency's, and went to nobody else */
-    /* This node has had the subject. Without that, a missing subject may still be on its way, while a sibling's comment has come. */
+    /* This node has had the subject. Otherwise a sibling's comment may only have come before it. */
     bool met;
     uint64_t accepted_ms; /* when this node found that its agency's proposal was accepted; 0: it has not */
 };

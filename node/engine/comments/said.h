@@ -44,8 +44,8 @@ void said_free(struct said *said);
 enum err said_load(struct said *said, struct engine *engine, const struct remark *row) MUST_USE;
 /* Loads comment and subject. False: one of them has ended, or the client may not see it. */
 bool said_shown(struct said *said, struct engine *engine, const struct client *client, const struct remark *row) MUST_USE;
-/* Loads what a client names by its id. If that is a comment, *is_comment is set, and `subject` is the comment's. An error comes with
-   its message. */
+/* Loads what a client names by its id. If that is a comment, *is_comment is set, and `subject` is the comment's. An error comes
+   with its message. */
 enum err said_named(struct said *said, struct engine *engine, struct client *client, struct bytes id, struct bytes author,
                     bool *is_comment) MUST_USE;
 /* Sets `value` and `value_text`. Returns null, or why the text is no value. */

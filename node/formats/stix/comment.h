@@ -1,6 +1,6 @@
 /* comment: what one agency says about an object of another, as a STIX `note`, or as an `opinion` if it disputes the object. The
-   property `x_comity_comment` makes it a comment; a program that does not know it sees an ordinary note or opinion. A proposed value
-   is only text in there, so nothing indexes or blocks it. Pure. PROTOCOL.md 5.11 */
+   property `x_comity_comment` makes it a comment; a program that does not know it sees an ordinary note or opinion. A proposed
+   value is only text in there, so nothing indexes or blocks it. Pure. PROTOCOL.md 5.11 */
 #ifndef NODE_COMMENT_H
 #define NODE_COMMENT_H
 

@@ -105,6 +105,7 @@ def accept(page, reader):
     page.click(TITLE, ".unread")
     page.sees("Proposes to add harbour-cdn.example")
     stays_text(page)
+    must(lambda: page.driver.execute_script("return scrollY") > 0, 20, "the link from the news leads to the comments")
     check("case 17" not in page.text(), "the internal comment is not there")
     must(lambda: not page.driver.title.startswith("("), 20, "what was opened is read", lambda: page.driver.title)
     page.click("Accept", ".comments")
@@ -132,7 +133,7 @@ def alert_and_request(page, node, partner):
     page.click("Send")
     page.sees("Follows up an earlier request", "Which reseller?")
     page.judge("follow-up")
-    must(lambda: asked in [each.get("follows") for each in partner("request", "list", "--json").value["requests"]], 20, "it arrives")
+    must(lambda: asked in [each.get("follows") for each in partner("request", "list", "--json").value["requests"]], 20, "it came")
     page.go("Alerts")
     page.click("Comments", "main")
     page.click("Comment", ".comments")
@@ -140,6 +141,9 @@ def alert_and_request(page, node, partner):
     page.click("Send")
     page.sees("Victim reached.")
     must(lambda: [each["text"] for each in news_at(partner)] == ["Victim reached."], 20, "the alert's author has the reply")
+    page.click("Take back")
+    page.click("Take back")
+    must(lambda: not news_at(partner) and "Victim reached." not in page.text(), 20, "it can be taken back", page.text)
 
 
 def nothing_learned(asker, report, who):
@@ -186,7 +190,7 @@ def conversation(place):
         nothing_learned(third, report, "a third reader")
         page.driver.switch_to.window(first)
         accept(page, police)
-        must(lambda: all(each in blocked(energy) for each in ("harbour-login", "harbour-cdn")), 20, "every reader blocks both values")
+        must(lambda: all(each in blocked(energy) for each in ("harbour-login", "harbour-cdn")), 20, "every reader blocks both")
         check("harbour-lgoin" not in blocked(energy), "and no longer the wrong one")
         check_equal([(each["kind"], each["agency"]) for each in news_at(energy)], [("corrected", cert.name)], "it knows no more")
         check_equal((comments_at(energy), police.name in json.dumps(energy.feed())), ([], False), "and has nothing of the proposer")
@@ -239,7 +243,8 @@ def mail_without_content(place):
         relay.mails = []
         threading.Thread(target=relay.serve_forever, daemon=True).start()
         with open(os.path.join(cert.dir, "hooks.yaml"), "w") as file:
-            file.write("version: 1\nhooks:\n  mail:\n    command: [%s, 'smtp://127.0.0.1:%d', comity@cert.example, duty@cert.example]\n"
+            file.write("version: 1\nhooks:\n  mail:\n"
+                       "    command: [%s, 'smtp://127.0.0.1:%d', comity@cert.example, duty@cert.example]\n"
                        "    max-label: TLP:AMBER\n    news: only\n    runs: [/usr/bin/curl, /usr/bin/cat, /usr/bin/date]\n"
                        "    network: yes\n" % (script, relay.server_address[1]))
         place.start(cert, police)
@@ -286,11 +291,11 @@ def last_release(place):
     must(lambda: len(comments_at(old)) == 2, 20, "the old node stores both comments")
     for form in ("rpz", "list", "suricata", "zeek", "csv"):
         text = old("export", form, "--tlp-max", "amber").text
-        check("typo.example" in text and "right.example" not in text and "further.example" not in text, form + " is as before", text)
+        check("typo.example" in text and "right.example" not in text and "further.example" not in text, form + " is as it was")
     check_equal([old("match", "-", input=value).code for value in (b"right.example", b"typo.example")], [1, 0], "so is `match`")
     first = new("request", "send", "--to", old.name, "--kind", "context", "--about", "typo.example", "--json").value["id"]
     new("request", "send", "--to", old.name, "--kind", "context", "--follows", first, "--text", "And since when?")
-    must(lambda: "This follows up request %s. And since" % first in old("request", "list", "--json").text, 20, "the follow-up arrives")
+    must(lambda: "This follows up request %s. And since" % first in old("request", "list", "--json").text, 20, "a follow-up")
     old("recall", id_of(old, "typo.example"), "--reason", "over")
     must(lambda: not comments_at(old) and not comments_at(new), 30, "the comments end with the indicator")
 

@@ -19,7 +19,7 @@ const type_of = (subject) => (subject.id.includes("--") ? subject.id.split("--")
 // --- writing ---
 
 function plan_words({ to, via, refused, tlp: label }) {
-  if (refused) return el("p", { class: "problem" }, t("comments.refused"), " ", el("span", { lang: "en" }, foreign(refused, 400)));
+  if (refused) return problem({ message: t("comments.refused") + " " + refused });
   const who = el("strong", {}, foreign(to, 80));
   return [
     el("p", {}, to ? sentence("comments.learns", { who }) : t("comments.stays")),
@@ -82,7 +82,9 @@ async function write(kind, subjects, page) {
 
 /** For an object in a list. Its comments are in its dossier. @param {Subject} object @param {Page} page */
 export function comment_button(object, page) {
-  const press = async () => (await write("comment", [object], page)) && (location.hash = address("dossier", { id: object.id }));
+  const press = async () => {
+    if (await write("comment", [object], page)) location.hash = address("dossier", { id: object.id, comments: 1 });
+  };
   return may("share") && !location.hash.startsWith("#dossier") && button(t("comments.comment"), press);
 }
 
@@ -102,7 +104,8 @@ async function take_back(each, refresh) {
 }
 
 function subject_words(each, here) {
-  const what = here ? foreign(each.title, 120) : el("a", { href: address("dossier", { id: each.about }) }, foreign(each.title, 120)),
+  const title = foreign(each.title, 120),
+    what = here ? title : el("a", { href: address("dossier", { id: each.about }) }, title),
     value = el("strong", { class: "value" }, foreign(each.value, 2048));
   if (each.kind === "proposal") return sentence("comments.proposes", { value });
   if (each.kind !== "dispute") return !here && sentence("comments.about", { what });
@@ -182,5 +185,10 @@ export async function comments(subjects, page, parts = []) {
     if (error.name === "AbortError" || error.status === 401) throw error;
     put(node, el("h2", {}, t("comments.title")), problem(error));
   });
+  // A link from the news leads here, once the page stands.
+  if (page.fields.comments) {
+    const watcher = new ResizeObserver(() => node.isConnected && (watcher.disconnect(), node.scrollIntoView()));
+    watcher.observe(node);
+  }
   return node;
 }

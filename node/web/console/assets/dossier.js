@@ -220,7 +220,7 @@ function remarks(parts) {
 
 // --- the page ---
 
-function top(dossier) {
+function top(dossier, talk) {
   const subject = dossier.parts[0],
     blocked = of(dossier, "value", "file").filter((each) => each.verdict === "block").length;
   const jump = (name, key) => {
@@ -244,6 +244,7 @@ function top(dossier) {
       blocked > 0 && badge(t("count.blocked", { count: blocked }), "bad"),
       jump("technique", "count.techniques"),
       jump("file", "count.files"),
+      talk.ids.size > 0 && button(t("comments.count", { count: talk.ids.size }), () => talk.scrollIntoView(), "link"),
     ),
   );
 }
@@ -311,12 +312,12 @@ export async function show(page) {
     first = dossier.heads.find((each) => each.own) || dossier.heads[0];
   put(
     main,
-    top(dossier),
+    top(dossier, talk),
     dossier.cut && el("p", { class: "notice" }, t("dossier.cut")),
     opening(dossier, statements),
-    talk,
     slots.reach?.(acted_on(first), page),
     contents(dossier, main.clientWidth - 84),
+    talk,
     remarks(said),
     dossier.missing > 0 && el("p", { class: "quiet" }, t("dossier.missing", { count: dossier.missing })),
   );

@@ -1,5 +1,5 @@
-// Inbox: the morning's work. First what waits for somebody and the user's news, then what arrived, by report. Beside it, what concerns this agency,
-// and the numbers of all arrivals.
+// Inbox: the morning's work. First what waits for somebody and the user's news, then what arrived, by report. Beside it,
+// what concerns this agency, and the numbers of all arrivals.
 import { told } from "./act.js";
 import { ask, matters } from "./ask.js";
 import { matter } from "./matter.js";
@@ -199,7 +199,12 @@ function draw([today, open, arrived, mesh, backup, news], hours, since, page) {
     el(
       "div",
       { class: "columns inbox" },
-      el("div", { class: "column" }, waiting(open, mesh, page, news_section(news, page)), arrived ? arrivals(arrived, today, since, news) : arriving()),
+      el(
+        "div",
+        { class: "column" },
+        waiting(open, mesh, page, news_section(news, page)),
+        arrived ? arrivals(arrived, today, since, news) : arriving(),
+      ),
       el("div", { class: "column" }, concerns(today), agencies(today), backup && backup_age(backup)),
     ),
   ];

@@ -16,9 +16,10 @@ export const news_load = (signal) =>
     return { error };
   });
 
-function place_of({ request, about }) {
-  if (request) return address("requests", { id: request });
-  return address(about.startsWith("x-comity-alert--") ? "alerts" : "dossier", { id: about });
+function place_of({ request, about, comment }) {
+  const comments = comment ? 1 : null;
+  if (request) return address("requests", { id: request, comments });
+  return address(about.startsWith("x-comity-alert--") ? "alerts" : "dossier", { id: about, comments });
 }
 
 function row(each, page) {
@@ -31,7 +32,12 @@ function row(each, page) {
     "li",
     { class: "matter", "data-key": each.id },
     el("p", { class: "cause" }, t_or(key, "") ? sentence(key, { who, value }) : who),
-    el("p", {}, el("a", { href: place_of(each) }, each.title ? cut(each.title, 160) : t("news.request"))),
+    el(
+      "p",
+      {},
+      el("a", { href: place_of(each) }, each.title ? cut(each.title, 160) : t("news.request")),
+      each.further > 0 && [" ", el("a", { href: "#requests" }, t("and.more", { count: each.further }))],
+    ),
     text && el("blockquote", {}, foreign(text, 300)),
     el("p", { class: "quiet" }, tlp(each.tlp), " ", when(each.time), " · ", button(t("news.mark"), read, "link")),
   );

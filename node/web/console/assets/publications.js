@@ -41,7 +41,8 @@ const place_of = (row) => (row.own ? address("sent", { id: row.id }) : address("
 
 // `concerns` says for a report's id how many of its objects concern this agency.
 function item(row, since, concerns) {
-  const count = concerns?.get(row.cover);
+  const count = concerns?.get(row.cover),
+    others = !row.cover && !row.rough && row.parts > 1 && !is_file(row);
   // A report or a single object is read in its dossier, which leads on to the whole publication.
   const read = row.cover || (row.parts === 1 && row.id),
     href = !row.own && read ? address("dossier", { id: read }) : place_of(row);
@@ -52,7 +53,7 @@ function item(row, since, concerns) {
       "p",
       { class: "title" },
       el("a", { href }, cut(name_of(row), 200)),
-      !row.cover && !row.rough && row.parts > 1 && !is_file(row) && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
+      others && el("span", { class: "quiet" }, t("and.more", { count: row.parts - 1 })),
       Date.parse(row.time) > since && badge(t("new"), "info"),
       row.recalled && badge(t("publication.recalled"), "warn"),
       count > 0 && badge(t("count.concerns", { count }), "bad"),
