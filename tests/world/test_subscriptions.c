@@ -1,5 +1,6 @@
 /* A subscription's consumer gets everything that matches its filter, learns of withdrawals, and resumes at its position. */
 #include "tests/world/world.h"
+#include "tests/world/helpers/police.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,6 +38,20 @@ static void test_told_once(void **state) {
     world_close(world);
 }
 
+/* Personal data must state a retention limit to be shown at all, also when the node asks who had seen it. */
+static void test_personal_data_is_withdrawn(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 3);
+    world_must(world, B, "subscription add all --filter ''");
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, world_file(world, "list.txt", "one.example\n"));
+    world_run(world, 2 * SECOND);
+    assert_non_null(strstr(fed(world, "all"), "one.example"));
+    world_must(world, A, "recall one.example --reason 'a mistake'");
+    world_run(world, 10 * SECOND);
+    assert_non_null(strstr(fed(world, "all"), "withdrawn"));
+    world_close(world);
+}
+
 /* The consumer's node dies at each commit of a delivery in turn: nothing is left out. */
 static void test_crash_at_each_commit(void **state) {
     (void)state;
@@ -66,6 +81,7 @@ static void test_crash_at_each_commit(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_told_once),
+        world_test(test_personal_data_is_withdrawn),
         world_test(test_crash_at_each_commit),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

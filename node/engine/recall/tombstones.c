@@ -129,7 +129,6 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
     struct verdict verdict;
     unsigned exits = 0;
     if (marks_decode(&marks, item->marks) != OK) return 0;
-    marks.retain_until_ms = 0;
     marks.iep.end_ms = 0;
     marks.group = bytes_of(NULL, 0);
     struct policy_object object = {.tlp = item->tlp, .id = item->id, .type = item->type, .marks = &marks, .foreign = foreign};
@@ -137,6 +136,7 @@ static unsigned exits_ask(struct engine *engine, const struct item *item, const 
     for (int exit = POLICY_LOCAL; exit < POLICY_EXIT_END; exit++) {
         if (engine->policy.exits[exit].closed) continue;
         policy_context_fill(&facts, engine, (enum policy_exit)exit, NULL);
+        if (marks.retain_until_ms != 0) marks.retain_until_ms = facts.context.now_ms + 1; /* personal data must have one */
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, author, grant);
         policy_decide(&verdict, &object, &reading->reader, &reading->context);
         if (verdict.allow) exits |= 1u << exit;
