@@ -54,6 +54,7 @@ enum err parcel_folder_write(const struct parcel_folder *folder, struct parcel_w
         QUESTION_OF(PARCEL, ask_parcel_next, &ask, .part = link_bytes, .context = &parcel, TOLD(told_parcel, &told)), why);
     if (err == OK) {
         writer->objects = told.objects;
+        writer->unconfirmed = told.unconfirmed;
         if (told.number != 0) err = parcel.failed ? ERR_MEMORY : file_write(folder, writer, &told, bytes_of_buf(&parcel));
         writer->lost = err == OK ? 0 : told.number;
         writer->written += err == OK && told.number != 0;
@@ -118,7 +119,8 @@ static void refuse(struct parcel_reader *reader, const char *name, const char *r
 static enum err file_hand_over(const struct parcel_folder *folder, struct parcel_reader *reader, const char *name,
                                struct bytes file, char why[static PARCEL_WHY_BYTES]) {
     static const char *const reasons[PARCEL_OUTCOMES] = {
-        [PARCEL_UNSIGNED] = "no trusted key has signed it: it is incomplete, changed, of another link or key, or no parcel",
+        [PARCEL_UNSIGNED] =
+            "no trusted key has signed it: it is incomplete, changed, of an earlier or later key, of another link, or no parcel",
         [PARCEL_MALFORMED] = "it is signed, but cannot be decrypted or is not well formed",
         [PARCEL_LATER] = "a later release has written it: upgrade this node"};
     struct told_parcel_read told = {0};

@@ -19,9 +19,9 @@ struct parcel_folder {
 struct parcel_writer {
     const char *name; /* of the link; a file is called NAME-SERIES-NUMBER.parcel */
     unsigned mode;
-    uint64_t lost;    /* the number of a parcel whose file could not be written; 0: none */
-    uint64_t objects; /* in the inventory */
-    uint64_t written; /* files so far */
+    uint64_t lost;                 /* the number of a parcel whose file could not be written; 0: none */
+    uint64_t objects, unconfirmed; /* as in told_parcel */
+    uint64_t written;              /* files so far */
 };
 /* Writes the next parcel if one is due; with `all`, a full round begins. *more: call again at once. */
 enum err parcel_folder_write(const struct parcel_folder *folder, struct parcel_writer *writer, bool all, bool *more,

@@ -42,6 +42,7 @@ SCHEMA_FOR(ask_parcel_next);
 struct told_parcel {
     uint64_t series, number; /* number 0: there is no parcel */
     uint64_t objects;        /* in the inventory */
+    uint64_t unconfirmed;    /* objects that were withdrawn after they had left */
     bool more;               /* ask again at once */
 };
 SCHEMA_FOR(told_parcel);

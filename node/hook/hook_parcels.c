@@ -49,11 +49,13 @@ static void refused(void *context, const char *name, const char *reason) {
 static enum err write_all(struct carrying *carrying, bool asked, char why[static PARCEL_WHY_BYTES]) {
     struct hook_work *work = carrying->work;
     const uint64_t before = carrying->writer.written, now_ms = clock_wall_ms();
+    const uint64_t withdrawn = carrying->writer.unconfirmed;
     enum err err = OK;
     parcel_folder_prune(&carrying->folder, &carrying->writer, now_ms - MIN(now_ms, work->hook->keep_ms));
     for (bool more = true; err == OK && more; asked = false)
         err = parcel_folder_write(&carrying->folder, &carrying->writer, asked, &more, why);
     hook_count(work, &work->writings, carrying->writer.written - before);
+    hook_count(work, &work->withdrawals, carrying->writer.unconfirmed - MIN(withdrawn, carrying->writer.unconfirmed));
     return err;
 }
 

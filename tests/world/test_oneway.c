@@ -100,13 +100,14 @@ static void parcel_deliver(struct story *story) {
 
 static void step_take(struct story *story) {
     static const char *const labels[] = {"green", "amber", "red"};
-    char how[128];
+    char how[256];
     static const char *const policies[] = {DIODE_OPEN, DIODE_OPEN, "exits:\n  oneway: {open: yes, label_max: TLP:GREEN}\n", ""};
     struct diode *diode = &story->diode;
     const unsigned number = 1 + (unsigned)random_below(&story->random, OBJECTS);
     const uint64_t kind = random_below(&story->random, 20);
-    snprintf(how, sizeof how, "--tlp %s --to b --again %s",
-             labels[number % 5 == 0 ? 1 + random_below(&story->random, 2) : number % 2], said_id(number));
+    snprintf(how, sizeof how, "--tlp %s --to b --again %s%s",
+             labels[number % 5 == 0 ? 1 + random_below(&story->random, 2) : number % 2], said_id(number),
+             number % 3 == 0 ? " --personal " GROUNDS : "");
     if (kind < 6)
         publish(diode, number, how);
     else if (kind < 8)
@@ -132,7 +133,8 @@ static void test_any_carriage(void **unused) {
         put_be64(bytes, seed);
         random_init_seed(&story.random, bytes);
         print_message("seed %llu\n", (unsigned long long)seed);
-        diode_open(&story.diode, seed, seed % 2 ? AMBER ", repeat: 1 minute" : AMBER ", encrypt: no");
+        diode_open(&story.diode, seed,
+                   seed % 2 ? AMBER ", personal-data: yes, repeat: 1 minute" : AMBER ", personal-data: yes, encrypt: no");
         for (size_t i = 0; i < STEPS; i++) step_take(&story);
         diode_policy(&story.diode, B, DIODE_OPEN);
         diode_pass(&story.diode, true);
@@ -419,6 +421,8 @@ static void test_what_leaves(void **unused) {
     assert_non_null(strstr(world_said(world), "erased: its reader may still have it"));
     assert_non_null(strstr(world_must(world, B, "parcel status %s", said_id(1)), "removal unconfirmed"));
     assert_int_equal(world_ask(world, B, "parcel status %s", said_id(4)), 1);
+    diode_pass(&diode, false);
+    assert_false(world_holds(world, diode.inner, "v3.example"));
     diode.hook = "max-label: TLP:RED, filter: 'tlp = green'";
     publish(&diode, 5, NULL);
     diode_pass(&diode, false);

@@ -183,7 +183,9 @@ enum err oneway_ask_left(struct engine *engine, struct client *client, const str
     struct carried_left left;
     const enum err err = carried_left_get(engine, ask->name, &left);
     if (err == ERR_NOT_FOUND)
-        return server_refuse(client, err, "no object with this whole id was withdrawn here after it had left by a one-way link");
+        return server_refuse(client, err,
+                             "no object with this whole id was withdrawn here after it had left by a one-way link. A restored node "
+                             "does not know what left after its backup");
     if (err != OK) return err;
     return reply(client, frame, KEY("id", ask->name), KEY("link", left.link), KEY("state", CARRIED_UNCONFIRMED),
                  KEY_TIME("withdrawn", left.withdrawn_ms));

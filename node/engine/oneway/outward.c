@@ -129,6 +129,7 @@ void outward_work(struct engine *engine) {
 void outward_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     struct outward *outward = outward_of(engine);
     for (struct outward_link *link = outward->links; link < outward->links + outward->count; link++) {
+        stock_withdrawn(&link->stock, object->cursor);
         if (!spans_has(&link->crossed, object->cursor) || lifetime_over(object->item, engine_wall_ms(engine))) continue;
         carried_left_put(engine, batch, object->item->id, link->row.key.name);
         link->row.unconfirmed++;

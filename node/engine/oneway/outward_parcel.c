@@ -314,6 +314,7 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
     if (err == OK && current) err = parcel_send(client, frame->tag, link, &gate, &told);
     gate_close(&gate);
     told.objects = link->row.named;
+    told.unconfirmed = link->row.unconfirmed;
     if (err == ERR_TOO_BIG)
         return server_refuse(client, err, "the inventory does not fit into a parcel: give the hook a simpler filter");
     if (err != OK) return server_refuse(client, err, "no parcel is written while not all objects can be read: %s", err_text(err));

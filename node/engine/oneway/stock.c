@@ -162,6 +162,18 @@ static enum err withdrawals_take(struct stock *stock, const struct gate *gate, b
     return err != OK ? err : following.err;
 }
 
+void stock_withdrawn(struct stock *stock, uint64_t cursor) {
+    if (stock->begun && spans_add(&stock->ended, cursor, cursor + 1) != OK) stock->begun = false;
+}
+
+/* Rows that are on their way to the disk come first, for they say why. */
+static enum err ended_drop(struct stock *stock, const struct tombstones *gone) {
+    if (stock->ended.count == 0 || gone->next > gone->last + 1) return OK;
+    const enum err err = spans_select(&stock->inventory, &stock->inventory, &stock->ended, false);
+    spans_free(&stock->ended);
+    return err;
+}
+
 /* Whatever resets the consumers of all exits also resets those of the local one. */
 static bool outdated(const struct stock *stock, const struct gate *gate, uint64_t terms) {
     const struct engine *engine = gate->sight.engine;
@@ -191,6 +203,7 @@ enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current)
     if (outdated(stock, gate, terms)) begin(stock, gate, terms);
     enum err err = arrivals_take(stock, gate, current);
     if (err == OK && *current) err = withdrawals_take(stock, gate, current);
+    if (err == OK && *current) err = ended_drop(stock, tombstones_of(gate->sight.engine));
     if (err == OK) return OK;
     stock->begun = *current = false;
     return err;
@@ -199,6 +212,7 @@ enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current)
 void stock_free(struct stock *stock) {
     spans_free(&stock->inventory);
     spans_free(&stock->withheld);
+    spans_free(&stock->ended);
     spans_free(&stock->erased);
     spans_free(&stock->expired);
     buf_free(&stock->authors);

@@ -32,12 +32,15 @@ struct stock {
     struct spans inventory;
     struct spans withheld;        /* they stay only because the hook lets no personal data leave */
     struct spans erased, expired; /* of those that have left; the owner empties them */
+    struct spans ended;           /* see stock_withdrawn */
     struct buf authors, groups;   /* ids of those in the inventory, and of some that were since it began */
 };
 
 /* Does a bounded piece of work. *current: the inventory is now whole and up to date; nothing else may be sent, for the inner node
    removes what it does not name. After an error it begins again. */
 enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current) MUST_USE;
+/* The object is being removed. The withdrawal list leaves out what it thinks that no exit has shown; this call takes it out anyway. */
+void stock_withdrawn(struct stock *stock, uint64_t cursor);
 size_t stock_author(const struct stock *stock, const uint8_t author[static AGENCY_ID_BYTES]); /* its place; SIZE_MAX: none */
 void stock_free(struct stock *stock);
 

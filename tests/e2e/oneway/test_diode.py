@@ -181,8 +181,8 @@ def console(place):
     good(inner("parcel", "read", outgoing))
     page = Browser()
     try:
-        page.enter(inner, "otto", "operator")
-        page.sees("The one-way link diode")
+        page.enter(inner, "otto", "operator", "--tlp-max", "amber+strict")
+        page.sees("one-way link diode")
         page.open(inner, "#partners")
         page.sees("One-way links that lead in", "incomplete")
         page.judge("one-way-link")
