@@ -1,8 +1,8 @@
 #include "node/engine/inquiries/police_hidden.h"
 
-#include "gossip/statements/share.h"
 #include "node/control/matter.h"
 #include "node/engine/inquiries/inquiry_row.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/runtime.h"
@@ -24,12 +24,9 @@ enum err police_seen_load(struct engine *engine) {
 
 void police_seen_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     struct police_seen *seen = police_seen_of(engine);
-    const struct item *item = object->item;
-    struct share_facts facts;
-    struct item original;
     if (engine->policy.own.police) return;
-    if (bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK) item = &original;
-    const uint64_t bit = bit_of(item->tlp, item->marks);
+    struct object_view view = {.item = *object->item};
+    const uint64_t bit = walk_unwrap(&view) ? bit_of(view.item.tlp, view.item.marks) : 0;
     if ((bit & ~seen->labels) == 0) return;
     seen->labels |= bit;
     meta_numbers_put(batch, META_POLICE_SEEN, &seen->labels, 1);

@@ -1,5 +1,5 @@
 /* Passing a report on with its parts, and asking for the permissions that this takes. One function judges a part for the preview
-   and for both acts, so the preview promises nothing that the act then refuses. Each part travels by itself, as in every release. */
+   and for both acts, so the preview promises nothing that the act then refuses. Each part travels by itself. */
 #include "node/control/requests_wholes.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/topic.h"

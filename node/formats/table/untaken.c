@@ -72,9 +72,9 @@ static bool is_handle(struct bytes word) {
 }
 
 static bool is_path(struct bytes word) {
-    static const char *const folders[] = {"/tmp/", "/etc/", "/var/", "/usr/", "/dev/shm/", "/opt/", "/home/", "/root/", "~/"};
-    for (size_t i = 0; i < sizeof folders / sizeof *folders; i++)
-        if (begins(word, folders[i])) return true;
+    const bool rooted =
+        word.size > 3 && word.data[0] == '/' && is_letter(word.data[1]) && memchr(word.data + 2, '/', word.size - 2);
+    if (rooted || begins(word, "~/")) return true;
     const bool drive = word.size > 3 && is_letter(word.data[0]) && word.data[1] == ':' && word.data[2] == '\\';
     return drive || (word.size > 3 && word.data[0] == '%' && memchr(word.data, '\\', word.size));
 }

@@ -7,8 +7,9 @@
    hexadecimal), pap, purpose, legal_basis, retain_until_ms, personal. Response: {rows: [{number, line, id, type, value, values,
    tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...], recipients: [{name, nodes, away}...], format, accepted,
    known, refused, withdrawn, label (that the text gives itself), aside: [values of a running text that were not taken],
-   aside_count, untaken: [{kind, more, values}...], left_out: [{reason, count}...], notes: [text...]}. A row's state is "read", "left", "goes", "known" or
-   "refused", and its `kind` that of its first value. console_report.h has the further fields of the form for reports. */
+   aside_count, untaken: [{kind, more, values}...], left_out: [{reason, count}...], notes: [text...]}. A row's state is "read",
+   "left", "goes", "known" or "refused", and its `kind` that of its first value. console_report.h has the further fields of the form
+   for reports. */
 #include "node/web/console/console_act.h"
 #include "node/web/console/console_report.h"
 

@@ -93,7 +93,8 @@ static void test_untaken(void **state) {
         {"Write to \u201c@harbour_help\u201d.", "@harbour_help", UNTAKEN_HANDLE},
         {"It sets HKCU\\Software\\Run.", "HKCU\\Software\\Run", UNTAKEN_REGISTRY_KEY},
         {"It drops C:\\Temp\\a.exe, then ends.", "C:\\Temp\\a.exe", UNTAKEN_PATH},
-        {"As of 2026-01-04, 14 clinics and 12345678901 files; see hxxp://a[.]example/tmp/x and b@c.example", NULL, UNTAKEN_KINDS},
+        {"It starts /opt/harbour/run.sh.", "/opt/harbour/run.sh", UNTAKEN_PATH},
+        {"As of 2026-01-04, 14 clinics and 12345678901 files; see hxxp://a[.]example/files/x and b@c.example", NULL, UNTAKEN_KINDS},
     };
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         struct report report = {0};
