@@ -33,7 +33,7 @@ async function case_open() {
       ...texts,
       name: name.trim(),
       tlp: labels.indexOf(label) + 1,
-      retain_until_ms: until ? Date.parse(until + "T23:59:59Z") : 0,
+      retain_until_ms: until ? Date.parse(until + "T23:59:59") : 0,
     });
   const made = await dialog(t("case.new"), fields, t("case.new"), submit);
   if (made) location.hash = address("cases", { name: made.name });
