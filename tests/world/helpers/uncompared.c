@@ -1,0 +1,38 @@
+#include "tests/world/helpers/uncompared.h"
+
+#include "node/access/user_rights.h"
+#include "node/control/frame.h"
+
+#include <string.h>
+
+static bool is(const struct request *request, const char *name) { return strcmp(request->name, name) == 0; }
+
+/* True for changes that need several fields to fit together, and for the steps of an invitation. test_giving.c and
+   test_console.c make them. */
+static bool administers(const struct request *request) {
+    const unsigned rights =
+        RIGHT_ACCOUNTS | RIGHT_PIN | RIGHT_JOIN | RIGHT_GROUPS | RIGHT_CASES | RIGHT_AMEND | RIGHT_HOLD | RIGHT_PASS_ON;
+    const bool changes = request_acts(request) && (request_right(request) & rights) != 0;
+    return changes || is(request, "invite show");
+}
+
+bool refused_here(const struct request *request) {
+    /* A request for a permission is granted before it can be denied. */
+    if (is(request, "permission deny") || is(request, "whole deny")) return true;
+    if (request->type == FRAME_ASK_QUARANTINE && request_acts(request)) return true;
+    /* An act that waits for a second person has a random id; test_acting.c hides one from a user. */
+    /* A blind question has a random id; test_hits.c hides its values and hits from a user. */
+    if (is(request, "hit ask") || is(request, "hit show")) return true;
+    /* A comment has a random id. "comment plan" makes the same decisions, and test_comments.c the comments. */
+    if (is(request, "comment add") || is(request, "comment accept")) return true;
+    /* Only a hook of a one-way link gets a parcel, and a parcel comes in ordered pieces; test_oneway.c does both. */
+    if (is(request, "parcel next") || is(request, "parcel put")) return true;
+    /* It must follow the opening of a publication at once; tests/e2e/console/test_cases.py has a user attach a file. */
+    if (is(request, "publication whole")) return true;
+    /* An erasure needs its preview's marks; test_persons.c orders one. */
+    if (is(request, "privacy erase")) return true;
+    /* A correction needs a change, which no word gives; test_corrections.c has a user make one. */
+    return is(request, "correct") || is(request, "kept") || is(request, "subscription add") || is(request, "factor enrol") ||
+           is(request, "factor show") || request_right(request) == RIGHT_CONFIRM || is(request, "own passphrase") ||
+           administers(request);
+}
