@@ -81,7 +81,7 @@ function telling(heads) {
 const of = (dossier, ...names) => dossier.parts.filter((each) => names.includes(each.section));
 
 function involved(dossier) {
-  const several = new Set(dossier.parts.flatMap((each) => each.sources)).size > 1;
+  const several = new Set(dossier.parts.flatMap((each) => (each.section === "remark" ? [] : each.sources))).size > 1;
   const group = (name) => {
     const parts = of(dossier, name),
       row = (each) => el("li", {}, link_to(each, 70), several && [" ", el("small", {}, sources(each.sources))]),
