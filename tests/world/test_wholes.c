@@ -103,6 +103,11 @@ static void test_stricter_part(void **state) {
     world_must(world, B, "share " REPORT " --whole --to c");
     world_run(world, 2 * SECOND);
     assert_true(world_finds(world, C, "two.example"));
+    /* The author's list of readers has the agency that it has permitted, before and after a recall. */
+    has(world_must(world, A, "publication show " PART(2) " --json"), "\"state\":\"passed\",\"through\":\"b\"");
+    world_must(world, A, "publication recall " PART(2) " --reason over");
+    world_run(world, 10 * MINUTE);
+    has(world_must(world, A, "publication show " PART(2) " --json"), "\"state\":\"erased\",\"through\":\"b\"");
     world_close(world);
 }
 

@@ -71,7 +71,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
         "publication: id, title, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): recalled_ms, "
         "parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
-    (void)print_table(out, document, "readers", "reader: agency, state, arrival, linked", NULL);
+    (void)print_table(out, document, "readers", "reader: agency, state, through, arrival, linked", NULL);
     size_t unknown = 0;
     document_each(document, "readers", unknown_count, &unknown);
     if (unknown > 0)

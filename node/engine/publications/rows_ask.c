@@ -8,7 +8,9 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/owed/owed.h"
+#include "node/engine/exchange/topic.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/policy/permission_row.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalled.h"
@@ -247,6 +249,7 @@ struct answers {
         enum recall_state reached;
         const char *sent; /* as why_sent says of the newest part; null: no part is stored */
         bool received, seen;
+        const char *through; /* the agency that passed a part on to it, or was permitted to; null: none */
     } * by_name;
     bool queued; /* a part is in this node's outbox */
 };
@@ -273,8 +276,11 @@ static void answer_note(void *context, const struct recall_reader *reader) {
         if (strcmp(answers->engine->names[i].name, reader->agency) != 0) continue;
         const bool behind =
             reader->outlook != answer->outlook ? reader->outlook < answer->outlook : reader->receipt.state < answer->reached;
+        const char *through =
+            reader->receipt.index != RECEIPT_DIRECT ? engine_agency_name(answers->engine, reader->receipt.via) : answer->through;
         if (!answer->state || behind)
             *answer = (struct answer_of){.state = reader->state, .outlook = reader->outlook, .reached = reader->receipt.state};
+        answer->through = through;
     }
 }
 
@@ -353,6 +359,19 @@ static enum err progress_note(struct answers *answers, const struct sorting *sor
     return err;
 }
 
+static void permitted_note(struct answers *answers, const struct client *client) {
+    struct engine *engine = answers->engine;
+    struct permission_row row;
+    for (size_t i = 0; (i = topic_next(engine, &topic_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (!row.head.of_us || row.head.state == PERMISSION_ASKED || row.head.state == PERMISSION_DENIED) continue;
+        if (!register_includes(engine, answers->id, recalled_mark(engine, NULL, row.permit.object_id))) continue;
+        for (size_t k = 0; k < engine->name_count; k++)
+            if (!answers->by_name[k].through && memcmp(engine->names[k].agency_id, row.permit.reader, AGENCY_ID_BYTES) == 0 &&
+                topic_shown(engine, client, &topic_permissions, &row))
+                answers->by_name[k].through = engine_agency_name(engine, row.head.other);
+    }
+}
+
 /* Of a publication that stands. A part may also wait at a sibling. */
 static const char *state_of(const struct answer_of *answer, bool waits) {
     if (waits || (answer->sent && strcmp(answer->sent, "waits") == 0)) return "waits";
@@ -361,8 +380,8 @@ static const char *state_of(const struct answer_of *answer, bool waits) {
     return strcmp(answer->sent, "yes") == 0 ? "sent" : "unsent";
 }
 
-static enum err readers_put(struct engine *engine, const struct sorting *sorting, const struct row *row,
-                            struct document_rows *out) {
+static enum err readers_put(struct engine *engine, const struct client *client, const struct sorting *sorting,
+                            const struct row *row, struct document_rows *out) {
     struct answers answers = {engine, row->id, .by_name = calloc(engine->name_count + 1, sizeof *answers.by_name)};
     struct publication_head head;
     struct holders later = {0};
@@ -372,6 +391,7 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
     if (err == OK && !recalled) err = progress_note(&answers, sorting);
     if (err == OK && !recalled && row->id != 0 && row->parts < register_find(engine, row->id, NULL)->parts)
         err = outbox_take_back(engine, NULL, queued_note, &answers, &(uint64_t){0});
+    if (err == OK && !recalled && row->id != 0) permitted_note(&answers, client);
     later_find(engine, row, &later);
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
     for (size_t i = 0; err == OK && i < engine->name_count; i++) {
@@ -379,13 +399,17 @@ static enum err readers_put(struct engine *engine, const struct sorting *sorting
         const enum publication_reach reach =
             publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
         const char *state = recalled ? answers.by_name[i].state : NULL;
-        if (reach == REACH_NONE || (reach == REACH_OPEN && !state && !holders_agency(&later, agency_id))) continue;
+        const bool direct = reach != REACH_NONE && (reach != REACH_OPEN || state || holders_agency(&later, agency_id));
+        const char *through = direct ? NULL : answers.by_name[i].through;
+        if (!direct && !through) continue;
+        if (!state && through) state = "passed";
         if (!state && recalled) state = "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
         const char *arrival = strcmp(state, "waits") == 0 ? "not yet" : answers.by_name[i].arrival;
         document_row(out, KEY("agency", engine->names[i].name), KEY("arrival", arrival ? arrival : ""),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
-                     KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state));
+                     KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state),
+                     KEY_IF(through, KEY("through", through ? through : "")));
     }
     holders_free(&later);
     buf_free(&readers);
@@ -413,7 +437,7 @@ static enum err show_answer(struct engine *engine, struct client *client, const 
     struct document_rows objects = {0}, readers = {0};
     struct buf document = {0};
     if (!row) return server_refuse(client, ERR_NOT_FOUND, NO_PUBLICATION);
-    enum err err = sorting->own && sees_readers(client) ? readers_put(engine, sorting, row, &readers) : OK;
+    enum err err = sorting->own && sees_readers(client) ? readers_put(engine, client, sorting, row, &readers) : OK;
     if (err == OK) {
         objects_put(engine, sorting, ask, &objects);
         pack_write_map(&document, ROW_KEYS + 3);

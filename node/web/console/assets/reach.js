@@ -149,12 +149,17 @@ export function object_rows(answer) {
 const sent_state = (each) =>
   each.seen ? "seen" : each.received ? "received" : each.arrival === "refuses us" ? "refuses us" : "sent";
 
+function reader_detail({ through, state, linked, received }) {
+  if (through) return t(state === "passed" ? "reach.passed.by" : "reach.through", { agency: plain(through, 60) });
+  return linked || received || state === "erased" ? "" : t("reach.no.link");
+}
+
 /** @param {any} whole an answer of "publication show" @returns {Row[]} */
 export const reader_rows = (whole) =>
   whole.readers.map((each) => ({
     ...each,
     state: each.state !== "sent" ? each.state : sent_state(each),
-    detail: each.linked || each.received || each.state === "erased" ? "" : t("reach.no.link"),
+    detail: reader_detail(each),
   }));
 
 // --- the picture ---
