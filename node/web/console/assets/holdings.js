@@ -79,7 +79,8 @@ export function holdings(row, page) {
   const fill = async (thorough) => {
     put(body, el("p", { class: "quiet", role: "status" }, t("loading")));
     try {
-      put(body, held_list(await held_lines(row, thorough, page.signal)));
+      const held = await held_lines(row, thorough, page.signal);
+      put(body, held_list(held), held.gaps.includes("texts") && el("p", {}, button(t("search.names"), () => fill(true))));
     } catch (error) {
       put(body, problem(error));
     }

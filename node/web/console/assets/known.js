@@ -112,6 +112,7 @@ export function known_sections({ cases, requests, corrections, gaps }, texts, pa
       { head: t("state"), cell: (row) => t_or("request.state." + row.state, row.state) },
       { head: t("time"), cell: (row) => when(row.asked), class: "tight" },
     ),
+    cases.length + requests.length + gaps.length === 0 && el("p", { class: "quiet" }, t("known.none")),
     gap_notes(gaps, "quiet"),
     gaps.includes("reason") && el("p", {}, button(t("known.with.reason"), again)),
   );

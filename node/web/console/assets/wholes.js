@@ -141,9 +141,12 @@ export async function hold(object, page) {
   await page.reload();
 }
 
-async function evidence_save({ id, other }) {
+// The digits keep two reports of one name apart.
+const file_name = (id, title) => `${plain(title, 60).replace(/[^\p{L}\p{N}.]+/gu, "-")}-${id.slice(-36, -28)}.evidence.json`;
+
+async function evidence_save({ id, other }, title) {
   const { file, versions, objects, unproved, cut: without } = await reasoned("evidence", { id, author: other });
-  download(id + ".evidence.json", file, "application/json");
+  download(file_name(id, title), file, "application/json");
   const text = objects > 1 ? t("evidence.whole", { count: objects }) : t("evidence.done", { count: versions }),
     faults = [unproved > 0 && t("evidence.unproved", { count: unproved }), without && t("evidence.parts")].filter(Boolean);
   toast(faults.length > 0 ? new Error([text, ...faults].join(" ")) : text);
@@ -151,7 +154,7 @@ async function evidence_save({ id, other }) {
 
 /** @param {Shown} object @param {Page} page */
 export async function evidence(object, page) {
-  const save = () => evidence_save(named(object));
+  const save = () => evidence_save(named(object), object.title);
   if (!CONTAINERS.includes(object.type)) return save();
   const { parts, missing } = await whole_of(named(object), page.signal),
     fields = [heading(object), counted("whole.exports", parts), missing_note(missing)];
@@ -167,7 +170,8 @@ const hold_words = (row) => {
 /** For the page of an object that has ended: the way to the copies that a hold keeps. @param {string} id @param {Page} page */
 export async function kept_evidence(id, page) {
   const [row] = may("evidence") ? (await told("whole holds", { objects: [id] }, page.signal)).holds : [],
-    save = el("div", { class: "buttons" }, button(t("deed.evidence"), () => evidence_save({ id, other: "" })));
+    press = () => evidence_save({ id, other: "" }, title_of({ type: id.split("--")[0] })),
+    save = el("div", { class: "buttons" }, button(t("deed.evidence"), press));
   return row && card(el("p", { class: "hold" }, hold_words(row)), el("p", {}, t("hold.kept")), save);
 }
 
