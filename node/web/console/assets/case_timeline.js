@@ -3,6 +3,7 @@
 import { may, request, told } from "./act.js";
 import { file_line, recorded } from "./attached.js";
 import { button, choice, dialog, toast } from "./forms.js";
+import { markdown } from "./markdown.js";
 import { record_address } from "./record.js";
 import { answer_words, is_open, of_us, request_title, state_badge } from "./requests.js";
 import { address, badge, deadline, el, foreign, person, plain, section, tlp, when } from "./show.js";
@@ -72,13 +73,15 @@ export async function file_more(file, page) {
 
 // --- events ---
 
+const note_text = (text) => (text.length > 1200 ? el("p", { class: "words" }, foreign(text, 800)) : markdown(text));
+
 function record_event(record, page) {
   const object = JSON.parse(record.text ?? "{}"),
     is_file = record.type === "file";
   const content = [
     is_file
       ? el("p", {}, file_line({ object, tlp: record.tlp }, recorded(record.case, page.signal)))
-      : el("p", { class: "words" }, foreign(object.description, 800)),
+      : note_text(String(object.description ?? "")),
     el(
       "p",
       { class: "quiet" },

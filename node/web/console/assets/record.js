@@ -2,6 +2,7 @@
 import { may, reasoned, request, told } from "./act.js";
 import { file_fields, file_line, has_content, recorded } from "./attached.js";
 import { area, button, check, dialog, field, toast } from "./forms.js";
+import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
 import { grounds_of } from "./requests.js";
 import { new_object } from "./sending.js";
@@ -191,7 +192,7 @@ export async function record_page(page) {
     ),
     card(
       has_content(object) && el("p", {}, file_line({ object, tlp: record.tlp }, recorded(name, page.signal))),
-      typeof object.description === "string" && el("p", { class: "words" }, foreign(object.description, 16000)),
+      typeof object.description === "string" && markdown(object.description),
       facts([
         [t("kind"), is_person ? t("person") : type_name(record.type)],
         [t("person.roles"), role.join(", ") || (is_person && t("record.no.role"))],

@@ -218,7 +218,7 @@ function request_buttons(row, page) {
 const found = (value) => el("a", { class: "value", href: address("search", { value }) }, foreign(value, 120));
 
 function file_part(id, author, row, at, page) {
-  if (!page.fields.id) return el("a", { href: address("requests", { id: row.id }) }, t("requests.file.open"));
+  if (!page.fields.id && !is_open(row)) return el("a", { href: address("requests", { id: row.id }) }, t("requests.file.open"));
   return at < FILES_MAX ? file_of_id(id, published(author, page.signal)) : object_link(id, false, page.signal);
 }
 
