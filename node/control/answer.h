@@ -125,8 +125,8 @@ void answer_line_sighted(struct buf *out, const struct answer *answer);
 void answer_object(struct buf *out, const struct answer *answer);
 /* Like answer_object, and notes in `seen` the marking-definitions that the object refers to. */
 void answer_object_seen(struct buf *out, const struct answer *answer, struct markrefs_seen *seen);
-/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via", "link", "sightings",
-   "verdict", "verdict_reason" and "problem" if the answer has them. */
+/* Appends one line of JSON: {"author","agency","tlp","cursor","arrived","title","object"}, plus "alerts", "conditions", "via",
+   "link", "sightings", "verdict", "verdict_reason" and "problem" if the answer has them. */
 void answer_json(struct buf *out, const struct answer *answer);
 /* Appends the object as several lines for a person to read. */
 void answer_block(struct buf *out, const struct answer *answer);

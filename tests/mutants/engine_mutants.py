@@ -267,7 +267,7 @@ MUTANTS = [
      "!engine) over("),
     ("world/test_groups", "what others gave to a group outlives it", "        block_purge(engine, batch, known, &head);\n",
      "        (void)block_purge;\n"),
-    ("world/test_groups", "what comes after the end of its group stays", "    if (known && known->over) late(",
+    ("world/test_groups", "what comes after the end of its group stays", "    if (known && known->over && !known->carried) late(",
      "    if (!engine) late("),
     ("world/test_recalls", "a recall is forgotten at a restart", "row.state == RECALL_ERASED ? NULL : waiting_new(engine);",
      "NULL;"),

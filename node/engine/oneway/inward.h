@@ -1,6 +1,6 @@
-/* inward: the inner end of one-way links (oneway.h). Its objects stand in pages without a log, a payload or a proof: they have their
-   true author, the link's made-up node id (store_carried), and blocks that this node numbers. All modules hear of them as usual.
-   They leave without an end (objects/ends.h), since a later inventory may name them again. */
+/* inward: the inner end of one-way links (oneway.h). Its objects stand in pages without a log, a payload or a proof: they have
+   their true author, the link's made-up node id (store_carried), and blocks that this node numbers. All modules hear of them as
+   usual. They leave without an end (objects/ends.h), since a later inventory may name them again. */
 #ifndef NODE_INWARD_H
 #define NODE_INWARD_H
 

@@ -82,8 +82,10 @@ void inward_work(struct engine *engine) {
             recalls_of(engine)->writing || !store_terms_ready(engine->store) ? NULL : store_batch_new(engine->store);
         if (!batch) return;
         if (!empty) step_run(engine, batch, link, cause);
-        if (inward_leaving(link) == 0)
-            link->row.removed ? inward_drop(engine, batch, link) : inward_keep(engine, batch, link, true);
+        if (inward_leaving(link) == 0 && link->row.removed)
+            inward_drop(engine, batch, link);
+        else if (inward_leaving(link) == 0)
+            inward_keep(engine, batch, link, true);
         withdraw_commit(engine, batch);
     }
 }

@@ -9,9 +9,9 @@
      {"renewed_ms":T,"cursors":"3 2"}
 
    A name with a ceiling is a group's. A set of cursors is a text of pairs: how many numbers to skip, and how many to take; so the
-   inventory above has 1 to 9 and 11 to 40. An object's line may also have renewed_ms, valid_until_ms, revoked, and its encoded marks
-   in hexadecimal. Addresses and hashes are hexadecimal too. So is a text that is no single line of JSON: it stands in "text", and
-   no line follows. A reader passes over members that it does not know. */
+   inventory above has 1 to 9 and 11 to 40. An object's line may also have renewed_ms, valid_until_ms, revoked, and its encoded
+   marks in hexadecimal. Addresses and hashes are hexadecimal too. So is a text that is no single line of JSON: it stands in "text",
+   and no line follows. A reader passes over members that it does not know. */
 #ifndef NODE_PARCEL_H
 #define NODE_PARCEL_H
 

@@ -114,7 +114,8 @@ static char *line_of(const struct object_view *view) {
     struct buf line = {0};
     uint8_t hash[HASH_BYTES];
     hash_of(hash, "test", bytes_of(view->author, AGENCY_ID_BYTES), view->encoded);
-    buf_put_format(&line, "%.*s %s %016" PRIx64 "\n", (int)view->item.id.size, view->item.id.data, tlp_name(view->item.tlp), get_be64(hash));
+    buf_put_format(&line, "%.*s %s %016" PRIx64 "\n", (int)view->item.id.size, view->item.id.data, tlp_name(view->item.tlp),
+                   get_be64(hash));
     buf_put_u8(&line, 0);
     return (char *)line.data;
 }

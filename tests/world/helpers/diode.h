@@ -35,8 +35,8 @@ void diode_folder(const struct diode *diode, char out[static DIODE_PATH_BYTES], 
 /* A number or flag in the node's `parcel status`. */
 uint64_t diode_number(struct diode *diode, size_t node, const char *key);
 
-/* Sorted lines with a hash of the author and all bytes of each object: of those that the policy lets leave the outer node, and of all
-   that the inner one has by a link. The caller frees them. */
+/* Sorted lines with a hash of the author and all bytes of each object: of those that the policy lets leave the outer node, and of
+   all that the inner one has by a link. The caller frees them. */
 char *diode_outer_set(const struct diode *diode);
 char *diode_inner_set(const struct diode *diode);
 bool diode_within(const char *lines, const char *others);
