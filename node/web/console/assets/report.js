@@ -162,6 +162,7 @@ function notices(report, words, answer, label) {
     words.title && parts > 0 && !fields_make(report, words).context && t("report.large", { count: PARTS_MOST }),
     refused && t("report.whole"),
     ...guarded.map(({ title: name, known }) => t("report.stricter", { name: plain(name, 80), label: known.tlp })),
+    report.earlier && labels.indexOf(label) > labels.indexOf(report.earlier.tlp) && t("report.raised"),
     dropped > 0 && t("report.dropped", { count: dropped }),
   ]
     .filter(Boolean)
