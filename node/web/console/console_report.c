@@ -122,6 +122,7 @@ bool console_report_load(struct console_report *report, struct console_ask *ask,
                       "somebody has changed the report meanwhile: open its dossier, and continue it from there");
     if (item.marks.size > 0 && (marks_decode(&earlier, item.marks) != OK || !marking_derive(marks, &earlier)))
         return refuse(ask, out, ERR_RANGE, "these conditions contradict those of the earlier version");
+    if (*tlp > item.tlp) report->raised = *tlp;
     *tlp = tlp_stricter(*tlp, item.tlp);
     return objects_fetch(ask, console_text(ask, "keep"), own_put, &report->kept, out);
 }
@@ -129,7 +130,7 @@ bool console_report_load(struct console_report *report, struct console_ask *ask,
 enum tlp console_report_laxest(const struct console_report *report, enum tlp tlp) {
     struct pack_reader reader = pack_reader_of(bytes_of_buf(&report->kept));
     for (struct item item; reader.cursor.left > 0 && item_decode(&item, pack_read_bin(&reader)) == OK;)
-        if (item.tlp < tlp) tlp = item.tlp;
+        if (item.tlp < tlp && report->raised == TLP_NONE) tlp = item.tlp;
     return tlp;
 }
 
@@ -139,6 +140,7 @@ enum err console_report_kept(const struct console_report *report, const struct i
     enum err err = OK;
     while (err == OK && reader.cursor.left > 0) {
         err = item_decode(&item, pack_read_bin(&reader));
+        if (err == OK) item.tlp = tlp_stricter(item.tlp, report->raised);
         if (err == OK) err = options->accept(options->context, &item, &(struct intake_place){0});
     }
     return err;

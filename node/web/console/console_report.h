@@ -4,7 +4,7 @@
        continues   for a new version: the report's id, and in `modified` the date of the version that the user began with
        keep        for a new version: the ids of the parts that stay, with commas between
 
-   The parts that stay go out again exactly as they are stored, so that they reach a new recipient and belong to the publication. */
+   The parts that stay go out again as they are stored, so that they reach a new recipient and belong to the publication. */
 #ifndef NODE_CONSOLE_REPORT_H
 #define NODE_CONSOLE_REPORT_H
 
@@ -15,6 +15,7 @@
 struct console_report {
     struct buf earlier; /* the encoded item of the version that is continued */
     struct buf kept;    /* the encoded items of this agency's parts that stay, each as MessagePack's bin */
+    enum tlp raised;    /* the new version's label if it is stricter than the earlier one's; the parts get it too */
 };
 void console_report_free(struct console_report *report);
 

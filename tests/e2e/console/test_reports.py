@@ -145,7 +145,7 @@ def from_a_list(page, node, police):
     page.click("Continue the report")
     page.sees("One value of the earlier version")
     label(page, "TLP:AMBER ")
-    page.sees("A stricter label ends all comments")
+    page.sees("It ends all comments")
     label(page, "TLP:GREEN")
     page.fill("Name", "Postman")
     page.click(police.name, ".recipients")
@@ -250,6 +250,19 @@ def bound_by_its_parts(place):
     other = thing("report", 3, name="Another", published=STAMP, object_refs=[new["object"]["id"]])
     rows = anna("share", step="send", text="new.example", tlp="TLP:AMBER", to=energy.name, context=bundle([other]))[1]["rows"]
     check_equal([row["state"] for row in rows], ["refused"], "no report names a value that did not go out")
+
+    fields = {"text": "raised.example", "tlp": "TLP:GREEN", "to": police.name}
+    tool = thing("tool", 4, name="Lever")
+    parts = [anna("share", step="read", **fields)[1]["rows"][0]["id"], tool["id"]]
+    green = thing("report", 5, name="Raised", published=STAMP, object_refs=parts)
+    anna("share", step="send", context=bundle([tool, green]), **fields)
+    must(lambda: "raised.example" in police("export", "list", "--tlp-max", "green").text, 30, "a green report is out")
+    anna("share", step="send", tlp="TLP:AMBER", to=police.name, continues=green["id"], modified=STAMP, keep=",".join(parts),
+         context=bundle([dict(green, modified="2026-01-02T00:00:00.000Z")]))
+    settle(nodes)
+    lax = police("export", "jsonl", "--tlp-max", "green").text
+    check("raised.example" not in lax and "Lever" not in lax, "a stricter label covers the parts that stay", lax)
+    check_equal([each["tlp"] for each in police("show", "Raised", "--json").value["parts"]], ["TLP:AMBER"] * 3, "and they are there")
 
 
 if __name__ == "__main__":

@@ -150,7 +150,7 @@ function dossier_make(report, words, agency, label) {
 }
 
 // What keeps the report from being sent, or deserves a second look.
-function notices(report, words, answer, label) {
+function notices(report, words, answer, label, chosen) {
   const parts = report.things.length + report.values.length,
     refused = answer?.rows.some((row) => row.state === "refused" && row.type);
   const guarded = report.things.filter(({ known }) => known && labels.indexOf(known.tlp) > labels.indexOf(label)),
@@ -162,7 +162,7 @@ function notices(report, words, answer, label) {
     words.title && parts > 0 && !fields_make(report, words).context && t("report.large", { count: PARTS_MOST }),
     refused && t("report.whole"),
     ...guarded.map(({ title: name, known }) => t("report.stricter", { name: plain(name, 80), label: known.tlp })),
-    report.earlier && labels.indexOf(label) > labels.indexOf(report.earlier.tlp) && t("report.raised"),
+    report.earlier && labels.indexOf(chosen) > labels.indexOf(report.earlier.tlp) && t("report.raised"),
     dropped > 0 && t("report.dropped", { count: dropped }),
   ]
     .filter(Boolean)
@@ -269,7 +269,7 @@ export async function show(page) {
     put(reviewed, (words.text || refused.length > 0) && section(t("share.review"), parts, refused.length > 0 && review(refused)));
     /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
     const unadded = editor.unadded() && el("p", { class: "notice" }, t("report.unadded", { name: plain(editor.unadded(), 80) }));
-    put(warned, notices(report, words, answer, label), unadded || null);
+    put(warned, notices(report, words, answer, label, form.node["tlp"].value), unadded || null);
     put(drawn, preview(dossier_make(report, words, user.agency, label), main.clientWidth - 124));
     // A report goes whole or not at all, and the button follows this count.
     if (answer && (!asked.context || rows.some((row) => row.state === "refused" && (row.type || own.has(row.id)))))
