@@ -3,5 +3,5 @@
 
 #include "gossip/codec/schema_table.h"
 
-SCHEMA(ask_privacy, STR(verb), STR(value, 1, ITEM_VALUE_BYTES_MAX), UINTS(cursors), UINTS(records), UINTS(looks),
-       STRS(marks, 16, 16), UINT(label, 0, TLP_RED), STR(reason, 0, 1000));
+SCHEMA(ask_privacy, STR(verb), STR(value, 1, ITEM_VALUE_BYTES_MAX), UINTS(cursors), UINTS(records), STRS(marks, 16, 16),
+       UINT(label, 0, TLP_RED), STR(reason, 0, 1000));

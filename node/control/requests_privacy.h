@@ -5,13 +5,13 @@
 VERBS(234, ASK_PRIVACY)
 /* Finds the data about a person at all nodes of this agency, and drafts the letter. Reply: empty documents while it searches, then
    {all_groups, found: [{author, closeness, cursors, given_to, kept, node, records, since_ms, ...}...], gone_to, label, letter,
-   looks, more, neutral, police, records, siblings, silent}. node/engine/admin/erase_shown.h has a row's further keys. */
+   more, neutral, police, records, siblings, silent}. node/engine/admin/erase_shown.h has a row's further keys. */
 VERB(ASK_PRIVACY, "find", "privacy find", TABLE(ask_named), BY_OFFICERS, SHOWS | NEEDS_TO_READ(PRIVACY), privacy_ask_find)
 /* What would go if the chosen objects and own records were erased; changes nothing. Reply: a document {goes: [{author, chosen,
    mark, waits, ...}...], label}. */
 VERB(ASK_PRIVACY, "preview", "privacy preview", TABLE(ask_privacy), BY_OFFICERS, SHOWS | NEEDS_TO_READ(PRIVACY),
      erase_shown_ask_preview)
-/* Erases exactly what the preview has shown, by its marks. Reply: as to ASK_ERASE. */
+/* Erases exactly what the preview has shown, by its marks, and the value in the ledger's searches. Reply: as to ASK_ERASE. */
 VERB(ASK_PRIVACY, "erase", "privacy erase", TABLE(ask_privacy), BY_OFFICERS, DESTROYS | OWN_ROW | NEEDS(PRIVACY), erase_shown_ask)
 
 #elif !defined NODE_REQUESTS_PRIVACY_H
@@ -21,13 +21,11 @@ VERB(ASK_PRIVACY, "erase", "privacy erase", TABLE(ask_privacy), BY_OFFICERS, DES
 
 #define PRIVACY_FOUND_MAX 300  /* stored versions and own records in one answer */
 #define PRIVACY_GOES_MAX  1000 /* in one erasure, with all that belongs to them */
-#define PRIVACY_LOOKS_MAX 5000 /* ledger rows in one erasure */
 
 struct ask_privacy {
     struct bytes verb, value;
     struct schema_list cursors, records; /* what the user chose, as "find" numbers it */
     /* The rest is for "erase". */
-    struct schema_list looks; /* ledger rows that record a search for the value; their details are erased */
     struct schema_list marks; /* of the preview's rows */
     enum tlp label;           /* the preview's; a second person must be allowed to see it */
     struct bytes reason;

@@ -110,6 +110,7 @@
 #include "node/engine/admin/hooks.h"
 #include "node/engine/admin/consistency.h"
 #include "node/engine/admin/erase.h"
+#include "node/engine/admin/erase_shown.h"
 #include "node/engine/privacy/privacy_find.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/query/fetch.h"
@@ -586,6 +587,7 @@ static const struct module list[] = {
      .work = questions_work,
      .due_ms = questions_due_ms,
      .matters = questions_matters},
+    {.name = "erasures of the console", CLIENT(erase_ordered), .left = erase_shown_left},
     {.name = "search for a person", CLIENT(privacy_asked), .left = privacy_left},
     {.name = "ledger check for the console", CLIENT(own_check), .left = own_check_left},
     {.name = "fetched lists", STATE(fetched_lists), .load = fetched_lists_load, .free = fetched_lists_free},

@@ -62,7 +62,7 @@ def rights(node, green, amber):
 def keyboard(page, node, amber):
     """Four tasks, without a mouse: the next request that is due, who has not erased what was recalled, who reports a value, who may
     not read it and why."""
-    page.sees("agency.b asks for information", "due in 3 hours")
+    page.sees("agency.b asks for information", "(in 3 hours)")
     check(page.tab_to("Sent"), "the way to the pages is a few tabs long")
     page.type(browser.Keys.ENTER)
     page.sees("one receipt missing", "withdrawn for the test", "agency.c", "not reached")

@@ -347,11 +347,20 @@ static void test_officers_erasure_needs_two_persons(void **unused) {
     assert_int_equal(asker_do(&dora, "matter confirm", "{\"name\":\"%s\"}", id), ERR_DENIED);
     assert_int_equal(asker_do(&low, "matter confirm", "{\"name\":\"%s\"}", id), ERR_NOT_FOUND);
     assert_true(world_holds(world, B, "1965-11-17"));
+    assert_has(world_must(world, B, "matter show %s", id), "erases: Muhammad al-Hakim");
     assert_int_equal(asker_do(&emil, "matter confirm", "{\"name\":\"%s\"}", id), OK);
     assert_false(world_holds(world, B, "1965-11-17"));
     assert_true(world_holds(world, B, "1990-02-01") && world_holds(world, B, "Der Pilot"));
     assert_has(world_must(world, B, "ledger show --kind act"), "privacy erase asked for by user dora");
     assert_has(world_must(world, B, "ledger show --kind erase"), "DS-7");
+
+    /* An order whose preview is out of date cannot be confirmed, only refused. */
+    assert_int_equal(officer_erases(&dora, &count), ERR_UNCONFIRMED);
+    assert_int_equal(sscanf(strstr(world_must(world, B, "matter list"), "signature-act-"), "%30s", id), 1);
+    world_must(world, A, "recall %.46s --reason wrong", strstr(world_must(world, A, "search +4315550177"), "identity--"));
+    world_run(world, 10 * SECOND);
+    assert_int_equal(asker_do(&emil, "matter confirm", "{\"name\":\"%s\"}", id), ERR_EXISTS);
+    assert_has(world_must(world, B, "matter refuse %s", id), "refused");
     asker_close(&dora);
     asker_close(&emil);
     asker_close(&low);

@@ -17,6 +17,9 @@
 #include "node/engine/ledger/ledger.h"
 
 #define ROWS_BYTES_MAX (FRAME_BODY_BYTES_MAX - 64 * 1024)
+#define TURN_ROWS      1024
+#define SIGN_MS        5000
+#define LOOKS_MAX      20000 /* as many as an erasure takes */
 
 struct previewing {
     struct engine *engine;
@@ -24,9 +27,10 @@ struct previewing {
     const struct ask_privacy *ask;
     struct case_sought sought;
     bool ordered;
-    struct buf marks;   /* those of the order */
-    struct buf seen;    /* those of the rows */
-    struct buf request; /* a struct ask_erase */
+    struct buf marks;         /* those of the order */
+    struct buf seen;          /* those of the rows */
+    struct buf request;       /* a struct ask_erase */
+    struct schema_list looks; /* the ledger rows that lose the value */
     struct document_rows *rows;
     enum tlp label; /* the strictest of the rows */
     bool over;      /* more would go than can be listed */
@@ -131,51 +135,26 @@ static bool thing_takes(void *context, const struct erasure_thing *thing) {
 
 /* --- the erasure's request --- */
 
-struct looks_check {
-    const struct subject_meanings *meanings;
-    struct document_rows good;
-};
-
-static bool look_check(void *context, uint64_t number, const struct disclosure_record *record) {
-    struct looks_check *check = context;
-    struct disclosure_row row;
-    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return true;
-    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK || row.kind != DISCLOSURE_LOOK) return true;
-    if (subject_in_row(check->meanings, bytes_of_buf(&record->details), record->salt) != SUBJECT_EXACT) return true;
-    pack_write_uint(&check->good.values, number);
-    check->good.count++;
-    return true;
-}
-
-/* Of the ledger rows that the user names, only searches for this value lose their details. */
 static enum err request_make(struct previewing *previewing) {
     const struct ask_privacy *ask = previewing->ask;
     const struct subject_meanings *meanings = &previewing->sought.meanings;
-    struct looks_check check = {.meanings = meanings};
-    struct pack_reader looks = pack_reader_of(ask->looks.values), marks = pack_reader_of(ask->marks.values);
+    struct pack_reader marks = pack_reader_of(ask->marks.values);
     struct pack_reader chosen = pack_reader_of(ask->cursors.values);
     struct buf values = {0}, cursors = {0};
     uint8_t mark[ERASURE_MARK_BYTES];
-    const uint64_t last = store_disclosure_last(previewing->engine->store, (uint8_t[HASH_BYTES]){0});
-    enum err err = OK;
-    for (uint32_t i = 0; i < ask->looks.count && err == OK; i++) {
-        const uint64_t number = pack_read_uint(&looks);
-        if (number > 0 && number <= last) err = store_disclosures(previewing->engine->store, number, number, look_check, &check);
-    }
     for (uint32_t i = 0; i < ask->marks.count; i++)
         if (hex_decode(mark, sizeof mark, pack_read_str(&marks))) buf_put_raw(&previewing->marks, mark, sizeof mark);
     for (uint32_t i = 0; i < ask->cursors.count; i++) pack_write_uint(&cursors, pack_read_uint(&chosen) & ~CASE_CURSOR);
     chosen = pack_reader_of(ask->records.values);
     for (uint32_t i = 0; i < ask->records.count; i++) pack_write_uint(&cursors, pack_read_uint(&chosen) | CASE_CURSOR);
     const struct ask_erase erase = {.values = observables_list(&values, meanings->list, meanings->count),
-                                    .rows = {check.good.count, bytes_of_buf(&check.good.values)},
+                                    .rows = previewing->looks,
                                     .reason = ask->reason.size > 0 ? ask->reason : bytes_of_text("preview"),
                                     .cursors = {ask->cursors.count + ask->records.count, bytes_of_buf(&cursors)}};
-    if (values.failed || cursors.failed || check.good.values.failed || previewing->marks.failed) err = ERR_MEMORY;
-    if (err == OK) err = ask_erase_write(&previewing->request, &erase);
+    const bool failed = values.failed || cursors.failed || previewing->marks.failed;
+    const enum err err = failed ? ERR_MEMORY : ask_erase_write(&previewing->request, &erase);
     buf_free(&values);
     buf_free(&cursors);
-    buf_free(&check.good.values);
     return err;
 }
 
@@ -183,8 +162,7 @@ static enum err preview_run(struct previewing *previewing) {
     struct client *client = previewing->client;
     const struct ask_privacy *ask = previewing->ask;
     if (!case_sought_of(&previewing->sought, ask->value)) return server_refuse(client, ERR_RANGE, "the name is blank or too long");
-    if (ask->cursors.count + ask->records.count > PRIVACY_GOES_MAX || ask->marks.count > PRIVACY_GOES_MAX ||
-        ask->looks.count > PRIVACY_LOOKS_MAX)
+    if (ask->cursors.count + ask->records.count > PRIVACY_GOES_MAX || ask->marks.count > PRIVACY_GOES_MAX)
         return server_refuse(client, ERR_RANGE, "more was chosen than a search shows");
     if (previewing->ordered && (ask->reason.size == 0 || ask->marks.count == 0))
         return server_refuse(client, ERR_RANGE, "an erasure needs a reason, and the rows of its preview");
@@ -230,13 +208,88 @@ enum err erase_shown_ask_preview(struct engine *engine, struct client *client, c
     return err;
 }
 
-enum err erase_shown_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+/* --- the order --- */
+
+struct looking {
+    struct case_sought sought;
+    struct document_rows *looks;
+};
+
+static bool look_take(void *context, uint64_t number, const struct disclosure_record *record) {
+    const struct looking *looking = context;
+    struct disclosure_row row;
+    if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD || looking->looks->count == LOOKS_MAX)
+        return true;
+    if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK || row.kind != DISCLOSURE_LOOK) return true;
+    if (subject_in_row(&looking->sought.meanings, bytes_of_buf(&record->details), record->salt) != SUBJECT_EXACT) return true;
+    pack_write_uint(&looking->looks->values, number);
+    looking->looks->count++;
+    return true;
+}
+
+/* The user never learns how many searches there were: that would hint at data above the user's label. */
+static enum err looks_turn(struct engine *engine, struct erase_ordered *order, struct bytes value) {
+    struct looking looking = {.looks = &order->looks};
+    const uint64_t from = order->next, until = order->last - from >= TURN_ROWS ? from + TURN_ROWS - 1 : order->last;
+    order->next = until + 1;
+    const enum err err =
+        case_sought_of(&looking.sought, value) ? store_disclosures(engine->store, from, until, look_take, &looking) : ERR_RANGE;
+    case_sought_free(&looking.sought);
+    return err == OK ? buf_result(&order->looks.values) : err;
+}
+
+static enum err order_carry_out(struct engine *engine, struct client *client, const struct ask_privacy *ask) {
+    const struct document_rows *looks = &erase_ordered_of(client)->looks;
     struct document_rows rows = {0};
-    struct previewing previewing = {.engine = engine, .client = client, .ask = frame->record, .ordered = true, .rows = &rows};
+    struct previewing previewing = {.engine = engine,
+                                    .client = client,
+                                    .ask = ask,
+                                    .ordered = true,
+                                    .looks = {looks->count, bytes_of_buf(&looks->values)},
+                                    .rows = &rows};
     enum err err = preview_run(&previewing);
     if (err == OK)
-        err = ledger_erase_marked(engine, client, frame->tag, bytes_of_buf(&previewing.request), bytes_of_buf(&previewing.marks));
+        err = ledger_erase_marked(engine, client, client->tag, bytes_of_buf(&previewing.request), bytes_of_buf(&previewing.marks));
     preview_free(&previewing);
     buf_free(&rows.values);
     return err;
+}
+
+void erase_shown_left(struct engine *engine, struct client *client) {
+    (void)engine;
+    buf_free(&erase_ordered_of(client)->body);
+    buf_free(&erase_ordered_of(client)->looks.values);
+    *erase_ordered_of(client) = (struct erase_ordered){0};
+}
+
+uint64_t erase_shown_sign(struct engine *engine, struct client *client, uint64_t due_ms) {
+    const uint64_t now_ms = engine_monotonic_ms(engine);
+    if (now_ms < due_ms) return due_ms;
+    if (due_ms != 0 && client->principal.role != BY_LOGIN)
+        server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_text("\x80"));
+    return now_ms + SIGN_MS;
+}
+
+static enum err order_go_on(struct engine *engine, struct client *client) {
+    struct erase_ordered *order = erase_ordered_of(client);
+    struct ask_privacy ask;
+    enum err err = ask_privacy_read(&ask, bytes_of_buf(&order->body)) ? looks_turn(engine, order, ask.value) : ERR_MEMORY;
+    if (err == OK && order->next <= order->last) {
+        order->sign_ms = erase_shown_sign(engine, client, order->sign_ms);
+        engine_wake_at(engine, 0);
+        return OK;
+    }
+    err = err == OK ? order_carry_out(engine, client, &ask) : server_refuse(client, err, "nothing was erased: %s", err_text(err));
+    erase_shown_left(engine, client);
+    return err;
+}
+
+enum err erase_shown_ask(struct engine *engine, struct client *client, const struct frame *frame) {
+    struct erase_ordered *order = erase_ordered_of(client);
+    store_wait(engine->store);
+    buf_put(&order->body, frame->body);
+    order->next = 1;
+    order->last = store_disclosure_last(engine->store, (uint8_t[HASH_BYTES]){0});
+    server_later(client, frame->tag, order_go_on);
+    return order_go_on(engine, client);
 }

@@ -10,11 +10,24 @@
 #include "gossip/records/item.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/text/person.h"
+#include "node/engine/runtime/state.h"
 
 struct ask_privacy;
 struct client;
 struct engine;
 struct erasure_thing;
+
+/* An order, while the ledger is read for the searches for its value. */
+struct erase_ordered {
+    struct buf body;
+    struct document_rows looks;
+    uint64_t next, last, sign_ms;
+};
+CLIENT_STATE(erase_ordered);
+void erase_shown_left(struct engine *engine, struct client *client);
+/* The web process ends if the engine is silent for half a minute. So a long request sends a user an empty document at `due_ms`
+   (monotonic; 0 at first). Returns when the next one is due. */
+uint64_t erase_shown_sign(struct engine *engine, struct client *client, uint64_t due_ms) MUST_USE;
 
 /* A keyed hash that stands for the thing with its content. */
 #define ERASURE_MARK_BYTES 8

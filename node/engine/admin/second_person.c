@@ -17,6 +17,7 @@
 #include "node/store/keys.h"
 #include "node/control/requests_privacy.h"
 #include "node/engine/admin/erase_shown.h"
+#include "node/formats/json/document.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -269,6 +270,17 @@ static enum err erasure_goes(struct engine *engine, struct client *client, const
                                                                                  : OK;
 }
 
+static void goes_words(struct buf *out, const struct document_rows *goes, bool stale) {
+    struct bytes rest = bytes_of_buf(&goes->values);
+    if (stale) buf_put_text(out, "its preview has changed since: refuse it");
+    for (uint32_t i = 0; i < goes->count; i++) {
+        const struct bytes row = document_value(rest);
+        buf_put_text(out, i > 0 ? "; " : "erases: ");
+        buf_put(out, document_string(row, "title"));
+        rest = bytes_of(rest.data + row.size, rest.size - row.size);
+    }
+}
+
 /* Replies with the full act, so that nobody has to confirm an act without being able to read it. */
 static enum err act_answer(struct engine *engine, struct client *client, const struct frame *frame, const struct waiting_act *act) {
     struct bytes value = {0}, reason = {0};
@@ -279,17 +291,16 @@ static enum err act_answer(struct engine *engine, struct client *client, const s
     memcpy(about, act->about, sizeof about);
     case_words(about, act);
     (void)act_erases(&value, &reason, act);
-    const enum err err = erasure_goes(engine, client, act, &goes);
-    if (err != OK) {
-        buf_free(&goes.values);
-        return err;
-    }
+    /* An erasure that cannot be confirmed can still be read and refused. */
+    const bool stale = erasure_goes(engine, client, act, &goes) != OK;
+    if (stale) goes.count = 0;
+    if (client->principal.role == BY_LOGIN) goes_words(&text, &goes, stale);
     if (strcmp(act->name, "agreement propose") == 0 && ask_agreement_propose_read(&proposed, act->body))
         agreement_words(engine, &text, proposed.text);
     case_act_words(&text, engine, act);
     document_map(&document, KEY("about", about), KEY("at_ms", act->at_ms), KEY("by", act->by),
                  KEY_IF(goes.count > 0, KEY("goes", &goes)), KEY("name", act->name), KEY("reason", reason),
-                 KEY("text", bytes_of_buf(&text)), KEY("value", value));
+                 KEY_IF(stale, KEY("stale", stale)), KEY("text", bytes_of_buf(&text)), KEY("value", value));
     document.failed |= text.failed;
     buf_free(&text);
     buf_free(&goes.values);

@@ -210,6 +210,18 @@ static void identifier_link(void *links, const struct particular *particular) {
     buf_free(&text);
 }
 
+/* Notes, files and answers seldom give a date of birth. */
+static void undated_take(struct findings *findings) {
+    struct bytes name;
+    struct item item;
+    uint32_t born;
+    if (!name_split_birth(findings->value, &name, &born) || born == 0) return;
+    for (struct finding *held = findings->held; held < findings->held + findings->count; held++) {
+        if (held->named || held->match.birth == BIRTH_DIFFERS || item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
+        held->named = held->undated = subject_in_kept(&item, name) == SUBJECT_EXACT;
+    }
+}
+
 void findings_links(struct findings *findings, struct buf *out) {
     struct links links = {findings, out};
     struct item item;
@@ -219,6 +231,7 @@ void findings_links(struct findings *findings, struct buf *out) {
         link_add(&links, item.id);
         findings->memory_failed |= !particulars_of_item(&item, identifier_link, &links);
     }
+    undated_take(findings);
 }
 
 static void linked_take(struct findings *findings, struct finding *found, struct bytes link) {

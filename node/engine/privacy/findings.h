@@ -23,6 +23,7 @@ struct finding {
     struct particular_match match; /* how closely the object matches the searched value or name, if the text scan found it */
     bool on_hold;                  /* a court order will keep a copy even after an erasure */
     bool kept;                     /* no longer searchable, but kept under a court order */
+    bool undated;                  /* it has the name, and no date of birth to compare with the one that was asked for */
     bool linked;                   /* it was found by the id or an identifier of the person's record */
     uint64_t thing;                /* a hash of the object's id */
     uint64_t version;              /* question_version_mark */
@@ -67,7 +68,7 @@ enum subject_match findings_in_row(const struct findings *findings, const struct
 void findings_readers(struct findings *findings, const struct disclosure_record *record, bool of_subject);
 
 /* Requests, alerts and tasks may be about the person without the name. Appends what to search for to find them: the ids and
-   identifiers of the person's records, each with a zero byte behind it. */
+   identifiers of the person's records, each with a zero byte behind it. Also counts what is `undated` as `named`. */
 void findings_links(struct findings *findings, struct buf *out);
 /* Moves over the requests, alerts and tasks that such a search has found. Files that are tied to a record become further
    links, so `links` may move. */

@@ -12,6 +12,8 @@
 #include "node/formats/stix/person_record.h"
 #include "node/formats/stix/references.h"
 #include "node/engine/runtime/records.h"
+#include "gossip/statements/alert.h"
+#include "node/formats/stix/title.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -24,6 +26,7 @@ struct letter {
     bool passed_over;   /* that value is technical, and left out of the answer to the person */
     bool earlier;       /* it belongs to an earlier version */
     bool fields;        /* the object has a person's fields one by one, so its contact details say nothing more */
+    bool task;          /* the object is a task, whose state is in other objects */
     struct buf lines;   /* hashes of the lines that the object has so far */
     const char *reason; /* why the object's content may have to be withheld; null: no reason */
 };
@@ -63,6 +66,7 @@ static void moment_put(struct buf *out, const char *name, uint64_t ms) {
 static void key_set(struct letter *letter, struct bytes key) {
     buf_clear(&letter->key);
     letter->passed_over = !plain_property(&letter->key, key) || (letter->fields && bytes_equal_text(key, "contact_information"));
+    letter->passed_over |= letter->task && bytes_equal_text(key, "state");
 }
 
 static void on_key(void *letter, struct bytes key) { key_set(letter, key); }
@@ -108,13 +112,15 @@ static void member_put(struct letter *letter, const char *key, struct bytes valu
 static void words_put(struct letter *letter, const struct item *item) {
     struct jsonwalk_fault fault;
     struct inquiry inquiry;
+    struct title kind;
     struct buf scratch = {0};
     const size_t before = letter->out.size;
     const struct bytes words = ledger_words(item, &scratch);
+    letter->task = bytes_equal_text(item->type, TASK_TYPE);
     letter->fields = jsonpick_exists(words, "extensions." PERSON_EXTENSION);
     key_set(letter, bytes_of_text("description"));
     if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
-        member_put(letter, "request_kind", bytes_of_text(inquiry_kind_name(inquiry.kind)));
+        member_put(letter, "request_kind", bytes_of_text(title_of_type(&kind, bytes_of_text(inquiry_kind_name(inquiry.kind)))));
         member_put(letter, "about", inquiry.about_text);
         member_put(letter, "question", inquiry.text);
     } else if (statement_is(item->type) || jsonwalk_run(letter->walk, words, letter, &fault) != OK) {
@@ -129,6 +135,7 @@ static void words_put(struct letter *letter, const struct item *item) {
 static const char *reason_of(const struct letter *letter, const struct finding *held, const struct item *item,
                              const struct marks *marks) {
     if (strcmp(held->author, letter->facts->own_name) != 0) return "another agency's: ask it first";
+    if (held->undated) return "it has the name, and not the date of birth: is it about this person?";
     if (held->linked) return "it names this person's record or number, and not the name: is it about this person?";
     if (held->own_record) return "an own record of a case: could disclosure harm the investigation?";
     if (marks->level_count > 0) return "classified";

@@ -32,7 +32,8 @@ static const char *const PROPERTIES[][2] = {{"created", "recorded on"},        {
 
 static const char TECHNICAL[] =
     "id type spec_version identity_class pattern_type pattern_version lang revoked extension_type for_id "
-    "task MD5 SHA-1 SHA-256 SHA-512 payload_bin x_comity_parts x_comity_corrected x_comity_changed x_comity_changed_earlier";
+    "task x_comity_answers "
+    "MD5 SHA-1 SHA-256 SHA-512 payload_bin x_comity_parts x_comity_corrected x_comity_changed x_comity_changed_earlier";
 
 const char *plain_type(struct bytes type) {
     for (size_t i = 0; i < sizeof TYPES / sizeof *TYPES; i++)

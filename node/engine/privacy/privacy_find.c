@@ -12,6 +12,7 @@
 #include "node/formats/json/document.h"
 #include "node/engine/ledger/ledger_told.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/admin/erase_shown.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -19,7 +20,6 @@
 
 #define TURN_RECORDS 2048
 #define TURN_ROWS    1024
-#define SIGN_MS      5000 /* the web process ends if the engine is silent for half a minute */
 #define SEARCH_MS    (5 * MINUTE_MS)
 
 static struct findings *current(struct privacy_search *search) { return search->link_at > 0 ? &search->linked : &search->person; }
@@ -86,15 +86,9 @@ static void row_take(struct privacy_search *search, struct findings *findings, c
     struct disclosure_row row;
     if (record->row_state != DISCLOSURE_GOOD || record->details_state != DISCLOSURE_GOOD) return;
     if (disclosure_row_read(&row, bytes_of(record->row, sizeof record->row)) != OK) return;
-    if (row.kind != DISCLOSURE_OUT && row.kind != DISCLOSURE_LOOK) return;
-    const bool exact = findings_in_row(findings, &row, record) == SUBJECT_EXACT;
-    if (row.kind == DISCLOSURE_OUT) {
-        const struct secrecy secrecy = {.tlp = ledger_details_label(bytes_of_buf(&record->details)), .any_group = true};
-        findings_readers(findings, record, exact && sees(search, secrecy));
-    } else if (exact && !findings->at[0] && search->looks.count < PRIVACY_LOOKS_MAX) {
-        pack_write_uint(&search->looks.values, row.number);
-        search->looks.count++;
-    }
+    if (row.kind != DISCLOSURE_OUT) return;
+    const struct secrecy secrecy = {.tlp = ledger_details_label(bytes_of_buf(&record->details)), .any_group = true};
+    findings_readers(findings, record, findings_in_row(findings, &row, record) == SUBJECT_EXACT && sees(search, secrecy));
 }
 
 static bool row_here(void *context, uint64_t number, const struct disclosure_record *record) {
@@ -200,8 +194,7 @@ void privacy_left(struct engine *engine, struct client *client) {
     subject_look_free(search->look);
     findings_free(&search->person);
     findings_free(&search->linked);
-    struct buf *const buffers[] = {&search->value, &search->links, &search->looks.values, &search->permissions,
-                                   &search->silent.values};
+    struct buf *const buffers[] = {&search->value, &search->links, &search->permissions, &search->silent.values};
     for (size_t i = 0; i < sizeof buffers / sizeof *buffers; i++) buf_free(buffers[i]);
     free(search);
     privacy_asked_of(client)->search = NULL;
@@ -213,10 +206,7 @@ static enum err search_go_on(struct engine *engine, struct client *client) {
     struct privacy_search *search = privacy_asked_of(client)->search;
     const uint64_t now_ms = engine_monotonic_ms(engine);
     const bool waits = search->step == PRIVACY_SIBLINGS, done = search->step == PRIVACY_ROWS && search->next > search->last;
-    if (now_ms >= search->sign_ms) {
-        server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_text("\x80")); /* an empty map */
-        search->sign_ms = now_ms + SIGN_MS;
-    }
+    search->sign_ms = erase_shown_sign(engine, client, search->sign_ms);
     engine_wake_at(engine, waits ? search->sign_ms : now_ms);
     if (waits) return OK;
     enum err err = done ? privacy_tell(search) : now_ms < search->until_ms ? turns[search->step](search) : ERR_TIMEOUT;
@@ -230,7 +220,6 @@ enum err privacy_ask_find(struct engine *engine, struct client *client, const st
     const struct subject_meanings *meanings = &search->person.meanings;
     search->engine = engine;
     search->client = client;
-    search->sign_ms = engine_monotonic_ms(engine) + SIGN_MS;
     search->until_ms = engine_monotonic_ms(engine) + SEARCH_MS;
     buf_put(&search->value, ((const struct ask_named *)frame->record)->name);
     if (search->value.failed || !findings_begin(&search->person, bytes_of_buf(&search->value), PRIVACY_FOUND_MAX)) {

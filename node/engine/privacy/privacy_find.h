@@ -21,8 +21,7 @@ struct privacy_search {
     size_t link_at; /* where the next one begins; 0: the person is searched for */
     struct findings linked;
     struct subject_look *look;
-    uint64_t next, last;        /* of own records, or of ledger rows */
-    struct document_rows looks; /* the numbers of the ledger rows that record a search for the person */
+    uint64_t next, last; /* of own records, or of ledger rows */
     struct buf permissions;
     uint64_t siblings;           /* the agency's other nodes */
     struct document_rows silent; /* the ids of those that did not answer */

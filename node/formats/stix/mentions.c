@@ -5,6 +5,7 @@
 #include "node/formats/stix/references.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/identifier_scan.h"
+#include "gossip/statements/inquiry.h"
 
 #include <string.h>
 #include <unictype.h>
@@ -35,9 +36,19 @@ static void other_add(const struct noting *noting, struct bytes text) {
         list_add(&noting->out->others, text);
 }
 
+/* A sentence's first word may stand before the wanted name. */
+static bool is_wanted(const struct noting *noting, struct bytes run, size_t words) {
+    struct bytes name;
+    uint32_t born;
+    return name_split_birth(noting->wanted->value, &name, &born) && words <= noting->wanted->name_words + 1 &&
+           person_exact_in(run, name);
+}
+
 static void on_particular(void *context, const struct particular *particular) {
     const struct noting *noting = context;
     struct buf text = {0};
+    const enum observable_kind kind = particular->observable.kind;
+    if (particular->kind == PARTICULAR_OBSERVABLE && kind >= OBSERVABLE_MD5 && kind <= OBSERVABLE_SHA512) return;
     particular_text(&text, particular);
     if (noting->own_record)
         list_add(&noting->out->particulars, bytes_of_buf(&text));
@@ -86,7 +97,7 @@ static void names_scan(const struct noting *noting, struct bytes text) {
         if (capital) end = at;
         if ((capital || is_particle(word)) && at < text.size && text.data[at] == ' ') continue;
         const struct bytes name = bytes_of(text.data + begin, end - begin);
-        if (words > 1 && name.size <= NAME_BYTES) other_add(noting, name);
+        if (words > 1 && name.size <= NAME_BYTES && !is_wanted(noting, name, words)) other_add(noting, name);
         words = 0;
     }
 }
@@ -100,7 +111,8 @@ static void prose_add(struct buf *out, struct bytes text) {
 }
 
 static void prose_read(struct buf *out, struct bytes words) {
-    static const char *const keys[] = {"about", "abstract", "description", "content", "explanation", "x_misp_comment"};
+    static const char *const keys[] = {"about",   "x_comity_about", "abstract",      "description",
+                                       "content", "explanation",    "x_misp_comment"};
     struct jsonwalk_fault fault;
     struct jsontree tree;
     uint32_t root;
@@ -116,8 +128,14 @@ static void prose_read(struct buf *out, struct bytes words) {
 void mentions_of(struct mentions *out, const struct person_wanted *wanted, const struct item *item, struct bytes words) {
     const struct particular_match match = particular_match_of(wanted, item, words);
     struct noting noting = {wanted, out, person_record_type(item->type) && (match.own_name || !wanted->named)};
+    struct inquiry inquiry;
     *out = (struct mentions){0};
-    prose_read(&out->text, words);
+    if (bytes_equal_text(item->type, INQUIRY_TYPE) && inquiry_read(&inquiry, item->text)) {
+        prose_add(&out->text, inquiry.about_text);
+        prose_add(&out->text, inquiry.text);
+    } else {
+        prose_read(&out->text, words);
+    }
     out->text.failed |= !particulars_of_item(item, on_particular, &noting);
     if (out->text.failed || out->text.size == 0) return;
     names_scan(&noting, bytes_of_buf(&out->text));

@@ -54,12 +54,11 @@ class Officer:
         status, answer = self.asker("do", request=request, body=json.dumps(body))
         return (answer["documents"] or [{}])[-1] if status == 200 else answer
 
-    def order(self, rows, value=CITIZEN, **more):
+    def order(self, rows, value=CITIZEN):
         """The preview of an erasure of these rows, and the body that orders it."""
         body = {"value": value, **{key: [each for row in rows for each in row[key]] for key in ("cursors", "records")}}
         preview = self("privacy preview", **body)
-        return preview["goes"], dict(body, marks=[row["mark"] for row in preview["goes"]], label=preview["label"], reason="DS-7",
-                                     **more)
+        return preview["goes"], dict(body, marks=[row["mark"] for row in preview["goes"]], label=preview["label"], reason="DS-7")
 
 
 def held(node, value=CITIZEN):
@@ -78,7 +77,7 @@ def limits(place):
     done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
     done(node("case", "add", "K-17", "-", "--format", "csv", "--personal", input=b"name,date_of_birth\nTimo Muster,1981-02-17\n"))
     after = dora("privacy find", name=CITIZEN)
-    check_equal({**after, "looks": 0}, {**before, "looks": 0}, "a stricter record and a case change nothing in her answer")
+    check_equal(after, before, "a stricter record and a case change nothing in her answer")
     check_equal((after["label"], after["records"], after["police"]), ("TLP:AMBER", False, True), "which says how far she sees")
     for letter in ("letter", "neutral"):
         check("data labelled up to TLP:AMBER; not the agency's own case records" in after[letter], "as does the " + letter)
@@ -97,7 +96,7 @@ def limits(place):
                 "she finds the record, its photograph and a request about its number, with their recipient")
     check_equal([(row["chosen"], row["text"]) for row in dora.order(found["found"][2:])[0]][1:], [(False, "No complaints.")],
                 "a request would take its reply along")
-    goes, order = dora.order(found["found"][:2], looks=list(range(1, 400)))
+    goes, order = dora.order(found["found"][:2])
     check_equal(sorted((row["type"], row["chosen"]) for row in goes),
                 [("artifact", False), ("file", True), ("identity", True), ("relationship", False)],
                 "the preview has what she chose, and what belongs to it", goes)
@@ -111,9 +110,16 @@ def limits(place):
                 "the stricter record, the case's and the later one stay", left)
     check(node.finds("+436645550103") and node("request", "list", "--json").value["requests"], "and so does all else")
     check_equal(dora("privacy find", name=CITIZEN)["gone_to"], partner.name, "who got the erased record is still known")
+    answered(node, partner, "203.0.113.7", "Is %s known? Ask %s." % (CITIZEN, SUSPECT))
+    dated = dora("privacy find", name=CITIZEN + ", 1981-02-04")
+    check_equal([(row["closeness"], row["others"]) for row in dated["found"] if row["type"] == "comity-request-state"],
+                [("undated", ["Ask " + SUSPECT])], "with a date of birth, an answer without one is no mere similar name", dated)
+    check("known? Ask" in dated["letter"].split("Not part of the answer")[0], "and is part of the letter")
     rows = node("ledger", "show").text
     check("user dora" in next(line for line in rows.splitlines() if "DS-7" in line), "the ledger has her erasure", rows)
-    check(all("\tlook\t" in line for line in rows.splitlines() if "details erased" in line), "only searches lost details", rows)
+    unnamed = next(line for line in rows.splitlines() if "DS-7" in line).split(" rows=")[1].split()[0].split(",")
+    check_equal({line.split("\t")[2] for line in rows.splitlines() if line.split("\t")[0] in unnamed}, {"look"},
+                "her searches have lost the name, and no other row has", rows)
     done(node("ledger", "verify"))
 
 

@@ -85,9 +85,12 @@ def refusals(page):
         "refused for b: no agreement allows it (`comity help hit`)",
         "user a lacks the right 'hold': an operator gives it with `comity user change a --may`",
         "could be two dates; say which with --dates day-first or --dates month-first",
+        "for police.example: police.reader: it contains police data, and b is not declared to be police (police: yes)",
         "run `comity rebuild`", "a--b is no value: x -- y"])
     check_equal(said, ["it contains personal data, and no purpose is stated: give a purpose",
                        "refused for b: no agreement allows it", "user a lacks the right 'hold'", "could be two dates",
+                       "for police.example: it contains police data, and b is not declared to be police. "
+                       "Your node's operator can change this in the policy.",
                        "This cannot be done in the console. Ask your node's operator.", "a--b is no value: x -- y"],
                 "a refusal keeps its cause, and loses the shell's advice")
     page.driver.execute_async_script("import('./forms.js').then(({ toast }) => arguments[0](toast(new Error('No PDF'))))")

@@ -122,7 +122,7 @@ const char *asker_place(void) { return last_place; }
    out. */
 static void value_put(const struct world *world, struct buf *out, struct pack_reader *in, struct bytes key, unsigned skipped) {
     static const char *const varying[] = {"cursor", "gone", "quiet_s", "rtt_ms", "since_s", "upto", NULL};
-    static const char *const places[] = {"cursors", "looks", "records", NULL};
+    static const char *const places[] = {"cursors", "records", NULL};
     static const char *const numbered[] = {"id", "command", NULL};
     const uint8_t first = in->cursor.left > 0 ? *in->cursor.at : 0xc1;
     if ((first & 0xf0) == 0x80 || first == 0xde || first == 0xdf) {

@@ -30,6 +30,7 @@ async function second_person(matter, verb, page) {
   ]);
   const fields = [
     described,
+    act.stale && el("p", { class: "problem" }, t("privacy.stale")),
     act.goes && (await import("./privacy.js")).what_goes(act.goes),
     act.text && el("p", {}, foreign(act.text, 4000)),
     verb === "refuse" && el("p", {}, t("settle.refuse.note")),

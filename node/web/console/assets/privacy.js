@@ -67,11 +67,11 @@ async function erase(value, found, chosen, signal) {
   const fields = [
     what_goes(goes),
     el("p", {}, t("privacy.goes.note")),
-    el("p", {}, t("privacy.goes.looks", { count: found.looks.length })),
+    el("p", {}, t("privacy.goes.looks")),
     area(t("act.reason"), { name: "reason", required: true, rows: 2, maxlength: 300 }, t("privacy.reason.note")),
   ];
   const order = ({ reason }) =>
-    request("privacy erase", { ...choice, looks: found.looks, marks: goes.map((row) => row.mark), label, reason }).then(
+    request("privacy erase", { ...choice, marks: goes.map((row) => row.mark), label, reason }).then(
       () => [t("privacy.erased", { count }), found.siblings > 0 && [" ", t("privacy.erased.nodes")]],
       (error) => (error.code === "SECOND_PERSON" ? t("privacy.waits") : Promise.reject(error)),
     );
@@ -120,9 +120,11 @@ function results(value, found, page, ended) {
     );
   };
   const lists = [
-    group("privacy.held", (closeness) => closeness === "exact") || empty(t("privacy.none")),
+    group("privacy.held", (closeness) => closeness === "exact") ||
+      (!found.found.some((row) => row.closeness === "undated") && empty(t("privacy.none"))),
+    group("privacy.undated", (closeness) => closeness === "undated"),
     group("privacy.linked", (closeness) => closeness === "linked"),
-    group("privacy.similar", (closeness) => closeness !== "exact" && closeness !== "linked"),
+    group("privacy.similar", (closeness) => !["exact", "undated", "linked"].includes(closeness)),
   ];
   const letter = (text) => () => {
     if (!text) throw new Error(t("privacy.letter.long"));

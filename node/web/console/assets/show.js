@@ -207,13 +207,21 @@ export function distance(moment) {
 const FLAG = /(^|[\s(])--([a-z][a-z-]*)(?: [A-Z]{2,}\b)?/g;
 const COMMAND = /`comity |\bCOMITY_[A-Z]/;
 
+// The names of the policy's rules and settings are for whoever edits its file.
+function without_policy(text) {
+  const rule = (all, family) => (has("rule." + family) ? "" : all);
+  const bare = text.replace(/(?<=^|: )([a-z-]+)\.[a-z0-9.-]+: (?=[a-zA-Z]+ )/g, rule),
+    said = bare.replace(/ \([a-z_]+: (?:yes|no)\)/g, "");
+  return said === bare ? said : said.replace(/\.?$/, ". ") + t("error.policy");
+}
+
 /**
  * A refusal or a note of the node, which words it for the command line. A flag that has a field here is called by that field's
  * name (the text flag.NAME). A clause that needs a command or any other flag is left out.
  * @param {string} text
  */
 export function without_shell(text) {
-  const named = String(text ?? "").replace(FLAG, (all, lead, flag) => (has("flag." + flag) ? lead + t("flag." + flag) : all)),
+  const named = without_policy(String(text ?? "")).replace(FLAG, (all, lead, flag) => (has("flag." + flag) ? lead + t("flag." + flag) : all)),
     of_shell = (piece) => COMMAND.test(piece) || piece.search(FLAG) >= 0;
   if (!of_shell(named)) return named;
   const clauses = named.replace(/ \([^()]*\)/g, (aside) => (of_shell(aside) ? "" : aside)).split(/(?=[;:.] |, (?:or|and) )/);
