@@ -148,37 +148,6 @@
 #define LATE_STATE(name) .state = {&name##_slot, 0}
 #define CLIENT(name)     .client = {&name##_slot, sizeof *name##_of(NULL)}
 
-/* Who is told when a sibling's fact of a kind has changed the agency's memory. */
-static const struct memory_kind fact_kinds[] = {
-    {MEMORY_END, ending_learned},
-    {MEMORY_END_KEY, ending_learned},
-    {MEMORY_END_OF_ONE, ending_learned},
-    {MEMORY_END, backups_learned},
-    {MEMORY_END_KEY, backups_learned},
-    {MEMORY_END_OF_ONE, backups_learned},
-    {FACT_RECALL, recall_due_learned},
-    {FACT_HEIR, recall_due_heir},
-    {FACT_RECEIPT, receipt_learned},
-    {FACT_EPOCH, makeup_learned},
-    {FACT_AUDIENCE, makeup_learned},
-    {FACT_ADDRESS, makeup_addressed},
-    {FACT_SOURCE_ENDED, traces_learned},
-    {FACT_LIST, list_facts_learned},
-    {FACT_LIST_BLOCK, list_facts_learned},
-    {FACT_STANDING_HOLD, standing_holds_learned},
-    {FACT_PUBLICATION, register_learned},
-    {FACT_PUBLICATION_PARTS, register_learned},
-    {FACT_PUBLICATION_RECALLED, register_learned},
-    {FACT_PUBLICATION_RECALLED, whole_recalls_learned},
-    {0},
-};
-
-static enum err memory_open(struct engine *engine) {
-    memory_of(engine)->kinds = fact_kinds;
-    memory_of(engine)->came_from = decision_fact_came;
-    return OK;
-}
-
 /* All modules, in the order in which they are called. To add a module, add a folder and a row here. */
 static const struct module list[] = {
     {.name = "restored",
@@ -190,7 +159,7 @@ static const struct module list[] = {
     {.name = "readers of epochs", STATE(sent_epochs), .work = sent_work},
     {.name = "memory",
      STATE(memory),
-     .load = memory_open,
+     .load = learners_load,
      .free = memory_free,
      .work = memory_work,
      .busy = memory_busy,

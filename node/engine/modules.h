@@ -7,4 +7,6 @@
 extern const struct modules engine_modules;
 extern const struct message_type engine_messages[]; /* messages.c */
 
+enum err learners_load(struct engine *engine) MUST_USE; /* learners.c */
+
 #endif

@@ -1,0 +1,46 @@
+/* learners: the modules that act on each kind of fact in the agency's memory. */
+#include "node/engine/modules.h"
+
+#include "node/engine/admin/backups.h"
+#include "node/engine/delivery/makeup.h"
+#include "node/engine/exchange/traces.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/memory/memory.h"
+#include "node/engine/objects/register.h"
+#include "node/engine/publications/whole_recall.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/recall/receipts.h"
+#include "node/engine/recall/standing_holds.h"
+#include "node/engine/siblings/decisions.h"
+
+/* Who is told when a sibling's fact of a kind has changed the agency's memory. */
+static const struct memory_kind fact_kinds[] = {
+    {MEMORY_END, ending_learned},
+    {MEMORY_END_KEY, ending_learned},
+    {MEMORY_END_OF_ONE, ending_learned},
+    {MEMORY_END, backups_learned},
+    {MEMORY_END_KEY, backups_learned},
+    {MEMORY_END_OF_ONE, backups_learned},
+    {FACT_RECALL, recall_due_learned},
+    {FACT_HEIR, recall_due_heir},
+    {FACT_RECEIPT, receipt_learned},
+    {FACT_EPOCH, makeup_learned},
+    {FACT_AUDIENCE, makeup_learned},
+    {FACT_ADDRESS, makeup_addressed},
+    {FACT_SOURCE_ENDED, traces_learned},
+    {FACT_LIST, list_facts_learned},
+    {FACT_LIST_BLOCK, list_facts_learned},
+    {FACT_STANDING_HOLD, standing_holds_learned},
+    {FACT_PUBLICATION, register_learned},
+    {FACT_PUBLICATION_PARTS, register_learned},
+    {FACT_PUBLICATION_RECALLED, register_learned},
+    {FACT_PUBLICATION_RECALLED, whole_recalls_learned},
+    {0},
+};
+
+enum err learners_load(struct engine *engine) {
+    memory_of(engine)->kinds = fact_kinds;
+    memory_of(engine)->came_from = decision_fact_came;
+    return OK;
+}
