@@ -32,7 +32,7 @@ static void publish(struct world *world, size_t node, const char *objects, const
     world_run(world, 2 * SECOND);
 }
 
-/* A report of A for B with five objects: itself, two indicators, and a relationship that leads to malware which it does not list. */
+/* A report of A for B has five objects: itself, two indicators, a relationship, and the unlisted malware at its end. */
 static void report_publish(struct world *world, const char *first, const char *second, const char *rest) {
     publish(world, A,
             LISTING(REPORT, Q(PART(1)) "," Q(PART(2)) "," Q(LINK)) ","
