@@ -311,6 +311,7 @@
 /* followed by a serial number; stores a partner's alert that nobody here has seen yet */
 #define META_ALERT             "secret/alert/"
 #define META_REMARK            "secret/remark/"           /* followed by a serial number; names a comment or a correction */
+#define META_REMARKS_UNLISTED  "remarks-unlisted"         /* a cursor; the comments in front of it have no META_REMARK yet */
 #define META_ALERT_RECEIPT     "secret/alert-receipt/"    /* followed by a serial number; stores the receipt for an alert */
 
 /* --- Hit/no-hit (hits/) --- */

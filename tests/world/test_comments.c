@@ -127,6 +127,7 @@ static void proposals_are_accepted(void **state) {
     has(news_at(world, C), "\"corrected\"");
     lacks(news_at(world, C), "\"b\"");
     lacks(world_must(world, A, "comment list %s --json", report.text), "\"accepted\":false");
+    lacks(world_must(world, A, "comment list %s", report.text), "disputes");
 
     world_must(world, A, "publication recall %s --reason over", report.text);
     world_run(world, MINUTE);
@@ -192,10 +193,31 @@ static void stricter_label_ends_a_comment(void **state) {
     world_publish(world, A, "rising.example", "green", "b");
     world_run(world, SETTLE);
     say(world, B, "add", id_of(world, B, "rising.example"), "--text 'Seen here'");
+    world_stop(world, B);
     world_publish(world, A, "rising.example", "red", "b");
-    world_run(world, 20 * SECOND);
+    world_run(world, SETTLE);
+    lacks(world_must(world, A, "comment list rising.example"), "Seen here");
+    world_start(world, B);
+    world_run(world, MINUTE);
     assert_true(world_finds(world, B, "rising.example"));
     assert_false(world_holds(world, A, "Seen here"));
+}
+
+/* Words that were written under TLP:AMBER keep it, whatever the object's label becomes. */
+static void milder_label_frees_no_comment(void **state) {
+    struct world *world = *state = world_open(2, 11);
+    struct asker gerd;
+    world_publish(world, A, "falling.example", "amber", "b");
+    world_run(world, SETTLE);
+    say(world, B, "add", id_of(world, B, "falling.example"), "--text 'Our victim'");
+    world_must(world, A, "publish %s --tlp green --to b --own-source ours", world_file(world, "green.txt", "falling.example\n"));
+    world_run(world, 20 * SECOND);
+    user_enter(&gerd, world, A, "gerd", "--role analyst --max-label green");
+    has(news_at(world, A), "Our victim");
+    lacks(news_of(&gerd), "Our victim");
+    assert_int_equal(asker_do(&gerd, "comment list", "{\"id\":\"%s\"}", id_of(world, A, "falling.example").text), OK);
+    has(asker_said(), "comments=[]");
+    asker_close(&gerd);
 }
 
 /* A second node knows what was read at the first, and recalls the comment when the first is gone. */
@@ -254,7 +276,7 @@ static void news_is_personal(void **state) {
     lacks(news_of(&rita), "A reseller");
     has(asker_said(), "false-positive");
     assert_int_equal(asker_do(&gerd, "news count", "{}"), OK);
-    has(asker_said(), "[]");
+    has(asker_said(), "=[]");
     lacks(world_must(world, A, "matter --json"), "\"request\"");
 
     assert_int_equal(asker_do(&anna, "news read", "{\"ids\":[\"%s\"]}", request.text), OK);
@@ -333,6 +355,7 @@ int main(void) {
         world_test(bad_comments_are_refused),
         world_test(group_gets_no_comment),
         world_test(stricter_label_ends_a_comment),
+        world_test(milder_label_frees_no_comment),
         world_test(sibling_takes_over),
         world_test(news_is_personal),
         world_test(whole_permission_is_one),

@@ -56,7 +56,8 @@ static enum outcome write_run(const struct invocation *invocation) {
 static void row_words(void *out, struct bytes row) {
     const bool disputes = bytes_equal_text(document_string(row, "kind"), "dispute");
     print_facts(out, row, "comment: id, time (UTC): time_ms, from: agency, by, to, label: tlp, replies to: replies_to");
-    print_fact(out, disputes ? "disputes" : "about", row, "title");
+    /* After the correction, the title is the proposed value. */
+    if (!disputes || !document_flag(row, "accepted")) print_fact(out, disputes ? "disputes" : "about", row, "title");
     print_facts(out, row, "proposes: value, text");
     if (document_flag(row, "accepted")) buf_put_text(out, "The proposal is accepted.\n");
     if (document_flag(row, "may_accept"))

@@ -154,7 +154,7 @@ static enum err value_add(struct engine *engine, struct client *client, const st
     const bool report = bytes_equal_text(subject->type, "report");
     /* A version of the report may wait there, and this one would replace it. */
     if (outbox_takes(engine))
-        return server_refuse(client, ERR_BUSY, "earlier publications still wait in the outbox; " DRAFT_NOTHING);
+        return server_refuse(client, ERR_BUSY, "earlier publications still wait in the outbox: try again in a moment");
     enum err err = correction_sender(client, &publication->user, ask->own_source);
     if (err == OK) err = register_open(engine);
     if (err == OK) err = correction_readers(engine, publication, subject);

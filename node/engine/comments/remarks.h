@@ -5,7 +5,8 @@
 
    This file: a table of the stored comments, and of partners' corrections, so that neither a page nor the news (news.h) has to
    search the store. It also ends this agency's comments with their subjects. A row has only ids; all else is read when it is shown.
-   Meta key "secret/remark/NUMBER". */
+   Release 0.4.0 kept no rows, so one pass in the background makes them after the upgrade.
+   Meta keys "secret/remark/NUMBER", and "remarks-unlisted": the cursor at the upgrade; 0 after that pass. */
 #ifndef NODE_REMARKS_H
 #define NODE_REMARKS_H
 
@@ -39,6 +40,7 @@ struct remarks {
     uint64_t pass_at;        /* the number of its next row; 0: none is under way */
     uint64_t touched_ms;     /* monotonic time of the pass for `touched`; 0: none is due */
     uint64_t all_ms;         /* and of the next one over all rows */
+    uint64_t after, before;  /* the items between these cursors are from before the upgrade, and unread; `before` 0: none */
 };
 MODULE_STATE(remarks);
 

@@ -138,7 +138,8 @@ enum err said_load(struct said *said, struct engine *engine, const struct remark
 bool said_shown(struct said *said, struct engine *engine, const struct client *client, const struct remark *row) {
     return said_load(said, engine, row) == OK && secrecy_shown(engine, &client->principal, &said->secrecy) &&
            comment_subject_find(&said->subject, engine, row->about, row->about_author) == OK &&
-           comment_subject_shown(&said->subject, engine, client);
+           comment_subject_shown(&said->subject, engine, client) &&
+           said->subject.item.tlp <= said->item.tlp; /* otherwise its node is about to recall it */
 }
 
 static enum err request_named(struct said *said, struct engine *engine, struct client *client, struct bytes id) {

@@ -299,6 +299,16 @@ def last_release(place):
     old("recall", id_of(old, "typo.example"), "--reason", "over")
     must(lambda: not comments_at(old) and not comments_at(new), 30, "the comments end with the indicator")
 
+    old.publish_good([indicator("later.example")], "TLP:AMBER", [new])
+    must(lambda: new.finds("later.example"), 20, "another indicator arrives")
+    new("comment", "add", "later.example", "--text", "Before the upgrade")
+    must(lambda: comments_at(old), 20, "the old node stores a comment on it")
+    old.stop()
+    old.program = new.program
+    place.start(old)
+    must(lambda: "Before the upgrade" in old("news").text, 20, "after the upgrade the comment is news")
+    check("Before the upgrade" in old("comment", "list", "later.example").text, "and it is listed")
+
 
 if __name__ == "__main__":
     main()
