@@ -131,7 +131,7 @@ static void headline_put(struct draft *draft, struct bytes text) {
 
 static struct bytes member(const struct draft *draft, const char *key) {
     struct bytes text = draft->root ? jsontree_string(&draft->tree, draft->root, key) : bytes_of(NULL, 0);
-    if (blanks_off(text).size == 0) return bytes_of(NULL, 0);
+    if (text.size == 0 || blanks_off(text).size == 0) return bytes_of(NULL, 0);
     /* Invisible characters stay, so that a page can point them out. */
     while (text.data[0] <= ' ' && text.size > 1) text = after(text, 1);
     while (text.data[text.size - 1] == ' ' && text.size > 1) text.size--;

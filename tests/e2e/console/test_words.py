@@ -61,7 +61,8 @@ def week(place, node, partner):
     done(partner, "group", "add", "kestrel", node.name)
     must(lambda: node("group", "join", "kestrel").code == 0, 20, "the agency joins a group")
     done(partner, "group", "task", "kestrel", "--text", "Seize the server", "--at", "2d")
-    done(partner, "request", "send", "--to", node.name, "--kind", "context", "--about", "+31655501234", "--deadline", "3d", *GROUNDS)
+    done(partner, "request", "send", "--to", node.name, "--kind", "context", "--about", "+31655501234", "--deadline", "3d",
+         *GROUNDS)
     done(partner, "alert", "send", "--kind", "warning", "--text", "Clinics are next", "--tlp", "amber", "--to", node.name)
     done(node, "evidence", "hold", malware["id"], "--order", "12 St 7")
     settle([node, partner])

@@ -14,7 +14,8 @@ addEventListener("hashchange", () => (given = ""));
 // The general text for a refusal would hide the rule that the node names.
 function explained(error) {
   if (error.code === "ERR_UNCONFIRMED") return new Refused(error.status, { error: "SECOND_PERSON" });
-  return error.code === "ERR_DENIED" ? new Refused(error.status, { text: t("act.refused", { why: error.message.replace(/^refused:? /, "") }) }) : error;
+  const why = error.message.replace(/^refused:? /, "");
+  return error.code === "ERR_DENIED" ? new Refused(error.status, { text: t("act.refused", { why }) }) : error;
 }
 
 /**

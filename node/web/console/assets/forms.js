@@ -38,7 +38,7 @@ export const choice = (label, name, options, chosen, /** @type {Content} */ note
 export const check = (label, props) =>
   el("label", { class: "check" }, el("input", { type: "checkbox", ...props }), el("span", {}, label));
 
-/** A short message that stays when the page changes. An error stays until it is closed, or the user leaves its page. @param {Content | Error} what */
+/** A short message that stays when the page changes. An error ends with its page. @param {Content | Error} what */
 export function toast(what) {
   const note = el("div", { class: "toast" }, what instanceof Error ? problem(what) : el("p", {}, what));
   note.append(el("button", { type: "button", class: "link", onclick: () => note.remove() }, t("close")));

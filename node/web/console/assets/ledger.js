@@ -67,7 +67,8 @@ function row_sentence(row, details) {
   if (row.fields.length === 0) return el("span", { class: "quiet" }, t("ledger.gone"));
   if (row.kind === "act") return act_sentence(who, details, row);
   if (row.kind === "look") return look_sentence(who, details);
-  const what = (row.object || has("type." + row.type)) && [thing(row), count > 1 && [" ", t("ledger.and.more", { count: count - 1 })]];
+  const more = count > 1 && [" ", t("ledger.and.more", { count: count - 1 })],
+    what = (row.object || has("type." + row.type)) && [thing(row), more];
   if (row.kind === "in")
     return sentence(what ? "ledger.in.named" : row.type ? "ledger.in.upkeep" : "ledger.in", { from: names("from"), count, what });
   if (row.kind === "erase") return sentence("ledger.erase", { who, reason: foreign(details.reason?.[0], 160) });

@@ -82,7 +82,8 @@ function cases_line(row, page) {
     const links = cases.map(({ name }) => el("a", { href: address("cases", { name }) }, t("case"), " ", foreign(name, 64)));
     put(node, joined([...links, may("cases") && button(t("requests.file"), file, "link")], " · "));
   };
-  told("case having", { name: row.id }, page.signal).then(draw, (error) => put(node, error.name !== "AbortError" && without_shell(error.message)));
+  const failed = (error) => put(node, error.name !== "AbortError" && without_shell(error.message));
+  told("case having", { name: row.id }, page.signal).then(draw, failed);
   return node;
 }
 

@@ -221,7 +221,8 @@ function without_policy(text) {
  * @param {string} text
  */
 export function without_shell(text) {
-  const named = without_policy(String(text ?? "")).replace(FLAG, (all, lead, flag) => (has("flag." + flag) ? lead + t("flag." + flag) : all)),
+  const as_field = (all, lead, flag) => (has("flag." + flag) ? lead + t("flag." + flag) : all);
+  const named = without_policy(String(text ?? "")).replace(FLAG, as_field),
     of_shell = (piece) => COMMAND.test(piece) || piece.search(FLAG) >= 0;
   if (!of_shell(named)) return named;
   const clauses = named.replace(/ \([^()]*\)/g, (aside) => (of_shell(aside) ? "" : aside)).split(/(?=[;:.] |, (?:or|and) )/);
