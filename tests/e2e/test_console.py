@@ -226,7 +226,7 @@ def small(place):
     web.start(place, node)
     lasting(place, node)
     asker, size = Asker(node), 0
-    for path in glob.glob(CONSOLE + "/assets/*") + glob.glob(CONSOLE + "/languages/*"):
+    for path in glob.glob(CONSOLE + "/assets/*") + glob.glob(CONSOLE + "/languages/*.json"):
         name = os.path.basename(path)
         asker.connection.request("GET", "/console/" + name, headers={"Accept-Encoding": "gzip"})
         response = asker.connection.getresponse()
