@@ -262,7 +262,8 @@ def bound_by_its_parts(place):
     settle(nodes)
     lax = police("export", "jsonl", "--tlp-max", "green").text
     check("raised.example" not in lax and "Lever" not in lax, "a stricter label covers the parts that stay", lax)
-    check_equal([each["tlp"] for each in police("show", "Raised", "--json").value["parts"]], ["TLP:AMBER"] * 3, "and they are there")
+    check_equal([each["tlp"] for each in police("show", "Raised", "--json").value["parts"]], ["TLP:AMBER"] * 3,
+                "and they are there")
 
 
 if __name__ == "__main__":
