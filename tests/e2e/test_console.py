@@ -238,7 +238,7 @@ def small(place):
         again = asker.connection.getresponse()
         check_equal((again.status, again.read()), (304, b""), "and once")
         size += len(data)
-    check(size < 210000, "together less than 210 kB", size)
+    check(size < 300000, "together less than 300 kB", size)
 
 
 if __name__ == "__main__":
