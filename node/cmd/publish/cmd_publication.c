@@ -27,7 +27,7 @@ static void recipients_cell(struct buf *out, struct bytes row, struct bytes docu
 
 static void title_cell(struct buf *out, struct bytes row, struct bytes document) {
     (void)document;
-    buf_put(out, document_string(row, "title"));
+    buf_put(out, document_string(row, "heading"));
     if (document_number(row, "parts") > 0) return;
     buf_put_format(out, "(%s; it had %" PRIu64 ")", document_number(row, "recalled_ms") != 0 ? "recalled" : "no part is stored",
                    document_number(row, "published"));
@@ -66,17 +66,17 @@ static void unknown_count(void *context, struct bytes reader) {
 }
 
 static enum err show_words(struct buf *out, struct bytes document) {
-    print_facts(
-        out, document,
-        "publication: id, title, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): recalled_ms, "
-        "parts stored: parts, parts published: published");
+    print_facts(out, document,
+                "publication: id, title: heading, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): "
+                "recalled_ms, "
+                "parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
     (void)print_table(out, document, "readers", "reader: agency, state, through, arrival, linked", NULL);
     size_t unknown = 0;
     document_each(document, "readers", unknown_count, &unknown);
     if (unknown > 0)
         buf_put_text(out, "unknown: there was no link to that reader since. --ask dials the readers that have an address.\n");
-    const size_t shown = print_table(out, document, "objects", "part: id, label, name", NULL);
+    const size_t shown = print_table(out, document, "objects", "part: id, label, name: heading", NULL);
     if (shown < document_number(document, "parts"))
         buf_put_format(out, "%zu of %" PRIu64 " parts; --offset and --limit show others.\n", shown,
                        document_number(document, "parts"));

@@ -32,7 +32,7 @@
 #define WINDOW_FIRST      16384 /* cursors */
 #define SIGHTED_PARTS_MAX 2000  /* the parts of a publication whose sightings are looked up */
 #define TITLE_BYTES       200
-#define ROW_KEYS          15
+#define ROW_KEYS          16
 
 enum err publication_asking_begin(struct client *client, const struct frame *frame) {
     struct publication_asking *asking = publication_asking_of(client);
@@ -75,16 +75,19 @@ static void shown_record(struct engine *engine, struct client *client, uint64_t 
 
 /* --- a row --- */
 
-/* The title of the object's report or MISP event, whose id *cover gets; or else its own. */
+/* The released keys "title" of a row and "name" of a part: the object's name or an alert's text, or else its first value. With
+   `cover`, the title of its MISP event comes first, and *cover gets the id of the event or report. People read "heading". */
 static void name_put(struct buf *out, const struct item *item, struct buf *cover) {
     struct jsontree tree;
     struct subject subject;
     out->failed |= jsontree_init(&tree) != OK;
-    if (!out->failed && subject_read(&subject, &tree, item) && subject.class == SUBJECT_REPORT) {
-        buf_put(cover, subject.id);
-        if (subject.event) buf_put(out, subject.title);
+    if (!out->failed && subject_read(&subject, &tree, item)) {
+        buf_put(out, cover && subject.title.size > 0 ? subject.title : jsontree_string(&tree, subject.root, "name"));
+        if (bytes_equal_text(item->type, ALERT_TYPE) && out->size == 0)
+            buf_put(out, jsontree_string(&tree, subject.root, "description"));
+        if (cover && subject.class == SUBJECT_REPORT) buf_put(cover, subject.id);
     }
-    if (out->size == 0) buf_put_text(out, TITLE_OF(item));
+    if (out->size == 0 && item->observable_count > 0) observable_text(out, item->observables[0]);
     if (out->size > TITLE_BYTES) out->size = TITLE_BYTES;
     while (!pack_utf8_valid(bytes_of_buf(out))) out->size--;
     jsontree_free(&tree);
@@ -108,12 +111,14 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     struct marks marks;
     struct document_rows types = {0}, to = {0};
     struct buf readers = {0}, title = {0}, cover = {0};
+    struct title heading = {""};
     char id[ITEM_ID_BYTES_MAX + 1] = "";
     uint8_t author[AGENCY_ID_BYTES];
     memcpy(author, engine->agency_id, AGENCY_ID_BYTES);
     if (sorting->own && !sorting_head(engine, row, &head, &readers)) head = (struct publication_head){0};
     if (row->parts > 0 && object_view_at(engine, &view, row->title) == OK) {
         name_put(&title, &view.item, &cover);
+        if (cover.size == 0 || title.size == 0) (void)title_of(&heading, &view.item);
         memcpy(id, view.item.id.data, view.item.id.size);
         memcpy(author, view.author, AGENCY_ID_BYTES);
         if (marks_decode(&marks, view.item.marks) == OK && marks.group.size == HASH_BYTES && !sorting->own)
@@ -127,7 +132,8 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     for (const struct row_type *type = row->types; type < row->types + ROW_TYPES_MAX && type->count > 0; type++)
         document_row(&types, KEY("count", type->count), KEY("type", sorting->types[type->type]));
     document_keys(out, KEY("author", AGENCY(engine, author)), KEY("by", sees_readers(client) ? head.by : ""),
-                  KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""), KEY("id", id),
+                  KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""),
+                  KEY("heading", heading.text[0] ? bytes_of_text(heading.text) : bytes_of_buf(&title)), KEY("id", id),
                   KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
                   KEY("parts", row->parts), KEY("published", whole ? entry->parts : row->parts),
                   KEY("recalled_ms", entry ? entry->recalled_ms : 0), KEY_IF(row->rough, KEY("rough", row->rough)),
@@ -424,11 +430,15 @@ static void objects_put(struct engine *engine, const struct sorting *sorting, co
                         struct document_rows *out) {
     const struct member *members = (const void *)sorting->members.data;
     struct object_view view;
+    struct buf name = {0};
     for (uint64_t i = ask->offset; i < sorting->members.size / sizeof *members && out->count < limit_of(ask->limit); i++) {
         if (object_view_at(engine, &view, members[i].cursor) != OK) continue;
-        document_row(out, KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)), KEY("name", TITLE_OF(&view.item)),
-                     KEY("type", view.item.type));
+        buf_clear(&name);
+        name_put(&name, &view.item, NULL);
+        document_row(out, KEY("heading", TITLE_OF(&view.item)), KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)),
+                     KEY("name", bytes_of_buf(&name)), KEY("type", view.item.type));
     }
+    buf_free(&name);
 }
 
 static enum err show_answer(struct engine *engine, struct client *client, const struct ask_publication *ask) {

@@ -17,7 +17,7 @@ import { sentence, t } from "./words.js";
 const TIES = { request: 1, publication: 2, group: 3 }; // enum case_tie_kind; 0 takes something out
 const SHOWN = 30;
 
-const publication_title = (row) => title_of({ title: row.title, type: row.types[0]?.type ?? "report" });
+const publication_title = (row) => title_of({ title: row.heading, type: row.types[0]?.type ?? "report" });
 const gone = (error) => (error.code === "ERR_NOT_FOUND" ? null : Promise.reject(error));
 
 // --- filing ---

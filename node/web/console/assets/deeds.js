@@ -46,7 +46,7 @@ export async function recall(object, page) {
 export async function whole_recall(whole, page) {
   const { parts, kept } = await told("publication recall", { id: whole.id, dry_run: true }, page.signal);
   const fields = [
-    el("p", {}, el("strong", {}, foreign(whole.title, 160))),
+    el("p", {}, el("strong", {}, foreign(whole.heading, 160))),
     el("p", {}, t("publication.recall.parts", { count: parts }), " ", t("recall.note")),
     kept > 0 && el("p", { class: "notice" }, t("publication.recall.kept", { count: kept })),
     reach_picture(t("reach"), reader_rows(whole)),

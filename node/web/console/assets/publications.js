@@ -18,7 +18,7 @@ const is_file = ({ types }) =>
   types.some((each) => each.type === "file" && each.count === 1) &&
   types.every((each) => ["file", "artifact", "relationship"].includes(each.type));
 const name_of = (row) =>
-  row.parts > 0 ? title_of({ title: row.title, type: row.types[0].type }) : t("sent.gone");
+  row.parts > 0 ? title_of({ title: row.heading, type: row.types[0].type }) : t("sent.gone");
 
 // A MISP event's dossier merges its attributes, and so would count its indicators differently.
 function contents({ parts, types, cover, rough }) {
@@ -115,7 +115,7 @@ function parts(whole, asked, page) {
   const node = el("div", { class: "long" }),
     rows = [...whole.objects],
     acts = whole.own && may("share");
-  const object = (part) => ({ ...part, title: title_of({ title: part.name, type: part.type }), author: whole.author });
+  const object = (part) => ({ ...part, title: title_of({ title: part.heading, type: part.type }), author: whole.author });
   const link = (part) => el("a", { href: address(whole.own ? "sent" : "dossier", { id: part.id }) }, cut(object(part).title, 120));
   const buttons = (part) => [
     button(t("deed.correct"), () => correct(object(part), page), "link"),
@@ -144,8 +144,8 @@ function parts(whole, asked, page) {
 
 // A publication is no object, so its report stands for it, or else its first part.
 function talk_of(whole, page) {
-  const all = whole.objects.map(({ id, name }) => ({ id, title: name, author: whole.author })),
-    subject = whole.cover.startsWith("report--") ? { id: whole.cover, title: whole.title, author: whole.author } : all[0];
+  const all = whole.objects.map(({ id, heading }) => ({ id, title: heading, author: whole.author })),
+    subject = whole.cover.startsWith("report--") ? { id: whole.cover, title: whole.heading, author: whole.author } : all[0];
   return whole.parts > 0 && subject && comments([subject], page, all);
 }
 
