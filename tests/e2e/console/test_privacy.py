@@ -7,6 +7,7 @@ import sys
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
+from caseworkers import PDF, attach  # noqa: E402
 from lib import check, check_equal, main, must, settle, story  # noqa: E402
 
 CITIZEN, SUSPECT = "Timo Muster", "Ilka Beispiel"
@@ -124,6 +125,18 @@ def limits(place):
 
 
 @story
+def person_in_a_file(place):
+    """The citizen's name is in the name of a file about somebody else. The preview names that person."""
+    node, _ = agencies(place)
+    done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
+    anna = Asker(node).enter("anna", "analyst", "--may", "records,cases", "--max-label", "amber", "--groups", "*")
+    check_equal(attach(anna, PDF, case="K-17", about=SUSPECT, name=CITIZEN + " complains.pdf")[0], 200, "the file is in the case")
+    dora = Officer(node, "dora", "privacy,records", "--max-label", "amber", "--groups", "*")
+    goes, _ = dora.order(dora("privacy find", name=CITIZEN)["found"])
+    check_equal([row["others"] for row in goes if row["chosen"]], [[SUSPECT]], "and no hash of the file stands for her", goes)
+
+
+@story
 def page(place):
     """A citizen stands in a case and in a partner's answer on a suspect. The officer keeps the answer, and a second person
     reads the order. tests/world/test_persons.c has one confirm it."""
@@ -174,6 +187,9 @@ def page(place):
         browser.sees("Erase a person's data " + CITIZEN, "DS-7", "Ticked (2)", "Goes with it (1)")
         browser.judge("privacy-second")
         check_equal(browser.wrong(), [], "the browser has nothing to complain about")
+        browser.click("Confirm and carry out")
+        browser.sees("created or reset the accounts of both")
+        check(record in [each["id"] for each in held(node)], "two accounts that one login has made are not two persons")
     finally:
         browser.close()
 
