@@ -139,6 +139,7 @@ static const char *objection(const struct intake *intake, struct bytes head) {
     if (!text_format(intake->format)) return NULL;
     if (surveyed_format(options) != INTAKE_AUTO) return surveyed;
     if (sheets_likely(head)) return surveyed;
+    if (is_jsonlists(options, head) && !keyed(options) && foreign_file(head)) return foreign_file(head);
     if (intake->format == INTAKE_CSV && (jsonrows_likely(head, &more) || is_jsonlists(options, head)))
         return foreign_json(head) ? foreign_json(head) : surveyed;
     if (foreign_file(head)) return foreign_file(head);

@@ -317,6 +317,7 @@ static void test_foreign(void **state) {
         {"<!DOCTYPE html>\n<html>\nf1.example\n", "a web page"},
         {"<?xml version=\"1.0\"?>\n<stix:STIX_Package xmlns=\"x\">\nf1.example\n", "STIX 1"},
         {"{\"id\":\"x:STIXPackage-1\",\"stix_header\":{\"title\":\"f1.example\"}}", "STIX 1"},
+        {"{\"stix_header\":{},\"observables\":{\"observables\":[{\"object\":{\"value\":\"f1.example\"}}]}}", "STIX 1"},
     };
     struct taking taking;
     taking_init(&taking);
