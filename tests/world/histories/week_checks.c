@@ -36,10 +36,10 @@ static void shown_read(struct run *run, unsigned slot) {
     for (char *line = strtok_r(lines, "\n", &rest); line; line = strtok_r(NULL, "\n", &rest)) {
         unsigned fix;
         struct week_entry *entry = entry_named(run, strstr(line, "'s"), &fix);
-        const char *id = strstr(line, "indicator--");
-        if (!entry || !id) continue;
+        const char *id = strstr(line, "indicator--"), *object = strstr(line, "\"object\":");
+        if (!entry || !id || !object) continue;
         (void)snprintf(entry->id, sizeof entry->id, "%.47s", id);
-        entry->shown[slot] = (struct wording){true, number_behind(line, "\"edit"), number_behind(line, "\"title"),
+        entry->shown[slot] = (struct wording){true, number_behind(object, "\"edit"), number_behind(object, "\"title"),
                                               strstr(line, "\"tlp\":\"TLP:AMBER\"") ? AMBER : GREEN, fix};
     }
     free(lines);
