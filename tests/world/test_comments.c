@@ -75,7 +75,8 @@ static bool blocks(struct world *world, size_t node, const char *value) {
 
 /* A comment and the reply to it stay between two of three readers, and end with the report, also at a node that was off. */
 static void conversation_ends_with_its_report(void **state) {
-    struct world *world = *state = world_open(3, 1);
+    (void)state;
+    struct world *world = world_open(3, 1);
     const struct id report = report_publish(world, "--tlp amber --to b,c");
     const struct id comment = say(world, B, "add", report, "--text 'Victim reached'");
     has(news_at(world, A), "Victim reached");
@@ -103,11 +104,13 @@ static void conversation_ends_with_its_report(void **state) {
         assert_false(world_holds(world, node, "Between us"));
         assert_int_equal(remarks_of(world->nodes[node].engine)->rows.count, 0);
     }
+    world_close(world);
 }
 
 /* Neither proposal blocks anything before it is accepted. Afterwards both values belong to the publication. */
 static void proposals_are_accepted(void **state) {
-    struct world *world = *state = world_open(3, 2);
+    (void)state;
+    struct world *world = world_open(3, 2);
     const struct id report = report_publish(world, "--tlp amber --to b,c --pap green");
     const struct id dispute = say(world, B, "dispute", id_of(world, B, "typo.example"), "--value 'RIGHT[.]example' --text Slip");
     const struct id proposal = say(world, B, "propose", report, "--value further.example --text 'Same server'");
@@ -135,10 +138,12 @@ static void proposals_are_accepted(void **state) {
         assert_false(world_holds(world, node, "further.example") || world_holds(world, node, "right.example"));
         no_news(world, node);
     }
+    world_close(world);
 }
 
 static void bad_comments_are_refused(void **state) {
-    struct world *world = *state = world_open(3, 3);
+    (void)state;
+    struct world *world = world_open(3, 3);
     const struct id report = report_publish(world, "--tlp green --to b");
     world_publish(world, C, "secret.example", "red", "b");
     world_run(world, SETTLE);
@@ -158,11 +163,13 @@ static void bad_comments_are_refused(void **state) {
     assert_int_equal(world_ask(world, B, "comment add %s --dry-run", report.text), 3);
     say(world, B, "add", report, "--text x --internal");
     no_news(world, A);
+    world_close(world);
 }
 
 /* A comment keeps its group for the agency's users, but no other member gets it, and no newcomer with the group's history. */
 static void group_gets_no_comment(void **state) {
-    struct world *world = *state = world_open(4, 4);
+    (void)state;
+    struct world *world = world_open(4, 4);
     struct asker outsider;
     world_must(world, A, "group create open --history all");
     world_must(world, A, "group add open b c");
@@ -186,10 +193,12 @@ static void group_gets_no_comment(void **state) {
     assert_false(world_holds(world, C, "For ") || world_holds(world, D, "For "));
     assert_false(world_holds(world, B, "For colleagues") || world_holds(world, B, "For the admin"));
     assert_false(world_holds(world, A, "For the member"));
+    world_close(world);
 }
 
 static void stricter_label_ends_a_comment(void **state) {
-    struct world *world = *state = world_open(2, 5);
+    (void)state;
+    struct world *world = world_open(2, 5);
     world_publish(world, A, "rising.example", "green", "b");
     world_run(world, SETTLE);
     say(world, B, "add", id_of(world, B, "rising.example"), "--text 'Seen here'");
@@ -201,11 +210,13 @@ static void stricter_label_ends_a_comment(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "rising.example"));
     assert_false(world_holds(world, A, "Seen here"));
+    world_close(world);
 }
 
 /* Words that were written under TLP:AMBER keep it, whatever the object's label becomes. */
 static void milder_label_frees_no_comment(void **state) {
-    struct world *world = *state = world_open(2, 11);
+    (void)state;
+    struct world *world = world_open(2, 11);
     struct asker gerd;
     world_publish(world, A, "falling.example", "amber", "b");
     world_run(world, SETTLE);
@@ -218,11 +229,13 @@ static void milder_label_frees_no_comment(void **state) {
     assert_int_equal(asker_do(&gerd, "comment list", "{\"id\":\"%s\"}", id_of(world, A, "falling.example").text), OK);
     has(asker_said(), "comments=[]");
     asker_close(&gerd);
+    world_close(world);
 }
 
 /* A second node knows what was read at the first, and recalls the comment when the first is gone. */
 static void sibling_takes_over(void **state) {
-    struct world *world = *state = world_open(2, 8);
+    (void)state;
+    struct world *world = world_open(2, 8);
     const size_t second = world_join(world, "--from %s", world_dir(world, B));
     world_start(world, second);
     world_run(world, MINUTE);
@@ -239,6 +252,7 @@ static void sibling_takes_over(void **state) {
     world_start(world, B);
     world_run(world, MINUTE);
     assert_false(world_holds(world, A, "From the first") || world_holds(world, B, "From the first"));
+    world_close(world);
 }
 
 /* --- news --- */
@@ -251,7 +265,8 @@ static struct id request_send(struct world *world, const char *options) {
 
 /* Each user reads for herself, for good. One below the label has nothing, and none of it is a matter. */
 static void news_is_personal(void **state) {
-    struct world *world = *state = world_open(3, 6);
+    (void)state;
+    struct world *world = world_open(3, 6);
     struct asker anna, bert, gerd, rita;
     user_enter(&anna, world, A, "anna", "--role analyst");
     user_enter(&bert, world, A, "bert", "--role analyst");
@@ -291,11 +306,13 @@ static void news_is_personal(void **state) {
     world_start(world, A);
     world_run(world, SETTLE);
     no_news(world, A);
+    world_close(world);
 }
 
 /* A permission for a report with its parts is one piece of news, under the report's name. */
 static void whole_permission_is_one(void **state) {
-    struct world *world = *state = world_open(3, 10);
+    (void)state;
+    struct world *world = world_open(3, 10);
     const struct id report = report_publish(world, "--tlp amber --to b");
     world_must(world, B, "permission ask %s --to c --whole", report.text);
     world_run(world, SETTLE);
@@ -304,11 +321,13 @@ static void whole_permission_is_one(void **state) {
     has(news_at(world, B), "\"title\":\"Harbour\"");
     has(world_must(world, B, "news read --all --json"), "\"read\":1");
     no_news(world, B);
+    world_close(world);
 }
 
 /* The inbox stops counting a long list, and says so. */
 static void inbox_reads_no_long_list(void **state) {
-    struct world *world = *state = world_open(2, 9);
+    (void)state;
+    struct world *world = world_open(2, 9);
     struct buf list = {0};
     struct asker anna;
     for (unsigned i = 0; i < 14000; i++) buf_put_format(&list, "v%u.example\n", i);
@@ -323,13 +342,15 @@ static void inbox_reads_no_long_list(void **state) {
     assert_int_equal(asker_do(&anna, "publication list", "{\"side\":\"received\"}"), OK);
     has(asker_said(), "14000");
     asker_close(&anna);
+    world_close(world);
 }
 
 /* --- requests --- */
 
 /* A follow-up takes the subject and the label. A comment on a request goes to its other side, and ends with it. */
 static void request_is_followed_up(void **state) {
-    struct world *world = *state = world_open(3, 7);
+    (void)state;
+    struct world *world = world_open(3, 7);
     char options[240];
     const struct id first = request_send(world, "--about harbour.example --text 'Whose?' --tlp amber+strict");
     snprintf(options, sizeof options, "--follows %s --text 'Since when?'", first.text);
@@ -346,6 +367,7 @@ static void request_is_followed_up(void **state) {
     world_must(world, A, "recall %s --reason over", first.text);
     world_run(world, 20 * SECOND);
     assert_false(world_holds(world, A, "Which port?") || world_holds(world, B, "Which port?"));
+    world_close(world);
 }
 
 int main(void) {
