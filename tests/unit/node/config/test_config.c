@@ -245,7 +245,8 @@ static void test_sections_read_like_dotted_names(void **state) {
     assert_int_equal(config_write(&other, &nested), OK);
     assert_string_equal(nested.web_metrics, "127.0.0.1:2");
     assert_true(bytes_equal(bytes_of_buf(&one), bytes_of_buf(&other)));
-    buf_free(&one), buf_free(&other);
+    buf_free(&one);
+    buf_free(&other);
 }
 
 int main(void) {
