@@ -65,6 +65,24 @@ static void test_narrowing_keeps_the_newest(void **state) {
     world_close(world);
 }
 
+static void test_open_recalls_say_which_they_are(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 3);
+    world_publish(world, A, "one.example", "green", "b");
+    world_publish(world, A, "two.example", "green", "c");
+    world_run(world, MINUTE);
+    world_crash(world, B);
+    world_must(world, A, "recall one.example --reason misread");
+    world_must(world, A, "recall two.example --reason outdated");
+    world_run(world, MINUTE);
+    const char *said = world_must(world, A, "recall status");
+    assert_non_null(strstr(said, "misread"));
+    assert_null(strstr(said, "outdated"));
+    assert_null(strstr(said, "reason:"));
+    assert_non_null(strstr(world_must(world, A, "recall status --json"), "\"reason\":\"\""));
+    world_close(world);
+}
+
 static void test_open_recalls_name_an_absent_node(void **state) {
     (void)state;
     struct world *world = world_open(2, 2);
@@ -513,6 +531,7 @@ static void test_a_recall_outlasts_a_read_error(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
+        world_test(test_open_recalls_say_which_they_are),
         world_test(test_open_recalls_name_an_absent_node),
         world_test(test_narrowing_keeps_the_newest),
         world_test(test_older_version_of_an_absent_node),

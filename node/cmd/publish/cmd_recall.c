@@ -274,9 +274,32 @@ static const char *object_id(char room[static REQUEST_ID_BYTES], const char *nam
     return room;
 }
 
+static void row_keep(void *context, struct bytes row) {
+    struct document_rows *rows = context;
+    buf_put(&rows->values, document_value(row));
+    rows->count++;
+}
+
+/* Several recalls have no one reason and time: each has its own in a table. */
+static enum err unfinished_words(struct buf *out, struct bytes document) {
+    struct document_rows recalls = {0}, receipts = {0};
+    struct buf brief = {0};
+    document_each(document, "recalls", row_keep, &recalls);
+    document_each(document, "receipts", row_keep, &receipts);
+    document_map(&brief, KEY("complete", document_flag(document, "complete")), KEY("recalls", &recalls), KEY("receipts", &receipts),
+                 KEY("waiting", document_number(document, "waiting")));
+    enum err err = buf_result(&brief);
+    if (err == OK) err = terminal_document(out, bytes_of_buf(&brief));
+    buf_free(&recalls.values);
+    buf_free(&receipts.values);
+    buf_free(&brief);
+    return err;
+}
+
 /* Without a recipient there is no table, and the other keys are empty. */
 static enum err status_words(struct buf *out, struct bytes document) {
     struct buf brief = {0};
+    if (document_count(document, "recalls") > 0) return unfinished_words(out, document);
     if (document_count(document, "receipts") > 0 || !document_flag(document, "complete") ||
         document_number(document, "nodes_not_asked") > 0)
         return terminal_document(out, document);
@@ -345,7 +368,7 @@ const struct command cmd_recall = {
         "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency that has the object\n"
         "can recall it.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
-        "Without an id it lists the readers of the oldest recalls that are not complete.\n"
+        "Without an id it lists the oldest recalls that are not complete, each with its reason, time and readers.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
         "The node completes a recall even if the command is interrupted, or the node itself stops. A recall cannot remove\n"

@@ -337,7 +337,7 @@ static enum err object_add(struct recalling *recalling, struct bytes id) {
     return server_refuse(
         client, ERR_NOT_FOUND,
         stixid_type(id).size > 0
-            ? "%.*s is not stored here; `comity recall status` shows objects that were already recalled"
+            ? "%.*s is not stored here; if it was recalled already, `comity recall status` with this id says so"
             : "this agency has published no object with the id or value %.*s, and only the author can recall an object. "
               "`comity search VALUE` shows who reported it; `comity never-block add VALUE` keeps it off your block lists",
         shown, id.data);

@@ -34,6 +34,7 @@ struct status {
     uint64_t blocks, since_ms, waiting;
     uint64_t not_asked; /* nodes whose receipts are unknown, and that the recall does not wait for */
     struct bytes reason;
+    struct document_rows recalls; /* without an id: when and why each listed block was recalled */
 };
 
 static void row_put(void *context, const struct recall_reader *reader) {
@@ -89,12 +90,23 @@ static void lagging_put(struct status *status, unsigned lags) {
     for (size_t i = 0; i < count; i++) own_node_put(status, nodes[i], NOT_KNOWN);
 }
 
+/* The object is erased and its id with it, so the reason and the time tell the operator which recall a block stands for. */
+static enum err due_put(struct status *status, const struct recall_due *due) {
+    struct own_recall recalled;
+    struct buf text = {0};
+    const bool known = recalled_get(status->engine, due->block, &recalled, &text) == OK;
+    document_row(&status->recalls, KEY("block", due->block.seq), KEY("reason", known ? recalled.reason : bytes_of_text("")),
+                 KEY("recalled_ms", due->noted_ms));
+    buf_free(&text);
+    return block_put(status, due->block, due->noted_ms);
+}
+
 /* The oldest recalled blocks that some reader has not erased, and the own nodes that have yet to recall theirs. */
 static enum err unfinished_put(struct status *status) {
     const struct recalls *recalls = recalls_of(status->engine);
     enum err err = OK;
     for (size_t i = 0; err == OK && i < recalls->due_count && status->row_count < UNFINISHED_ROWS_MAX; i++)
-        if (recalls->due[i].waiting > 0) err = block_put(status, recalls->due[i].block, recalls->due[i].noted_ms);
+        if (recalls->due[i].waiting > 0) err = due_put(status, &recalls->due[i]);
     const struct agency *own = gossip_agency(status->engine->gossip, 0);
     for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
         if (awaited_from(status->engine, node->id)) own_node_put(status, node->id, "not reached");
@@ -240,6 +252,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
                      KEY_IF(status.not_asked > 0, KEY("nodes_not_asked", status.not_asked)),
                      KEY_IF(oneway[0], KEY("oneway", oneway)), KEY("reason", status.reason),
+                     KEY_IF(status.recalls.count > 0, KEY("recalls", &status.recalls)),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),
                      KEY("since_ms", status.since_ms), KEY("waiting", status.waiting));
         server_document(client, frame->tag, &body);
@@ -249,6 +262,7 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
         err = server_refuse(client, err, "the records of recalls cannot be read: %s", err_text(err));
     }
     buf_free(&status.rows);
+    buf_free(&status.recalls.values);
     object_recall_free(&recall);
     return err;
 }
