@@ -10,7 +10,7 @@
 
 #include <string.h>
 
-#define COLUMNS "state, id, kind, name, node 8, by, since 10, rights"
+#define COLUMNS "state, id, kind, name, node 8, by, since 10, rights, rights_now"
 #define LIST_MS 30000
 
 struct listing {
@@ -105,6 +105,7 @@ const struct command cmd_grant = {
     .details = "list        shows each change that widened access or the policy, with its node and principal. Grants from before\n"
                "            origins were recorded, or from before a node's first start, have no origin. After a theft it also\n"
                "            lists other decisions that wait again or need a look, each with the command that shows them.\n"
+               "            If a token, client or user has other rights today, the last column has them.\n"
                "confirm     puts a grant in force again that `comity node revoke --stolen` suspended.\n"
                "discard     drops a suspended grant for good. For a partner, use `comity trust remove`.\n"
                "one-person  ends `two_persons` at this node for these acts (sign,close,erase), after they were deleted from\n"

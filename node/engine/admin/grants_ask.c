@@ -32,7 +32,8 @@ struct listed {
     struct bytes id; /* id of the grant's suspension; empty: it is not suspended */
     /* if the grant is a change of the policy: the policy file before the change; `text` has the file after it */
     struct bytes earlier;
-    bool inherited; /* as in struct origin_row */
+    bool inherited;   /* as in struct origin_row */
+    struct bytes now; /* of an active grant: the line that is in force today */
 };
 
 static void listing_describe(const struct engine *engine, struct buf *out, const struct listed *row) {
@@ -45,9 +46,12 @@ static void listing_describe(const struct engine *engine, struct buf *out, const
 
 static void row_send(const struct engine *engine, struct client *client, const struct listed *row) {
     char name[ORIGIN_NAME_BYTES];
-    struct buf rights = {0}, document = {0};
+    struct buf rights = {0}, now = {0}, document = {0};
     origin_grant_name(name, engine, row->kind, row->key);
     if (access_kind(row->kind)) rights_describe(&rights, (enum access_file)row->kind, row->text);
+    /* Only a change that widens access is recorded, so a token that was restricted since has no row of its own. */
+    if (access_kind(row->kind)) rights_describe(&now, (enum access_file)row->kind, row->now);
+    if (bytes_equal(bytes_of_buf(&now), bytes_of_buf(&rights)) || !pack_utf8_valid(bytes_of_buf(&now))) buf_clear(&now);
     if (row->kind == ACCESS_POLICY && row->origin) policy_difference(&rights, row->earlier, row->text);
     if (row->kind == ACCESS_LIMIT) buf_put_text(&rights, "no longer limited as an introduced agency");
     if (row->kind == ACCESS_STANDING) buf_put_text(&rights, partner_standing_name(standing_bits(row->text)));
@@ -57,17 +61,19 @@ static void row_send(const struct engine *engine, struct client *client, const s
                  KEY("kind", origin_kind_name(row->kind)),
                  KEY("made_there", (bool)(row->origin && row->origin->maker && !row->inherited)), KEY("name", name),
                  KEY_HEX("node", row->origin ? row->origin->node_id : NULL, row->origin ? NODE_ID_BYTES : 0),
-                 KEY("rights", bytes_of_buf(&rights)), KEY_TIME("since", row->at_ms), KEY("state", row->state));
+                 KEY("rights", bytes_of_buf(&rights)), KEY_IF(now.size > 0, KEY("rights_now", bytes_of_buf(&now))),
+                 KEY_TIME("since", row->at_ms), KEY("state", row->state));
     if (document.failed) client->closing = true;
     server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_buf(&document));
     buf_free(&rights);
+    buf_free(&now);
     buf_free(&document);
 }
 
 /* Lists one grant of access for `comity grant list`: sends a row for each recorded change that widened it, with who made that
    change. If no record shows who created the grant, also sends a row without an origin. */
 static void grant_send(const struct engine *engine, struct client *client, uint64_t kind, struct bytes key, struct bytes text) {
-    struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text};
+    struct listed listed = {.state = "active", .kind = kind, .key = key, .text = text, .now = text};
     struct origin_row row;
     /* skip a suspended partner: it is already listed among the suspended grants */
     if (kind == ACCESS_PIN && partner_pinned_by_thief(engine, key.data)) return;
@@ -143,7 +149,7 @@ static enum err list_go_on(struct engine *engine, struct client *client) {
         const struct bytes id = bytes_of(line.key.data, SUSPENSION_ID_BYTES);
         row_send(engine, client,
                  &(struct listed){"suspended", held.kind, held.key, held.held, &held.origin, held.at_ms, id, bytes_of_buf(&policy),
-                                  false});
+                                  false, bytes_of(NULL, 0)});
     }
     buf_free(&policy);
     for (size_t k = 0; k < sizeof kinds / sizeof *kinds; k++)
