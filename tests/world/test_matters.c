@@ -262,6 +262,15 @@ static void revoked_while_running(void **state) {
     world_close(world);
 }
 
+/* The log of a node that joins later does not stand beside those of its agency. */
+static void partner_named_once(void **state) {
+    struct world *world = *state = world_open(3, 25);
+    sibling(world);
+    world_run(world, 5 * MINUTE);
+    assert_non_null(strstr(world_must(world, B, "status"), "partners     a, c\n"));
+    world_close(world);
+}
+
 /* Both root keys in or below a node's directory are a matter of that node. A reference to a hardware token is no key. */
 static void root_keys(void **state) {
     (void)state;
@@ -293,6 +302,7 @@ int main(void) {
         world_test(partners_wait),          world_test(partners_warn),         world_test(stolen_ops_key),
         world_test(stolen_after_rotation),  world_test(new_node_waits),        world_test(acknowledged_elsewhere),
         world_test(acknowledged_too_early), world_test(revoked_while_running), world_test(root_keys),
+        world_test(partner_named_once),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* needed for memmem */
 #include "node/cmd/operate/status_page.h"
 
 #include "node/cmd/cli/human.h"
@@ -15,20 +16,24 @@
 #include <string.h>
 
 #define DIRECT_LATE_S   3600
-#define NAMES_BYTES     160
 #define LOGS_SHOWN_MAX  20
 #define LOG_LIMIT_SHOWN 6
 #define SAFE_BYTES      400
 #define DATES_SHOWN_MAX 8
+
+/* Each agency once, however many nodes it has. */
+struct agencies {
+    struct name_list names;
+    struct buf seen; /* each name between two newlines */
+};
 
 /* The result of one pass over the logs. */
 struct logs {
     struct buf *out; /* of the second pass */
     size_t count, linked, others, frozen, pathless, refused, incomplete, shown;
     uint64_t behind, missing, own_head;
-    struct name_list partners;
-    struct bytes own, last; /* the names of this agency and of the last partner */
-    char frozen_names[NAMES_BYTES], pathless_names[NAMES_BYTES], refused_names[NAMES_BYTES];
+    struct bytes own; /* the name of this agency */
+    struct agencies partners, frozen_ones, pathless_ones, refused_ones;
 };
 
 struct page {
@@ -118,14 +123,14 @@ static void mesh_judge(struct page *page) {
     if (logs->frozen > 0)
         wrong(page,
               "frozen because two entries contradict each other: %s. That agency must replace its node: `man comity-incidents`",
-              logs->frozen_names);
+              logs->frozen_ones.names.text);
     if (number(page, "links") > 0 && logs->pathless > 0)
         wrong(page, "no link leads to the logs of %s, so nothing new arrives from there: `comity peers` says why",
-              logs->pathless_names);
+              logs->pathless_ones.names.text);
     if (logs->refused > 0)
         wrong(page,
               "over their payload quota, so that new payloads are not fetched: %s. Raise payload_quota in comity.yaml, and restart",
-              logs->refused_names);
+              logs->refused_ones.names.text);
     document_each(page->document, "lacking_there", lacking_judge, page);
     if (page->direct_late > 0)
         wrong(page,
@@ -144,17 +149,12 @@ static void rest_judge(struct page *page) {
 
 /* --- logs --- */
 
-static void name_add(char names[static NAMES_BYTES], struct bytes name) {
-    char text[SAFE_BYTES];
-    size_t used = strlen(names);
-    safe(text, name);
-    /* An agency's nodes follow each other: its name stands once. */
-    size_t size = strlen(text);
-    if (used >= size && strcmp(names + used - size, text) == 0) return;
-    if (used + size + 8 < NAMES_BYTES)
-        snprintf(names + used, NAMES_BYTES - used, "%s%s", used ? ", " : "", text);
-    else if (used >= 3 && strcmp(names + used - 3, "...") != 0)
-        snprintf(names + used, NAMES_BYTES - used, ", ...");
+static void agency_add(struct agencies *agencies, struct bytes name) {
+    char text[SAFE_BYTES], line[SAFE_BYTES + 2];
+    snprintf(line, sizeof line, "\n%s\n", safe(text, name));
+    if (agencies->seen.size > 0 && memmem(agencies->seen.data, agencies->seen.size, line, strlen(line))) return;
+    buf_put_text(&agencies->seen, line);
+    name_list_add(&agencies->names, text);
 }
 
 /* A link with the author is a path, though in the first moments no peer has said yet which logs it carries. */
@@ -179,13 +179,10 @@ static void log_count(void *context, struct bytes log) {
     logs->refused += document_number(log, "refused") > 0;
     logs->incomplete += incomplete(log);
     if (own) logs->own_head = document_number(log, "head");
-    /* An agency's nodes follow each other. */
-    if (!bytes_equal(name, logs->own) && !bytes_equal(name, logs->last))
-        name_list_add(&logs->partners, safe((char[SAFE_BYTES]){0}, name));
-    logs->last = name;
-    if (frozen) name_add(logs->frozen_names, name);
-    if (pathless) name_add(logs->pathless_names, name);
-    if (document_number(log, "refused") > 0) name_add(logs->refused_names, name);
+    if (!bytes_equal(name, logs->own)) agency_add(&logs->partners, name);
+    if (frozen) agency_add(&logs->frozen_ones, name);
+    if (pathless) agency_add(&logs->pathless_ones, name);
+    if (document_number(log, "refused") > 0) agency_add(&logs->refused_ones, name);
 }
 
 static void log_show(void *context, struct bytes log) {
@@ -292,9 +289,9 @@ static void mesh_show(struct page *page) {
         buf_put_format(page->out, "; %s entries and %s payloads have yet to arrive", behind, missing);
     else if (logs->linked > 0)
         buf_put_text(page->out, "; this node is up to date");
-    buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.count > 0 ? logs->partners.text : "none");
+    buf_put_format(page->out, "\n%-12s %s\n", "partners", logs->partners.names.count > 0 ? logs->partners.names.text : "none");
     if (number(page, "agencies_pinned") > 0 && number(page, "strangers_refused") > 0)
-        buf_put_format(page->out, "%-12s %llu connections of nodes that are not pinned here were refused: `comity peers`\n", "",
+        buf_put_format(page->out, "%-12s connections refused, from nodes that are not pinned here: %llu; `comity peers`\n", "",
                        (unsigned long long)number(page, "strangers_refused"));
     partners_show(page);
 }
@@ -416,5 +413,9 @@ size_t status_page(struct buf *out, struct bytes document, bool details) {
     own_show(&page);
     if (details) details_show(&page);
     notices_show(&page);
+    buf_free(&page.logs.partners.seen);
+    buf_free(&page.logs.frozen_ones.seen);
+    buf_free(&page.logs.pathless_ones.seen);
+    buf_free(&page.logs.refused_ones.seen);
     return page.wrong;
 }

@@ -51,10 +51,6 @@ static void tool_show(void *context, struct bytes tool) {
     } else {
         buf_put_text(showing->out, hook ? "no file written yet" : token ? "no pull since this node started" : "no pull yet");
     }
-    if (document_uint(&number, tool, "values")) {
-        human_count(figure, number);
-        buf_put_format(showing->out, "; its block lists had %s value%s", figure, plural(number));
-    }
     buf_put_text(showing->out, document_flag(tool, "expired") ? "; expired\n" : "\n");
 }
 

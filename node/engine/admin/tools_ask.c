@@ -30,13 +30,9 @@ static void tokens_put(struct engine *engine, struct tools *tools) {
     for (size_t i = 0; read && i < tokens.count; i++) {
         const struct token *token = &tokens.items[i];
         const uint64_t used_ms = principals_token_used_ms(engine, token);
-        struct principal rights;
-        principal_of_token(engine, &rights, token);
-        const struct blocklist *list = used_ms != 0 ? blocklist_find(engine, &rights) : NULL;
-        const bool whole = list && !list->passing && !list->flawed;
         document_row(&tools->rows, KEY_IF(used_ms != 0, KEY("ago_s", ago_s(tools, used_ms))),
                      KEY("expired", (bool)(token->expires_ms != 0 && token->expires_ms <= tools->now_ms)), KEY("kind", "token"),
-                     KEY("name", token->name), KEY_IF(whole, KEY("values", list->set.values.count)));
+                     KEY("name", token->name));
     }
     tokens_free(&tokens);
 }

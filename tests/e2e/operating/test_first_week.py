@@ -36,8 +36,7 @@ def a_firewall(place):
     firewall = Web(cert, "fw", token(cert, "fw", "--rate", "500", "--until", "30d"))
     check_equal(line(cert, "tools"), "fw (token): no pull since this node started", "a new token")
     check_equal(pulled(firewall), ["amber.example", "green.example", "ours.example"], "the firewall pulls")
-    check(re.fullmatch(r"fw \(token\): pulled .* ago; its block lists had 3 values", line(cert, "tools")),
-          "and the status says so", line(cert, "tools"))
+    check(re.fullmatch(r"fw \(token\): pulled .* ago", line(cert, "tools")), "and the status says so", line(cert, "tools"))
 
     added = cert("never-block", "add", "Ours[.]example", "--note", "our portal")
     check_equal((added.code, pulled(firewall)), (OK, ["amber.example", "green.example"]), "a protected value goes at once", added)
@@ -69,6 +68,8 @@ def a_firewall(place):
     check(stream.status == 200 and b"" in (stream.readline() for _ in range(10)), "an open stream ends")
     check(b"amber.example" not in firewall(firewall.collection("all") + "objects/").body, "over TAXII too")
     check_equal(cert("token", "list", "--json").value, [dict(before, max_label="TLP:GREEN")], "its other rights are as they were")
+    granted = [row for row in cert("grant", "list").text.splitlines() if re.search(r"token +fw ", row)]
+    check(granted and all(re.search(r"AMBER.*  up to TLP:GREEN", row) for row in granted), "the grants show today's rights", granted)
     for words in (["--write"], ["--tlp-max", "red"], ["--without", "read"], ["--without", "dir"], []):
         check_equal(cert("token", "change", "fw", *words).code, USAGE, "token change %s" % " ".join(words))
     check_equal(cert("token", "change", "nobody", "--read").code, NOT_FOUND, "an unknown token")
