@@ -462,13 +462,13 @@ static void test_bad_editions_change_nothing(void **state) {
                       editions[i].how);
         world_run(world, 5 * SECOND);
         assert_true(blocks(world, B, "-29.example") && !blocks(world, B, "new.example"));
-        assert_true(has_matter(world, A, "the list daily keeps its last edition"));
+        assert_true(has_matter(world, A, "the list daily stays as it was"));
     }
     /* The policy refuses all of it. */
     world_refused(world, A, "not taken", "publish %s --edition daily --tlp red --to-all", world_file(world, "bad", whole));
     world_stop(world, A);
     world_start(world, A);
-    assert_true(blocks(world, A, "-29.example") && has_matter(world, A, "the list daily keeps"));
+    assert_true(blocks(world, A, "-29.example") && has_matter(world, A, "the list daily stays"));
     world_run(world, MINUTE);
     edition(world, A, "daily", "--tlp green --to b --recall-missing", "new.example\n");
     assert_true(!blocks(world, B, "-29.example") && blocks(world, B, "new.example") && !has_matter(world, A, "the list daily"));

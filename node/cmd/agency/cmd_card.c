@@ -19,8 +19,9 @@ static enum outcome facts_print(const struct invocation *invocation, const struc
     } else {
         card_text(&out, card, now_ms);
         buf_put_format(&out, "\nEverything in this card is signed. %s\n",
-                       card_usable(card, now_ms) ? "It is usable today."
-                                                 : "It is NOT usable today: nothing can be sealed to this agency.");
+                       card_usable(card, now_ms)
+                           ? "It is usable today."
+                           : "It is NOT usable today: objects for this agency wait until one of its nodes sends a key.");
     }
     command_print_buf(&out);
     buf_free(&out);

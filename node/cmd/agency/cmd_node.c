@@ -239,8 +239,8 @@ static enum outcome cut_find(const struct invocation *invocation, const struct a
     if (outcome == OUTCOME_SUCCESS && !after && !command_has(invocation, "stolen") && out->seq > 0 && is_catching_up(invocation))
         return command_fail(invocation, OUTCOME_REFUSED,
                             "this restored node has not caught up, so partners would hide all that the old node has published "
-                            "and recalled since the backup. Repeat this when `comity status` no longer says \"restored from a "
-                            "backup\", or give --after %" PRIu64 " to end its log there, or --stolen if it was stolen",
+                            "and recalled since the backup. Repeat this when `comity status` no longer says \"nothing is "
+                            "shown\", or give --after %" PRIu64 " to end its log there, or --stolen if it was stolen",
                             out->seq);
     if (outcome == OUTCOME_SUCCESS && !after && !node->revoked && out->seq > 0) revoke_absent_note(invocation, node->id, out->seq);
     if (outcome != OUTCOME_SUCCESS || out->seq > 0) return outcome;

@@ -72,7 +72,9 @@ static enum outcome added_print(const struct invocation *invocation, const char 
                        : running            ? "; the running node has applied it"
                                             : "; the node applies it when it starts");
         if (!card_usable(card, clock_wall_ms()))
-            buf_put_text(&out, "Warning: nothing can be sealed to it today, see `comity card show`.\n");
+            buf_put_text(&out,
+                         "Warning: its card has no key that is usable today; `comity card show` says why. Objects for it wait "
+                         "until one of its nodes sends one.\n");
         if (history) history_text(&out, name, *history);
     }
     command_print_buf(&out);

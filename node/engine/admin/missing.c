@@ -132,7 +132,8 @@ void missing_matters(const struct engine *engine, const struct matter_visitor *v
     const struct agency_node *self = agency_node_find(gossip_agency(engine->gossip, 0), engine->node_id);
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
     size_t refusing = 0;
-    if (!self || self->revoked) return;
+    /* Partners refuse a restored node until it has introduced itself; meanwhile the status says what it waits for. */
+    if (!self || self->revoked || engine->replaying) return;
     for (size_t i = 0; i < gossip_log_count(engine->gossip); i++) {
         struct gossip_peer_view view;
         struct gossip_log_view log;

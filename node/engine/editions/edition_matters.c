@@ -10,7 +10,7 @@ static void fault_tell(const struct list_row *row, const struct matter_visitor *
     char hex[9];
     hex_encode(hex, bytes_of(row->id.bytes, 4));
     matter_id(&matter, MATTER_PROBLEM, "edition-%s-%llu", hex, (unsigned long long)(row->fault_ms / 1000));
-    matter_cause(&matter, "edition.refused", "the list %s keeps its last edition, because a later one was not taken: %s", row->name,
+    matter_cause(&matter, "edition.refused", "the list %s stays as it was, because an edition was not taken: %s", row->name,
                  row->fault);
     if (row->fetched)
         matter_command(&matter, "comity fetch list");

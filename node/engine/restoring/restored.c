@@ -191,6 +191,11 @@ static void lost_tell(struct engine *engine, const struct matter_visitor *visito
                      "the old node %s is not revoked. Not heard yet: %s. They may have its last recalls, which a revocation would "
                      "hide, so wait for them. If its disk was stolen, revoke it now, with --stolen",
                      hex, short_names_end(&unheard));
+    else if (engine->replaying)
+        matter_cause(&matter, "restored.revoke-soon",
+                     "the old node %s is not revoked. Wait until this node has caught up, which takes about a minute. If its disk "
+                     "was stolen, revoke it now, with --stolen",
+                     hex);
     else
         matter_cause(&matter, "restored.revoke", "the old node %s is not revoked, and no partner is still to be heard: revoke it",
                      hex);

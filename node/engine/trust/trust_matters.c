@@ -8,11 +8,10 @@
 static void foreign_tell(const struct matter_visitor *visitor, const struct foreign_record *record) {
     struct matter matter = {.source = secrecy_of_agency(), .urgent = true, .once = true, .since_ms = record->heard_ms};
     matter_id(&matter, MATTER_TRUST, "record-%u", (unsigned)record->index);
-    matter_cause(
-        &matter, "trust.foreign-record",
-        "record %u of this agency's own trust chain was not made at this node: it %s. If no colleague made it at another node, "
-        "somebody else has the agency's ops.key",
-        (unsigned)record->index, record->text);
+    matter_cause(&matter, "trust.foreign-record",
+                 "record %u of this agency's own trust chain was not made at this node: it %s. If you or a colleague made it "
+                 "elsewhere, acknowledge this matter. If not, somebody else has the agency's ops.key",
+                 (unsigned)record->index, record->text);
     matter_command(&matter, "comity root rotate --new-ops");
     visitor->visit(visitor->context, &matter);
 }

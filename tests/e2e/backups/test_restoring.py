@@ -69,7 +69,7 @@ def nobody_is_woken(place):
     must(lambda: "Not heard yet: agency.c." in cause(a, "problem-old-node"), 10, "another one names C as not heard",
          lambda: matters(a))
     c.start()
-    must(lambda: "revoke it" in cause(a, "problem-old-node") and "Not heard" not in cause(a, "problem-old-node"), 90,
+    must(lambda: cause(a, "problem-old-node").endswith(": revoke it"), 90,
          "C learns of the new node when it dials the old one", a.log_tail, c.log_tail)
     check_equal(a("node", "revoke", lost[:8], "--key", "-", input=pathlib.Path(a.root).read_bytes()).code, OK,
                 "the old node is revoked")
