@@ -56,6 +56,7 @@ ASKED = {
     "rollback": "restore",
     "air gap": "parcel",
     "allowlist": "never-block add",
+    "blacklist": "export nftables",
     "whitelist": "never-block add",
     "IOC": "search VALUE",
     "audit log": "ledger show",

@@ -166,7 +166,8 @@ const struct command cmd_neverblock = {
     .details =
         "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
         "`add` and `remove` change DIR/never-block.txt at this node, with effect at once. '*.name' covers all names below it.\n"
-        "That file can also exempt values. `never_block` in DIR/policy.yaml enables MISP warninglists.\n"
+        "That file can also exempt a value from all lists (\"block anyway: VALUE\"); `add` deletes that line.\n"
+        "`never_block` in DIR/policy.yaml enables MISP warninglists.\n"
         "DIR/popular-names.txt replaces the built-in popular names. See comity-policy(5), section 6.1.\n"
         "`reload` reads all lists again, also for a running node; after a bad line it changes nothing and exits 3.\n"
         "`check` exits 3 if the files put one of the values on a list, and says if the running node needs a reload for that.\n"

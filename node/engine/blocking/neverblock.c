@@ -268,7 +268,7 @@ static void anew_tell(struct engine *engine) {
     engine_settle(engine);
     neverblock_of(engine)->anew = false;
     engine_event(engine, LOG_CONSUMERS_ANEW, LOG_FIELDS(LOG_TEXT("exits", policy_exit_name(POLICY_BLOCKING))),
-                 "the never-block list has changed for stored values: consumers of blocking exports are reset");
+                 "the never-block list has changed for stored values: subscribers that block get all objects again");
 }
 
 void neverblock_pump(struct engine *engine) {
