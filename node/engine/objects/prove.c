@@ -123,6 +123,7 @@ struct making {
     struct buf rows, entries;
     struct buf leaves; /* then the levels of the tree above them */
     struct buf places; /* for each item that is here, 2 bytes each: its index in the holder, and in the proving block */
+    bool verified;     /* a proof has passed proof_verify, so the signature in `entries` is good */
     enum err err;      /* not OK: no item of the block can be proved */
 };
 
@@ -305,9 +306,9 @@ static void block_read(struct making *making, struct engine *engine, const struc
     if (making->err == OK) making->err = tree_grow(making);
 }
 
-static const struct making *block_kept(struct engine *engine, const struct page_head *head) {
+static struct making *block_kept(struct engine *engine, const struct page_head *head) {
     struct proving *proving = proving_of(engine);
-    for (const struct making *each = proving->blocks; each < proving->blocks + BLOCKS_KEPT; each++)
+    for (struct making *each = proving->blocks; each < proving->blocks + BLOCKS_KEPT; each++)
         if (each->engine && each->holder == head->seq && memcmp(each->node_id, head->node_id, NODE_ID_BYTES) == 0) return each;
     struct making *oldest = &proving->blocks[proving->count++ % BLOCKS_KEPT];
     making_free(oldest);
@@ -315,7 +316,7 @@ static const struct making *block_kept(struct engine *engine, const struct page_
     return oldest;
 }
 
-static enum err proof_put(const struct making *making, uint64_t cursor, struct buf *out, struct proof_facts *facts) {
+static enum err proof_put(struct making *making, uint64_t cursor, struct buf *out, struct proof_facts *facts) {
     uint8_t path[PROOF_PATH_MAX * HASH_BYTES];
     struct proof proof = {.entries = bytes_of_buf(&making->entries), .item_count = making->count};
     struct page_head head;
@@ -330,9 +331,13 @@ static enum err proof_put(const struct making *making, uint64_t cursor, struct b
     salt_get(proof.salt, making, proof.item_index);
     buf_clear(out);
     err = proof_encode(out, &proof);
-    /* The proof is verified before it is returned. */
+    /* The proof is verified before it is returned. The proofs of one block differ only in what proof_read checks. */
     if (err == OK) err = proof_decode(&proof, bytes_of_buf(out));
-    return err == OK ? proof_verify(facts, &proof, engine_agency(making->engine, making->agency_id)) : err;
+    if (err != OK) return err;
+    if (making->verified) return proof_read(facts, &proof);
+    err = proof_verify(facts, &proof, engine_agency(making->engine, making->agency_id));
+    making->verified = err == OK;
+    return err;
 }
 
 enum err prove_item(struct engine *engine, uint64_t cursor, struct buf *out, struct proof_facts *facts) {

@@ -39,6 +39,6 @@ void reshare_recalled(struct engine *engine, struct store_batch *batch, const ui
                       const struct recall *recall);
 void reshare_pump(struct engine *engine); /* continues recalling re-shares of objects that their authors recalled */
 /* Has this node passed a version of the author's object on to `reader`? Not recorded for TLP:CLEAR. */
-bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
+bool reshare_passed(struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader);
 
 #endif

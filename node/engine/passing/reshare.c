@@ -1,4 +1,3 @@
-#define _GNU_SOURCE /* memmem */
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/objects/recall_ground.h"
@@ -39,15 +38,32 @@ SCHEMA_FOR(share_row);
 SCHEMA(share_row, FIXED(leaf), FIXED(author), FIXED(node_id), UINT(seq), UINT(index), FIXED(reader), STR(object_id), STR(share_id),
        BOOL(gone));
 
+/* The first row, from the index `from` on, that may be about an object with this id; SIZE_MAX: there is none. */
+static size_t row_next(struct engine *engine, size_t from, struct bytes id) {
+    struct records *records = share_rows_of(engine);
+    struct share_row row;
+    const uint64_t mark = store_id_mark(engine->store, id);
+    for (size_t i = from; i < records->count; i++) {
+        if (records->rows[i].mark == 0 && share_row_read(&row, records_at(records, i)))
+            records->rows[i].mark = store_id_mark(engine->store, row.object_id);
+        if (records->rows[i].mark == mark) return i;
+    }
+    return SIZE_MAX;
+}
+
+/* Gets the row at `index` if it is about this object, and not yet taken back. */
+static bool row_about(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, struct share_row *row) {
+    return share_row_read(row, records_at(share_rows_of(engine), index)) && !row->gone && bytes_equal(row->object_id, id) &&
+           memcmp(row->author, author, AGENCY_ID_BYTES) == 0;
+}
+
 /* A version is recognised by its hash in the proof (the leaf) or, if the author sealed it again, by its block and index. */
-bool reshare_sent(const struct engine *engine, const struct sharing *sharing, const uint8_t *reader) {
-    const struct records *records = share_rows_of(engine);
+bool reshare_sent(struct engine *engine, const struct sharing *sharing, const uint8_t *reader) {
     const struct proof_facts *facts = &sharing->facts;
     struct share_row row;
-    for (size_t i = 0; i < records->count; i++) {
-        const struct bytes value = records_at(records, i);
-        if (!memmem(value.data, value.size, sharing->item.id.data, sharing->item.id.size)) continue; /* faster than decoding */
-        if (!share_row_read(&row, value) || row.gone || memcmp(row.reader, reader, AGENCY_ID_BYTES) != 0) continue;
+    for (size_t i = 0; (i = row_next(engine, i, sharing->item.id)) != SIZE_MAX; i++) {
+        if (!row_about(engine, i, sharing->author, sharing->item.id, &row) || memcmp(row.reader, reader, AGENCY_ID_BYTES) != 0)
+            continue;
         bool there = row.seq == facts->entry.seq && row.index == sharing->index &&
                      memcmp(row.node_id, facts->entry.node_id, NODE_ID_BYTES) == 0;
         if (there || memcmp(row.leaf, facts->leaf, HASH_BYTES) == 0) return true;
@@ -55,13 +71,10 @@ bool reshare_sent(const struct engine *engine, const struct sharing *sharing, co
     return false;
 }
 
-bool reshare_passed(const struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader) {
-    const struct records *records = share_rows_of(engine);
+bool reshare_passed(struct engine *engine, struct bytes id, const uint8_t *author, const uint8_t *reader) {
     struct share_row row;
-    for (size_t i = 0; i < records->count; i++)
-        if (share_row_read(&row, records_at(records, i)) && !row.gone && bytes_equal(row.object_id, id) &&
-            memcmp(row.author, author, AGENCY_ID_BYTES) == 0 && memcmp(row.reader, reader, AGENCY_ID_BYTES) == 0)
-            return true;
+    for (size_t i = 0; (i = row_next(engine, i, id)) != SIZE_MAX; i++)
+        if (row_about(engine, i, author, id, &row) && memcmp(row.reader, reader, AGENCY_ID_BYTES) == 0) return true;
     return false;
 }
 
@@ -268,27 +281,8 @@ void reshare_pump(struct engine *engine) {
 
 /* --- later versions --- */
 
-/* The first row, from the index `from` on, that may be about an object with this id; SIZE_MAX: there is none. */
-static size_t row_next(struct engine *engine, size_t from, struct bytes id) {
-    struct records *records = share_rows_of(engine);
-    struct share_row row;
-    const uint64_t mark = store_id_mark(engine->store, id);
-    for (size_t i = from; i < records->count; i++) {
-        if (records->rows[i].mark == 0 && share_row_read(&row, records_at(records, i)))
-            records->rows[i].mark = store_id_mark(engine->store, row.object_id);
-        if (records->rows[i].mark == mark) return i;
-    }
-    return SIZE_MAX;
-}
-
 bool reshare_any(struct engine *engine, struct bytes id) {
     return share_rows_of(engine)->count > 0 && !versions_none(engine, id) && row_next(engine, 0, id) != SIZE_MAX;
-}
-
-/* Gets the row at `index` if it is about this object, and not yet taken back. */
-static bool row_about(struct engine *engine, size_t index, const uint8_t *author, struct bytes id, struct share_row *row) {
-    return share_row_read(row, records_at(share_rows_of(engine), index)) && !row->gone && bytes_equal(row->object_id, id) &&
-           memcmp(row->author, author, AGENCY_ID_BYTES) == 0;
 }
 
 static void row_take_back(struct engine *engine, struct store_batch *batch, size_t index, struct share_row *row) {

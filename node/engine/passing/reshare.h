@@ -51,7 +51,7 @@ enum err sharing_once(struct sharing *sharing, struct engine *engine, struct sto
 /* --- reshare.c --- */
 
 /* Has this agency passed this version on to the reader, with a permission? */
-bool reshare_sent(const struct engine *engine, const struct sharing *sharing, const uint8_t *reader);
+bool reshare_sent(struct engine *engine, const struct sharing *sharing, const uint8_t *reader);
 /* Passes on once more the current objects of the shares in an own block, which the reader can no longer fetch or open.
    Permission and policy are checked again. `heir`: null, or a restored node that needs none that an unrevoked own node has sent it.
    ERR_DENIED: some cannot be passed on from here; the others are. Views end. */
