@@ -238,7 +238,7 @@ static uint64_t terms_of(struct engine *engine, const struct misp_view *view) {
     put_be64(numbers + 8, gone->fences[POLICY_BLOCKING]);
     put_be64(numbers + 16, view->filters);
     /* The name's number rises when a release offers attributes differently, so that stored catalogues are compared again. */
-    hash_of(hash, "comity-misp-terms-2", bytes_of(numbers, sizeof numbers),
+    hash_of(hash, "comity-misp-terms-3", bytes_of(numbers, sizeof numbers),
             bytes_of(view->scope.groups, view->scope.count * HASH_BYTES));
     return get_be64(hash);
 }

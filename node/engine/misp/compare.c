@@ -167,32 +167,36 @@ static void source_note(struct comparing *comparing) {
     catalogue_event_changed(comparing->catalogue, keeper);
 }
 
-static void attributes_put(struct comparing *comparing) {
+static void event_attributes_put(struct comparing *comparing, const struct offer_place *place, uint64_t due_s) {
     struct offer *offer = comparing->offer;
     const struct object_view *object = &offer->object.view;
-    struct offer_place place;
     struct misp_head *first = NULL;
-    offer_place(offer, comparing->catalogue, &place);
-    const uint64_t due_s = offer_judge(offer);
     for (size_t i = 0; i < offer_count(offer); i++) {
         if (!offer_wanted(offer, i)) continue;
-        if (!first && !(first = own_event_of(comparing, place.event))) return;
+        if (!first && !(first = own_event_of(comparing, place->event))) return;
         const struct misp_written attribute = offer_attribute(offer, i);
         const struct misp_row wanted = {.cursor = object->cursor,
-                                        .first = place.first == object->cursor ? 0 : place.first,
-                                        .report = place.report,
+                                        .first = place->first == object->cursor ? 0 : place->first,
+                                        .report = place->report,
                                         .bytes = attribute_bytes(comparing, attribute),
                                         .index = (uint16_t)i,
                                         .tlp = object->item.tlp,
                                         .to_ids = offer_to_ids(offer, i)};
-        struct misp_head *part = row_put(comparing, first, &place, &attribute, wanted);
+        struct misp_head *part = row_put(comparing, first, place, &attribute, wanted);
         if (!part) return;
         part->labels_ever |= (uint8_t)(1u << wanted.tlp);
-        part->grouped_ever |= place.event.grouped_ever;
+        part->grouped_ever |= place->event.grouped_ever;
         if (due_s != 0 && (part->due_s == 0 || due_s < part->due_s)) part->due_s = due_s;
         if (part != first && released_unseen(comparing)) released_delete(comparing, first, &attribute, i);
         comparing->work++;
     }
+}
+
+static void attributes_put(struct comparing *comparing) {
+    struct offer_place place;
+    offer_place(comparing->offer, comparing->catalogue, &place);
+    const uint64_t due_s = offer_judge(comparing->offer);
+    for (bool more = true; more; more = offer_place_next(comparing->offer, &place)) event_attributes_put(comparing, &place, due_s);
     source_note(comparing);
 }
 

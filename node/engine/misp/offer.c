@@ -214,9 +214,9 @@ static struct offer_naming naming_at(struct offer *offer, uint64_t cursor) {
     return naming;
 }
 
-/* Returns the cursor of a STIX report by the same author that names the object; 0: none. The report's title is shown with the
-   object's attributes, so the report's markings must be no stricter than the object's. */
-static uint64_t report_find(struct offer *offer) {
+/* Returns the cursor of the first STIX report after the cursor `after` that is by the same author and names the object; 0: none.
+   The report's title is shown with the object's attributes, so the report's markings must be no stricter than the object's. */
+static uint64_t report_find(struct offer *offer, uint64_t after) {
     static const uint8_t unmarked[HASH_BYTES];
     const struct object_view *object = &offer->object.view;
     struct found found = {0};
@@ -225,6 +225,7 @@ static uint64_t report_find(struct offer *offer) {
     const enum err err = found_add(&found, offer->engine, (struct observable){OBSERVABLE_TEXT, object->item.id});
     if (found.count > 0) marks_hash(marks, &object->item);
     for (size_t i = 0; err == OK && report == 0 && i < found.count; i++) {
+        if (found.cursors[i] <= after) continue;
         const struct offer_naming naming = naming_at(offer, found.cursors[i]);
         if (naming.usable && memcmp(naming.author, object->author, AGENCY_ID_BYTES) == 0 && naming.tlp <= object->item.tlp &&
             (memcmp(naming.marks, unmarked, HASH_BYTES) == 0 || memcmp(naming.marks, marks, HASH_BYTES) == 0))
@@ -248,10 +249,10 @@ static enum misp_event_kind run_name(struct offer *offer, const struct origin *f
     return alone ? MISP_EVENT_DAY : MISP_EVENT_PUBLICATION;
 }
 
+/* `first` is needed only if `out` has no report. */
 static void made_place(struct offer *offer, const struct origin *first, struct offer_place *out) {
     const struct object_view *object = &offer->object.view;
     struct buf name = {0};
-    out->report = report_find(offer);
     if (out->report) buf_put(&name, offer->other.view.item.id);
     out->event.kind = out->report ? MISP_EVENT_REPORT : run_name(offer, first, &name);
     buf_put(&name, group_of(&object->item));
@@ -289,13 +290,24 @@ void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, st
     *out =
         (struct offer_place){.first = first.cursor, .event = {.arrived_s = first.head.arrived_ms / 1000, .tlp = object->item.tlp}};
     memcpy(out->event.author, object->author, AGENCY_ID_BYTES);
-    if (offer->back)
+    if (offer->back) {
         original_place(offer, catalogue, &out->event);
-    else if (first.cursor < misp_catalogues_of(offer->engine)->released_end)
+    } else if (first.cursor < misp_catalogues_of(offer->engine)->released_end) {
         offer_place_released(offer, &out->event);
-    else
+    } else {
+        out->report = report_find(offer, 0);
         made_place(offer, &first, out);
+    }
     out->event.grouped_ever = group_of(&object->item).size > 0;
+}
+
+bool offer_place_next(struct offer *offer, struct offer_place *place) {
+    if (place->report == 0 || ++place->passed == OFFER_REPORTS_MAX) return false;
+    place->report = report_find(offer, place->report);
+    if (place->report == 0) return false;
+    place->event.arrived_s = offer->other.view.head.arrived_ms / 1000;
+    made_place(offer, NULL, place);
+    return true;
 }
 
 static void original_name(const struct offer *offer, const struct misp_head *part, struct bytes given, uint8_t *out) {

@@ -107,8 +107,13 @@ struct offer_place {
     /* `first`: store position of the object's earliest version with the same label and group (never 0). `report`: store position of
        the STIX report from which the object's MISP event is made (0: none). */
     uint64_t first, report;
+    unsigned passed; /* events of earlier reports that the object belongs to */
 };
 void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, struct offer_place *out);
+/* An object belongs to the event of each report that names it. Moves on to the next one; false: there is none. A new report has
+   its objects compared with all their events, so only the oldest OFFER_REPORTS_MAX count. */
+#define OFFER_REPORTS_MAX 16
+bool offer_place_next(struct offer *offer, struct offer_place *place);
 /* Finds the MISP event in which the MISP feed of Comity 0.2 listed the loaded object (offer->object). Do not call it for objects
    that were converted from MISP attributes. */
 void offer_place_released(const struct offer *offer, struct misp_head *out);

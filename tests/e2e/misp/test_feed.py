@@ -38,6 +38,11 @@ def comes_to(misp, values, text, what=Subscriber.detects):
     must(lambda: what(misp.fetch()) == sorted(values), 20, text, lambda: what(misp))
 
 
+def titles(misp, value):
+    return sorted(misp.events[each["place"][0]]["info"] for each in misp.attributes.values()
+                  if each["value"] == value and not each["deleted"])
+
+
 def blocked(node):
     return sorted(line for line in node("export", "list", "--quiet").text.splitlines() if line and not line.startswith("#"))
 
@@ -196,9 +201,12 @@ def events_have_a_meaning(place):
     must(lambda: misp.fetch().event(values[0])["info"] == "Spring campaign", 20, "a report takes its objects")
     check_equal((misp.holds(), misp.refused), (sorted(values + ["one.example", "two.example"]), []), "each value is there once")
     check("secret" not in misp.event(values[2])["info"], "a stricter report does not title a weaker event")
+    a.publish_good([report("Summer campaign", named[1:2])], "green", [b])
+    must(lambda: titles(misp.fetch(), values[1]) == ["Spring campaign", "Summer campaign"], 20,
+         "a value is in the event of each report that names it", lambda: titles(misp, values[1]))
     recall(a, report("Spring campaign", [])["id"])
     must(lambda: not any("Spring" in each["info"] for each in misp.fetch().events.values()), 20, "a recalled report's title goes")
-    check_equal(len(misp.detects()), 5, "and its objects stay")
+    check_equal((len(misp.detects()), titles(misp, values[1])), (5, ["Summer campaign"]), "and its objects stay")
     wide = [indicator("wide-%d" % i, pattern=" OR ".join("[domain-name:value = 'w%d-%d.example']" % (i, k) for k in range(500)))
             for i in range(30)]
     before = len(b.feed())
@@ -213,6 +221,10 @@ def events_have_a_meaning(place):
           "another reader gets the same UUIDs")
     recall(a, wide[-1]["id"])
     must(lambda: len(misp.fetch().holds()) == 14505, 20, "a recall reaches the second part")
+    a.publish_good([report("Week %d" % number, named[1:2]) for number in range(20)], "green", [b])
+    must(lambda: len(titles(misp.fetch(), values[1])) == 16, 20, "a value is in at most 16 events")
+    recall(a, named[1]["id"])
+    must(lambda: not titles(misp.fetch(), values[1]), 20, "and its recall reaches them all")
 
 
 @story
