@@ -1,6 +1,7 @@
 #include "node/engine/dossiers/subject_row.h"
 
 #include "node/base/moment.h"
+#include "node/engine/exchange/whole.h"
 #include "node/engine/ingest/concerns.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -11,7 +12,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define COUNTED_MAX 5000 /* most parts of one report or event that are read */
+#define COUNTED_MAX 5000 /* most parts of one report or event that are read, and as many relationships */
 
 void subject_rows_begin(struct subject_rows *rows) {
     concerns_marks(rows->reading->engine, &rows->concerns, &rows->reading->client->principal);
@@ -37,16 +38,18 @@ uint64_t subject_date_ms(const struct subject *subject, const struct jsontree *t
 
 /* --- counting --- */
 
-/* True the first time that the row has this key among its indicators, or among its techniques. */
-static bool is_new(struct subject_rows *rows, struct bytes key, bool technique) {
-    const enum err err = hashtable_note(&rows->counted, hashtable_hash(key) ^ technique);
+enum among { AMONG_INDICATORS, AMONG_TECHNIQUES, AMONG_IDS };
+
+/* True the first time that the row has this key there. */
+static bool is_new(struct subject_rows *rows, struct bytes key, enum among among) {
+    const enum err err = hashtable_note(&rows->counted, hashtable_hash(key) ^ among);
     if (err == ERR_MEMORY) rows->reading->err = err;
     return err == OK;
 }
 
 static void technique_count(struct subject_rows *rows, struct subject_row *row, struct bytes name, struct bytes code) {
     char room[SUBJECT_TERM_BYTES];
-    row->techniques += is_new(rows, subject_name_term(room, code.size > 0 ? code : name), true);
+    row->techniques += is_new(rows, subject_name_term(room, code.size > 0 ? code : name), AMONG_TECHNIQUES);
 }
 
 static void tags_count(struct subject_rows *rows, struct subject_row *row) {
@@ -71,7 +74,7 @@ static void part_count(struct subject_rows *rows, struct subject_row *row) {
     if (!subject_is_indicator(item)) return;
     buf_clear(&rows->scratch);
     if (item->observable_count == 1) observable_text(&rows->scratch, item->observables[0]);
-    row->indicators += is_new(rows, rows->scratch.size > 0 ? bytes_of_buf(&rows->scratch) : item->id, false);
+    row->indicators += is_new(rows, rows->scratch.size > 0 ? bytes_of_buf(&rows->scratch) : item->id, AMONG_INDICATORS);
 }
 
 static void attributes_count(struct subject_rows *rows, struct subject_row *row) {
@@ -103,29 +106,52 @@ static void attributes_count(struct subject_rows *rows, struct subject_row *row)
     found_free(&found);
 }
 
+struct counting {
+    struct subject_rows *rows;
+    struct subject_row *row;
+    struct found found;
+    struct buf cursors; /* of the objects to read */
+    size_t parts, relationships;
+};
+
+static void part_want(void *context, struct bytes id, bool content) {
+    struct counting *counting = context;
+    struct reading *reading = counting->rows->reading;
+    const struct bytes type = stixid_type(id);
+    size_t *asked = bytes_equal_text(type, "relationship") ? &counting->relationships : &counting->parts;
+    if (content || type.size == 0 || !is_new(counting->rows, id, AMONG_IDS)) return;
+    if (++*asked > COUNTED_MAX) {
+        counting->row->cut = true;
+        return;
+    }
+    counting->found.count = 0;
+    if (found_add(&counting->found, reading->engine, found_id(id)) == ERR_MEMORY) reading->err = ERR_MEMORY;
+    buf_put_raw(&counting->cursors, counting->found.cursors, counting->found.count * sizeof *counting->found.cursors);
+}
+
+/* As in the dossier, a listed relationship or observation brings in the objects that it names. */
 static void parts_count(struct subject_rows *rows, struct subject_row *row) {
     struct reading *reading = rows->reading;
     const uint32_t list = jsontree_member(&reading->tree, reading->subject.root, bytes_of_text("object_refs"));
-    struct found found = {0};
-    struct buf cursors = {0};
-    size_t asked = 0;
+    struct counting counting = {.rows = rows, .row = row};
     for (uint32_t at = list ? jsontree_at(&reading->tree, list)->child : 0; at; at = jsontree_at(&reading->tree, at)->next) {
         const struct bytes id = jsontree_at(&reading->tree, at)->text, type = stixid_type(id);
         concern_count(rows, row, id);
         if (rows->roughly) {
             row->indicators += bytes_equal_text(type, "indicator");
             row->techniques += bytes_equal_text(type, "attack-pattern");
-        } else if (type.size > 0 && !bytes_equal_text(type, "relationship") && !(row->cut = asked++ >= COUNTED_MAX)) {
-            found.count = 0;
-            if (found_add(&found, reading->engine, found_id(id)) == ERR_MEMORY) reading->err = ERR_MEMORY;
-            buf_put_raw(&cursors, found.cursors, found.count * sizeof *found.cursors);
+        } else {
+            part_want(&counting, id, false);
         }
     }
-    for (size_t at = 0; at < cursors.size; at += sizeof(uint64_t), rows->read++)
-        if (reading_at(reading, *(const uint64_t *)(const void *)(cursors.data + at))) part_count(rows, row);
-    if (cursors.failed) reading->err = ERR_MEMORY;
-    buf_free(&cursors);
-    found_free(&found);
+    for (size_t at = 0; at < counting.cursors.size; at += sizeof(uint64_t), rows->read++) {
+        if (!reading_at(reading, *(const uint64_t *)(const void *)(counting.cursors.data + at))) continue;
+        part_count(rows, row);
+        if (whole_leads(&reading->view.item, false, part_want, &counting) != OK) reading->err = ERR_MEMORY;
+    }
+    if (counting.cursors.failed) reading->err = ERR_MEMORY;
+    buf_free(&counting.cursors);
+    found_free(&counting.found);
 }
 
 /* --- the row --- */

@@ -1,8 +1,8 @@
 /* console_export: writes the rows that a user has selected as a file of `comity export`.
 
    Fields: format ("csv" or "stix"); cursors (of objects) and dossiers (ids), each with commas between. A dossier gives its subject,
-   its parts and their relationships. Response: {file, written, withheld (by the policy's exit), gone, cut (a dossier was too large
-   to be gathered whole), left_out: [{reason, text, count}...]}. */
+   its parts and their relationships; with the field `said`, also what others say about it. Response: {file, written, withheld (by
+   the policy's exit), gone, cut (a dossier was too large to be gathered whole), left_out: [{reason, text, count}...]}. */
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/control/requests_dossiers.h"
@@ -54,12 +54,12 @@ static bool engine_ask(void *context, const struct link_question *question) {
     return console_engine(exporting->ask, question, NULL, exporting->out);
 }
 
-/* What others say about a dossier is not a part of it. */
 static bool dossier_select(struct exporting *exporting, struct bytes id, bool parts) {
+    const bool said = console_field(exporting->ask, "said").size > 0;
     struct dossier dossier = {0};
     const enum err err = dossier_gather(&dossier, id, engine_ask, exporting);
     for (const struct dossier_entry *each = dossier.entries; err == OK && each < dossier.entries + dossier.count; each++)
-        if (parts ? each->section != DOSSIER_MENTION && each->section != DOSSIER_REMARK : each->section == DOSSIER_HEAD)
+        if (parts ? said || (each->section != DOSSIER_MENTION && each->section != DOSSIER_REMARK) : each->section == DOSSIER_HEAD)
             buf_put_u64(&exporting->cursors, each->cursor);
     exporting->sum.gone += parts && err == ERR_NOT_FOUND;
     exporting->cut |= parts && dossier.cut;

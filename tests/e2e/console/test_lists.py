@@ -93,6 +93,29 @@ def dossiers(page, place, node):
     page.sees("policy keeps 2 objects out of such exports")
 
 
+def downloads(page, place, node, bank):
+    """The page stays open while a comment is written and a value is recalled."""
+    url = "https://mule.example/" + "a" * 600
+    check_equal(bank("publish", "-", "--tlp", "green", "--to", node.name, "--title", "Mules again",
+                     input=(url + "\nwrong.example\n").encode()).code, 0, "a report is published")
+    shown = must(lambda: node("show", "Mules again", "--json").code == 0 and node("show", "Mules again", "--json").value, 20,
+                 "it arrives")
+    node("comment", "add", shown["id"], "--text", "For the author")
+    page.go("Dossiers")
+    page.click("Mules again", ".subjects")
+    page.sees("wrong.example", "counts each value of the current report once")
+    must(lambda: "For the author" in node("show", "Mules again").text, 20, "a comment is stored")
+    check("For the author" in saved(page, place, "Download JSON"), "the file has comments that may leave")
+    node("comment", "add", shown["id"], "--internal", "--text", "Only for us")
+    bank("recall", "wrong.example", "--reason", "a mistake")
+    must(lambda: "Only for us" in node("show", "Mules again").text and not node.finds("wrong.example"), 20, "both have arrived")
+    for button in ("Download CSV", "Download JSON"):
+        text = saved(page, place, button)
+        check(url in text and "wrong.example" not in text and "Only for us" not in text,
+              button + " has whole values, no recalled one and no internal comment", text)
+    page.sees("The file has no comments")
+
+
 def feed(page, place):
     titles = ".rows button > .line"
     page.go("Feed")
@@ -138,9 +161,32 @@ def worked_on(place):
         page.enter(node, "anna", "analyst", "--may", "records,cases")
         dossiers(page, place, node)
         feed(page, place)
+        downloads(page, place, node, bank)
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()
+
+
+@story
+def counted_alike(place):
+    """A report's row counts what its dossier shows: each value once, also those that a relationship or observation brings in."""
+    node, police, _ = started(place)
+    stamp = "2026-01-01T00:00:00.000Z"
+
+    def thing(kind, **more):
+        return dict(type=kind, spec_version="2.1", id="%s--%s" % (kind, uuid.uuid4()), created=stamp, modified=stamp, **more)
+
+    first, twin, related = (thing("indicator", pattern="[domain-name:value = '%s.example']" % name, pattern_type="stix",
+                                  valid_from=stamp) for name in ("twice", "twice", "related"))
+    domain = {"type": "domain-name", "spec_version": "2.1", "id": "domain-name--%s" % uuid.uuid4(), "value": "seen.example"}
+    listed = [first, twin, thing("relationship", relationship_type="related-to", source_ref=related["id"], target_ref=first["id"]),
+              thing("observed-data", first_observed=stamp, last_observed=stamp, number_observed=1, object_refs=[domain["id"]])]
+    whole = thing("report", name="Counted", published=stamp, object_refs=[each["id"] for each in listed])
+    police.publish_good(listed + [related, domain, whole], "TLP:GREEN", [node])
+    settle([node, police])
+    anna = Asker(node).enter("anna", "analyst")
+    values = [each for each in anna("dossier", id=whole["id"])[1]["parts"] if each["section"] == "value"]
+    check_equal((len(values), [row["indicators"] for row in anna("subjects")[1]["subjects"]]), (3, [3]), "both count three")
 
 
 @story

@@ -5,11 +5,12 @@ import { ask } from "./ask.js";
 import { attack } from "./attack.js";
 import { csv, download } from "./files.js";
 import { comments } from "./comments.js";
-import { button } from "./forms.js";
+import { button, toast } from "./forms.js";
 import { graph } from "./graph.js";
 import { markdown } from "./markdown.js";
 import { person_of, stored_facts } from "./object.js";
 import { person_page } from "./person.js";
+import { CONTAINERS } from "./reach.js";
 import { address, badge, card, el, empty, foreign, head, put, section, style, tlp, when } from "./show.js";
 import { slots } from "./slots.js";
 import { strictest } from "./subjects.js";
@@ -86,7 +87,7 @@ function involved(dossier) {
     const parts = of(dossier, name),
       row = (each) => el("li", {}, link_to(each, 70), several && [" ", el("small", {}, sources(each.sources))]),
       first = parts.slice(0, parts.length > 6 ? 5 : 6),
-      rest = parts.slice(first.length, 500);
+      rest = parts.slice(first.length);
     if (parts.length === 0) return null;
     return section(
       [t("section." + name), el("small", {}, number(parts.length))],
@@ -113,17 +114,30 @@ const named = (row) => [link_to(row), row.revoked && [" ", badge(t("revoked"))]]
 const comment = (row) => row.text && row.text !== row.title && foreign(row.text, 90);
 
 // A file of the page is an export like one from the list: the policy's exit must let all of it out, and the ledger records it.
-async function save_as(dossier, format, name, content, type) {
-  const { withheld } = await ask("export", { dossiers: dossier.id, format });
-  if (withheld > 0) throw new Error(t("selection.withheld", { count: withheld }) + " " + t("dossier.export.rest"));
-  download(name, content, type);
+// The dossier is read again, since parts may have been recalled while the page was open.
+async function leaving({ id }, format) {
+  const now = await ask("dossier", { id });
+  if (now.heads.length === 0) throw new Error(t("dossier.gone"));
+  const withheld = async (said) => (await ask("export", { dossiers: id, format, said })).withheld;
+  const talked = format === "stix" && of(now, "remark", "mention").length > 0;
+  if (talked && (await withheld("yes")) === 0) return now;
+  const count = await withheld("");
+  if (count > 0) throw new Error(t("selection.withheld", { count }) + " " + t("dossier.export.rest"));
+  if (talked) toast(t("dossier.export.unsaid"));
+  const parts = now.parts.filter((each) => !["remark", "mention"].includes(each.section)),
+    places = new Map(parts.map((each, at) => [each, at]));
+  const moved = (each) => ({ ...each, from: places.get(now.parts[each.from]), to: places.get(now.parts[each.to]) });
+  return { ...now, parts, relationships: now.relationships.map(moved).filter((each) => each.from >= 0 && each.to >= 0) };
+}
+
+function sorted(parts) {
+  const order = (row) => ["block", "detect", "context", "harmless"].indexOf(row.verdict) >>> 0;
+  return parts.sort((a, b) => order(a) - order(b) || (a.kind || "").localeCompare(b.kind || ""));
 }
 
 function values(dossier, name) {
-  const parts = of(dossier, name);
-  if (parts.length === 0) return null;
-  const order = (row) => ["block", "detect", "context", "harmless"].indexOf(row.verdict) >>> 0;
-  const rows = [...parts].sort((a, b) => order(a) - order(b) || (a.kind || "").localeCompare(b.kind || ""));
+  const rows = sorted(of(dossier, name));
+  if (rows.length === 0) return null;
   const columns = [
     { head: t({ file: "type.file", value: "pasted.value", other: "name" }[name]), cell: named },
     { head: t("kind"), cell: (row) => kind_name(row.kind || row.type), class: "tight" },
@@ -140,9 +154,11 @@ function values(dossier, name) {
       found = rows.filter((row) => (row.title + " " + (row.text || "")).toLowerCase().includes(wanted));
     put(place, found.length > 0 ? long_table(title, columns, found) : empty(t("values.none")));
   });
-  const lines = () => rows.map((row) => [row.title, row.kind, row.verdict, row.tlp, row.sources.join(" "), row.text]);
-  const heading = ["value", "kind", "verdict", "tlp", "sources", "comment"],
-    save = () => save_as(dossier, "csv", "indicators.csv", csv([heading, ...lines()]), "text/csv");
+  const line = (row) => [row.value ?? row.title, row.kind, row.verdict, row.tlp, row.sources.join(" "), row.text];
+  const save = async () => {
+    const lines = sorted(of(await leaving(dossier, "csv"), name)).map(line);
+    download("indicators.csv", csv([["value", "kind", "verdict", "tlp", "sources", "comment"], ...lines]), "text/csv");
+  };
   const tools = el("div", { class: "buttons" }, rows.length > 25 && filter, name === "value" && button(t("download.csv"), save));
   const bar = el("div", { class: "bar" }, el("h2", {}, title, " ", el("small", {}, number(rows.length))), tools);
   return el("section", { id: "part-" + name }, bar, place);
@@ -227,7 +243,7 @@ function top(dossier, talk) {
     const count = of(dossier, name).length;
     return count > 0 && button(t(key, { count }), () => document.getElementById("part-" + name).scrollIntoView(), "link");
   };
-  const save = () => save_as(dossier, "stix", "dossier.json", JSON.stringify(dossier, null, 1), "application/json");
+  const save = async () => download("dossier.json", JSON.stringify(await leaving(dossier, "stix"), null, 1), "application/json");
   return el(
     "div",
     { class: "title" },
@@ -320,5 +336,6 @@ export async function show(page) {
     talk,
     remarks(said),
     dossier.missing > 0 && el("p", { class: "quiet" }, t("dossier.missing", { count: dossier.missing })),
+    CONTAINERS.includes(dossier.type) && el("p", { class: "quiet" }, t("count.rule")),
   );
 }

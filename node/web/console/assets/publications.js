@@ -174,6 +174,7 @@ export async function publication_page(page) {
         el("div", { class: "buttons" }, buttons),
       ),
       el("p", { class: "quiet" }, tlp(whole.label), " ", joined(about, " · ")),
+      whole.cover && el("p", { class: "quiet" }, t("count.rule")),
     ),
     whole.own && page.user.role !== "reader" && publication_reach(asked.id, page.signal),
     await talk_of(whole, page),
