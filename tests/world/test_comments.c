@@ -1,6 +1,8 @@
 /* Comments, proposals, follow-up requests, and the news that each user has until it is read. */
 #include "node/base/dir.h"
-#include "node/engine/comments/remarks.h"
+#include "node/engine/comments/news.h"
+#include "node/engine/comments/said.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -114,6 +116,8 @@ static void proposals_are_accepted(void **state) {
     const struct id report = report_publish(world, "--tlp amber --to b,c --pap green");
     const struct id dispute = say(world, B, "dispute", id_of(world, B, "typo.example"), "--value 'RIGHT[.]example' --text Slip");
     const struct id proposal = say(world, B, "propose", report, "--value further.example --text 'Same server'");
+    say(world, C, "dispute", id_of(world, C, "typo.example"), "--value other.example --text 'Or this'");
+    lacks(world_must(world, A, "comment list %s", report.text), "written before");
     has(world_must(world, A, "get %s --json", proposal.text), "PAP:GREEN");
     for (size_t node = A; node <= B; node++)
         assert_true(blocks(world, node, "typo.example") && !blocks(world, node, "right.example") &&
@@ -129,8 +133,9 @@ static void proposals_are_accepted(void **state) {
     has(news_at(world, B), "\"accepted\"");
     has(news_at(world, C), "\"corrected\"");
     lacks(news_at(world, C), "\"b\"");
-    lacks(world_must(world, A, "comment list %s --json", report.text), "\"accepted\":false");
+    lacks(world_must(world, B, "comment list %s --json", report.text), "\"accepted\":false");
     lacks(world_must(world, A, "comment list %s", report.text), "disputes");
+    has(world_said(world), "written before the object was corrected");
 
     world_must(world, A, "publication recall %s --reason over", report.text);
     world_run(world, MINUTE);
@@ -210,6 +215,118 @@ static void stricter_label_ends_a_comment(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "rising.example"));
     assert_false(world_holds(world, A, "Seen here"));
+    world_close(world);
+}
+
+/* The analyst's notes take each stricter label, at author and reader, and no version with a milder one is left. */
+static void internal_comment_follows_its_label(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 12);
+    const size_t second = world_join(world, "--from %s", world_dir(world, B));
+    world_start(world, second);
+    world_must(world, A, "group create net");
+    world_must(world, A, "group add net b");
+    world_run(world, MINUTE);
+    world_publish(world, A, "rising.example", "green", "group:net");
+    world_run(world, SETTLE);
+    const struct id object = id_of(world, B, "rising.example");
+    const struct id notes[] = {say(world, A, "add", object, "--text 'Our note' --internal"),
+                               say(world, B, "add", object, "--text 'Our note' --internal")};
+    world_must(world, B, "news read --all");
+    const char *labels[][2] = {{"amber", "TLP:AMBER"}, {"red", "TLP:RED"}};
+    for (size_t i = 0; i < 2; i++) {
+        world_publish(world, A, "rising.example", labels[i][0], i == 0 ? "group:net" : "b");
+        world_run(world, 20 * SECOND);
+        for (size_t node = A; node <= second; node++) {
+            has(world_must(world, node, "comment list %s --json", object.text), "Our note");
+            has(world_said(world), labels[i][1]);
+            has(world_said(world), notes[node != A].text);
+            lacks(world_said(world), notes[node == A].text);
+        }
+    }
+    no_news(world, B);
+    for (size_t node = A; node <= second; node++) {
+        const struct stored_versions stored = stored_versions(world->nodes[node].engine, bytes_of_text(notes[node != A].text));
+        for (size_t i = 0; i < stored.count; i++) assert_int_equal(stored.list[i].version.tlp, TLP_RED);
+    }
+    world_close(world);
+}
+
+/* A restriction counts like a label: a comment that went out ends, and an internal one takes it. */
+static void restriction_reaches_comments(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 13);
+    world_publish(world, A, "rising.example", "green", "b");
+    world_run(world, SETTLE);
+    const struct id object = id_of(world, B, "rising.example");
+    const struct id note = say(world, B, "add", object, "--text 'Our note' --internal");
+    say(world, B, "add", object, "--text 'Seen here'");
+    world_must(world, A, "publish %s --tlp green --pap red --to b", world_file(world, "red.txt", "rising.example\n"));
+    world_run(world, 20 * SECOND);
+    assert_false(world_holds(world, A, "Seen here") || world_holds(world, B, "Seen here"));
+    has(world_must(world, B, "get %s --json", note.text), "PAP:RED");
+    world_close(world);
+}
+
+/* No node waits for the writer of a comment, who may never hear of its object's end. */
+static void partners_comment_ends_here(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 14);
+    const struct id report = report_publish(world, "--tlp amber --to b,c");
+    const struct id typo = id_of(world, B, "typo.example");
+    say(world, A, "add", say(world, B, "add", typo, "--text 'Whose is it?'"), "--text 'The suspect has it'");
+    const struct id comment = say(world, C, "add", report, "--text 'Victim reached'");
+    world_must(world, B, "ledger erase typo.example --reason order");
+    world_run(world, SETTLE);
+    assert_false(world_holds(world, B, "The suspect"));
+    assert_true(world_holds(world, A, "The suspect") && world_holds(world, A, "Victim reached"));
+
+    world_cut(world, A, C);
+    world_cut(world, B, C);
+    world_must(world, A, "publication recall %s --reason over", report.text);
+    say(world, C, "add", report, "--text 'Too late'");
+    world_stop(world, C);
+    assert_false(world_holds(world, A, "Victim reached"));
+    world_heal(world, A, C);
+    world_start(world, C);
+    world_run(world, MINUTE);
+    assert_false(world_holds(world, A, "Too late") || world_holds(world, C, "Victim reached"));
+    world_must(world, C, "recall status %s", comment.text);
+    world_must(world, A, "verify --with c");
+    world_close(world);
+}
+
+/* A part that stays with another publication is recalled and sent again. Its comments stay. */
+static void shared_part_keeps_comments(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 15);
+    const struct id report = report_publish(world, "--tlp amber --to b,c");
+    world_publish(world, A, "sound.example", "amber", "b");
+    world_run(world, SETTLE);
+    const struct id part = id_of(world, B, "sound.example");
+    say(world, B, "add", part, "--text 'Still here'");
+    say(world, A, "add", say(world, C, "add", part, "--text Why"), "--text 'For c'");
+    world_must(world, A, "publication recall %s --reason over", report.text);
+    world_run(world, MINUTE);
+    has(world_must(world, A, "comment list %s", part.text), "Still here");
+    assert_false(world_holds(world, C, "For c"));
+    world_close(world);
+}
+
+static void comment_is_no_publication(void **state) {
+    (void)state;
+    struct world *world = world_open(3, 16);
+    const struct id report = report_publish(world, "--tlp green --to b");
+    say(world, B, "add", report, "--text 'Victim reached'");
+    const struct id note = say(world, B, "add", report, "--text 'Between us' --internal");
+    has(world_must(world, B, "publication list --json"), "\"publications\":[]");
+    has(world_must(world, A, "publication list --received --json"), "\"publications\":[]");
+    /* Nor does a script that publishes what it has read make one of it. */
+    const char *file = world_file(world, "note.json", world_must(world, B, "get %s", note.text));
+    assert_int_not_equal(world_ask(world, B, "publish %s --tlp green --to c", file), 0);
+    assert_int_not_equal(world_ask(world, B, "share %s --to c", note.text), 0);
+    world_run(world, SETTLE);
+    assert_false(world_holds(world, C, "Between us"));
     world_close(world);
 }
 
@@ -324,6 +441,35 @@ static void whole_permission_is_one(void **state) {
     world_close(world);
 }
 
+/* News that a user may not see stays unread for 90 days, and does not hide the older news that she may see. */
+static void stricter_news_hides_no_other(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 17);
+    struct buf notes = {0};
+    struct asker gerd;
+    const struct id report = report_publish(world, "--tlp green --to b");
+    say(world, B, "add", report, "--text 'For everybody'");
+    struct comment comment = {.about = bytes_of_text(report.text), .text = bytes_of_text("Stricter"), .addressed = true};
+    memcpy(comment.author, world->nodes[A].engine->agency_id, AGENCY_ID_BYTES);
+    memcpy(comment.to, comment.author, AGENCY_ID_BYTES);
+    for (unsigned i = 0; i < NEWS_LOOKED_MAX; i++) {
+        char id[64];
+        snprintf(id, sizeof id, "note--00000000-0000-4000-8000-%012u", i);
+        comment_write(&notes, &comment, id, world_now_ms(world));
+        buf_put_u8(&notes, '\n');
+    }
+    buf_put_u8(&notes, 0);
+    world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "notes.json", (const char *)notes.data));
+    buf_free(&notes);
+    world_run(world, SETTLE);
+    user_enter(&gerd, world, A, "gerd", "--role analyst --max-label green");
+    has(news_of(&gerd), "For everybody");
+    lacks(asker_said(), "Stricter");
+    has(world_must(world, A, "news read --all"), "There is older news");
+    asker_close(&gerd);
+    world_close(world);
+}
+
 /* The inbox stops counting a long list, and says so. */
 static void inbox_reads_no_long_list(void **state) {
     (void)state;
@@ -377,10 +523,16 @@ int main(void) {
         world_test(bad_comments_are_refused),
         world_test(group_gets_no_comment),
         world_test(stricter_label_ends_a_comment),
+        world_test(internal_comment_follows_its_label),
+        world_test(restriction_reaches_comments),
+        world_test(partners_comment_ends_here),
+        world_test(shared_part_keeps_comments),
+        world_test(comment_is_no_publication),
         world_test(milder_label_frees_no_comment),
         world_test(sibling_takes_over),
         world_test(news_is_personal),
         world_test(whole_permission_is_one),
+        world_test(stricter_news_hides_no_other),
         world_test(inbox_reads_no_long_list),
         world_test(request_is_followed_up),
     };

@@ -54,11 +54,12 @@ static enum outcome write_run(const struct invocation *invocation) {
 /* --- reading --- */
 
 static void row_words(void *out, struct bytes row) {
-    const bool disputes = bytes_equal_text(document_string(row, "kind"), "dispute");
+    const bool disputes = bytes_equal_text(document_string(row, "kind"), "dispute"), earlier = document_flag(row, "earlier");
     print_facts(out, row, "comment: id, time (UTC): time_ms, from: agency, by, to, label: tlp, replies to: replies_to");
     /* After the correction, the title is the proposed value. */
-    if (!disputes || !document_flag(row, "accepted")) print_fact(out, disputes ? "disputes" : "about", row, "title");
+    if (!disputes || !document_flag(row, "accepted")) print_fact(out, disputes && !earlier ? "disputes" : "about", row, "title");
     print_facts(out, row, "proposes: value, text");
+    if (earlier) buf_put_text(out, "It was written before the object was corrected.\n");
     if (document_flag(row, "accepted")) buf_put_text(out, "The proposal is accepted.\n");
     if (document_flag(row, "may_accept"))
         buf_put_text(out, "`comity comment accept` with this comment's id publishes the value.\n");

@@ -27,6 +27,7 @@ static enum outcome list_run(const struct invocation *invocation) {
 
 static enum err read_words(struct buf *out, struct bytes document) {
     buf_put_format(out, "Marked as read: %llu.\n", (unsigned long long)document_number(document, "read"));
+    if (document_flag(document, "more")) buf_put_text(out, "There is older news: `comity news` shows it.\n");
     return buf_result(out);
 }
 

@@ -5,6 +5,7 @@
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/formats/stix/correction.h"
 #include "node/formats/stix/references.h"
 
 #define SHOWN_MAX       300
@@ -28,10 +29,12 @@ static void row_put(struct listing *listing, const struct said *said, const stru
     const struct comment *comment = &said->comment;
     const bool own = agency_is_own(engine, said->agency_id), accepted = said_accepted(said, engine);
     const bool proposes = said->value.kind != 0 && !said->subject.request[0];
+    /* The title is that of the present version, which this comment does not dispute. */
+    const bool earlier = comment->disputes && !accepted && correction_made_ms(said->subject.item.text) > said->item.modified_ms;
     const size_t before = listing->rows.size;
     document_map(&listing->rows, KEY("about", comment->about), KEY("accepted", accepted),
                  KEY("agency", AGENCY(engine, said->agency_id)), KEY("by", own ? said_cut(comment->by, 200) : bytes_of(NULL, 0)),
-                 KEY("id", said->item.id), KEY("kind", said_kind(said)),
+                 KEY("earlier", earlier), KEY("id", said->item.id), KEY("kind", said_kind(said)),
                  KEY("may_accept", (bool)(proposes && !accepted && agency_is_own(engine, said->subject.author))), KEY("own", own),
                  KEY("replies_to", comment->replies_to), KEY("text", said_cut(comment->text, COMMENT_TEXT_BYTES_MAX)),
                  KEY("time_ms", row->at_ms), KEY("title", said->subject.title.text), KEY("tlp", tlp_name(said->item.tlp)),

@@ -4,14 +4,11 @@
 #include "node/engine/comments/said.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/comments/news_read.h"
-#include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/passing/corrections.h"
-#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/policy/suspended.h"
-#include "node/engine/publications/parts.h"
+#include "node/engine/publish/items.h"
 #include "node/engine/publish/stricter.h"
-#include "node/engine/recall/recalled.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
@@ -65,40 +62,21 @@ static enum err subject_take(struct engine *engine, struct client *client, const
     return OK;
 }
 
-/* The comment keeps its subject's group, which decides who sees it within an agency, and is withheld from all other members. */
-static enum err membership_keep(struct engine *engine, struct client *client, struct sending *sending) {
+static enum err publication_open(struct engine *engine, struct client *client, struct bytes own_source, struct sending *sending) {
     struct publication *publication = &sending->publication;
     const struct comment *comment = &sending->comment;
     const struct bytes group = sending->terms.marks.group;
-    if (group.size != HASH_BYTES) return OK;
-    const struct group_known *known = groups_find(engine, group.data);
+    const struct group_known *known = group.size == HASH_BYTES ? groups_find(engine, group.data) : NULL;
     if (comment->addressed && known && group_hidden(known))
         return server_refuse(client, ERR_DENIED,
                              "the object belongs to a hidden group, whose admins would pass a comment on to all members: keep the "
                              "comment within this agency, or send a request");
-    publication->group_set = true;
-    memcpy(publication->group_id, group.data, HASH_BYTES);
-    buf_put_u8(&publication->withheld, EXCLUSION_BUT_TO);
-    buf_put_raw(&publication->withheld, comment->addressed ? comment->to : engine->agency_id, AGENCY_ID_BYTES);
-    return buf_result(&publication->withheld);
-}
-
-static enum err publication_open(struct engine *engine, struct client *client, struct bytes own_source, struct sending *sending) {
-    struct publication *publication = &sending->publication;
-    const struct comment *comment = &sending->comment;
     enum err err = correction_sender(client, &publication->user, own_source);
-    if (err == OK) err = membership_keep(engine, client, sending);
-    if (err == OK) err = recipients_add(engine, publication, 0, NULL);
-    for (size_t i = 1; err == OK && comment->addressed && i < gossip_agency_count(engine->gossip); i++)
-        if (memcmp(gossip_agency(engine->gossip, i)->id, comment->to, AGENCY_ID_BYTES) == 0)
-            err = recipients_add(engine, publication, i, NULL);
+    if (err == OK) err = draft_audience(engine, publication, &sending->terms, comment->addressed ? comment->to : NULL);
     if (err != OK) return err;
     if (comment->addressed && publication->recipients == 0)
         return server_refuse(client, ERR_DENIED, "%s is %s here; " DRAFT_NOTHING, AGENCY(engine, comment->to),
                              partner_suspended(engine, comment->to) ? "suspended" : "not pinned");
-    recipients_close(engine, publication);
-    publication->open = publication->named = true;
-    publication->inside = !comment->addressed;
     publication->exception = acting_of(engine)->exception;
     return OK;
 }
@@ -188,19 +166,6 @@ enum err comment_ask_plan(struct engine *engine, struct client *client, const st
     return err;
 }
 
-/* So that "Sent" and `comity publication` show who has it. */
-static void comment_register(struct engine *engine, const struct sending *sending) {
-    const struct part part = {recalled_mark(engine, NULL, sending->item.id), part_version(&sending->item)};
-    struct publication_head head;
-    struct buf readers = {0};
-    parts_head_make(engine, &sending->publication, &head, &readers);
-    head.first_ms = head.time_ms;
-    head.last_count = 1;
-    head.source = secrecy_of_item(engine, &sending->item, engine->agency_id, NULL);
-    register_put(engine, register_id_new(engine), &head, &part, 1);
-    buf_free(&readers);
-}
-
 static enum err comment_send(struct engine *engine, struct client *client, const struct frame *frame, struct sending *sending) {
     const struct comment *comment = &sending->comment;
     const char *own_source = sending->publication.user.relied;
@@ -208,7 +173,6 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     enum err err = draft_add(engine, client, &sending->publication, bytes_of_buf(&sending->encoded), 0);
     if (err == OK) err = draft_commit(engine, client, &sending->publication);
     if (err != OK) return err;
-    comment_register(engine, sending);
     if (own_source) ledger_act(engine, NULL, client, "own source", own_source);
     if (!comment->addressed) /* it is news to colleagues only */
         (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),

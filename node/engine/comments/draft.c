@@ -1,8 +1,9 @@
 #include "node/engine/comments/draft.h"
 
+#include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/intake.h"
 #include "node/formats/markings/marking.h"
 
 #include <stdio.h>
@@ -40,8 +41,8 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     snprintf(making->refusal, sizeof making->refusal, "%s", reason);
 }
 
-enum err draft_make(struct engine *engine, struct client *client, enum intake_format format, struct bytes text,
-                    const struct draft_terms *terms, struct buf *out, struct item *item) {
+enum err draft_encode(struct engine *engine, enum intake_format format, struct bytes text, const struct draft_terms *terms,
+                      struct buf *out, char refusal[static INTAKE_REASON_BYTES]) {
     struct making making = {.terms = terms, .out = out};
     struct marks written = terms->marks;
     written.group = bytes_of(NULL, 0); /* a group stands beside the text, never in it */
@@ -56,9 +57,36 @@ enum err draft_make(struct engine *engine, struct client *client, enum intake_fo
     enum err err = marks_empty(&terms->marks) ? OK : marks_write(&making.marks, &terms->marks);
     if (err == OK) err = intake_read(&options, intake_input_of(&text), NULL);
     buf_free(&making.marks);
-    if (making.refusal[0]) return server_refuse(client, ERR_DENIED, "%s; " DRAFT_NOTHING, making.refusal);
-    if (err == OK && out->size == 0) return server_refuse(client, ERR_DENIED, "that is no indicator; " DRAFT_NOTHING);
+    snprintf(refusal, INTAKE_REASON_BYTES, "%s", making.refusal[0] ? making.refusal : "that is no indicator");
+    return making.refusal[0] || (err == OK && out->size == 0) ? ERR_DENIED : err;
+}
+
+enum err draft_make(struct engine *engine, struct client *client, enum intake_format format, struct bytes text,
+                    const struct draft_terms *terms, struct buf *out, struct item *item) {
+    char refusal[INTAKE_REASON_BYTES];
+    const enum err err = draft_encode(engine, format, text, terms, out, refusal);
+    if (err == ERR_DENIED) return server_refuse(client, err, "%s; " DRAFT_NOTHING, refusal);
     return err == OK ? item_decode(item, bytes_of_buf(out)) : err;
+}
+
+enum err draft_audience(struct engine *engine, struct publication *publication, const struct draft_terms *terms,
+                        const uint8_t *to) {
+    if (terms->marks.group.size == HASH_BYTES) {
+        publication->group_set = true;
+        memcpy(publication->group_id, terms->marks.group.data, HASH_BYTES);
+        buf_put_u8(&publication->withheld, EXCLUSION_BUT_TO);
+        buf_put_raw(&publication->withheld, to ? to : engine->agency_id, AGENCY_ID_BYTES);
+    }
+    enum err err = buf_result(&publication->withheld);
+    if (err == OK) err = recipients_add(engine, publication, 0, NULL);
+    for (size_t i = 1; err == OK && to && i < gossip_agency_count(engine->gossip); i++)
+        if (memcmp(gossip_agency(engine->gossip, i)->id, to, AGENCY_ID_BYTES) == 0)
+            err = recipients_add(engine, publication, i, NULL);
+    if (err != OK) return err;
+    recipients_close(engine, publication);
+    publication->open = publication->named = true;
+    publication->inside = !to;
+    return OK;
 }
 
 enum err draft_add(struct engine *engine, struct client *client, struct publication *publication, struct bytes encoded,

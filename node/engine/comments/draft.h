@@ -1,12 +1,12 @@
 /* draft: objects that the engine writes for a client, and publishes as any others: through the policy and the outbox. An error of
-   these functions comes with its message. */
+   the functions that take a client comes with its message. */
 #ifndef NODE_COMMENT_DRAFT_H
 #define NODE_COMMENT_DRAFT_H
 
 #include "gossip/records/marks.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/state.h"
-#include "node/formats/text/input.h"
+#include "node/formats/intake.h"
 
 #define DRAFT_NOTHING "nothing was sent"
 
@@ -20,6 +20,13 @@ enum err draft_terms_of(struct draft_terms *out, struct client *client, const st
 /* Turns one STIX object, or one value (INTAKE_LIST), into an item under these terms. `item` points into `out`. */
 enum err draft_make(struct engine *engine, struct client *client, enum intake_format format, struct bytes text,
                     const struct draft_terms *terms, struct buf *out, struct item *item) MUST_USE;
+/* The same without a client. ERR_DENIED: `refusal` says why. */
+enum err draft_encode(struct engine *engine, enum intake_format format, struct bytes text, const struct draft_terms *terms,
+                      struct buf *out, char refusal[static INTAKE_REASON_BYTES]) MUST_USE;
+/* Opens the publication for one partner; null: for none. It keeps the group of `terms`, which decides who sees it within an agency,
+   and is withheld from all other members. */
+enum err draft_audience(struct engine *engine, struct publication *publication, const struct draft_terms *terms,
+                        const uint8_t *to) MUST_USE;
 /* Judges the item, and adds it to the publication. One that all recipients have already is no error. */
 enum err draft_add(struct engine *engine, struct client *client, struct publication *publication, struct bytes encoded,
                    unsigned flags) MUST_USE;

@@ -225,7 +225,8 @@ static void remarks_gather(struct gathering *gathering) {
     const struct engine *engine = gathering->engine;
     struct remark row;
     for (size_t i = 0; i < remarks_of(engine)->rows.count; i++) {
-        if (!remarks_at(engine, i, &row)) continue;
+        /* What a user may not see stays unread, and must not use up NEWS_LOOKED_MAX. */
+        if (!remarks_at(engine, i, &row) || !secrecy_shown(engine, &gathering->client->principal, &row.least)) continue;
         const bool corrects = row.kind == REMARK_CORRECTION;
         const char *kind = corrects ? "corrected" : "comment";
         if (row.inside || !agency_is_own(engine, row.agency_id))

@@ -2,12 +2,12 @@
 
 #include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
-#include "node/engine/comments/said.h"
+#include "node/engine/comments/following.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
-#include "node/engine/recall/ending.h"
+#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/formats/stix/correction.h"
 #include "node/store/keys.h"
@@ -19,7 +19,7 @@
 
 SCHEMA(remark, IS(1), UINT(kind, REMARK_COMMENT, REMARK_CORRECTION), STR(id, 1, ITEM_ID_BYTES_MAX),
        STR(about, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), FIXED(about_author), UINT(at_ms), UINT(version_ms), BOOL(inside),
-       BOOL(met), UINT(accepted_ms));
+       BOOL(met), UINT(accepted_ms), RECORD(least, secrecy));
 
 uint64_t remarks_mark(const struct engine *engine, struct bytes id) { return inflight_mark_of(&remarks_of(engine)->watched, id); }
 
@@ -69,7 +69,7 @@ void remarks_free(struct engine *engine) {
 
 /* --- what comes and goes --- */
 
-static void touch(struct engine *engine, struct bytes id) {
+void remarks_touch(struct engine *engine, struct bytes id, uint64_t pause_ms) {
     struct remarks *remarks = remarks_of(engine);
     char room[REQUEST_OBJECT_ID_BYTES];
     if (remarks->rows.count == 0) return;
@@ -77,7 +77,8 @@ static void touch(struct engine *engine, struct bytes id) {
     const uint64_t mark = remarks_mark(engine, request.size > 0 ? request : id);
     if (!inflight_has(&remarks->watched, mark)) return;
     (void)inflight_add(&remarks->touched, mark);
-    if (remarks->touched_ms == 0) remarks->touched_ms = engine_monotonic_ms(engine) + PAUSE_MS;
+    const uint64_t due_ms = engine_monotonic_ms(engine) + pause_ms;
+    if (remarks->touched_ms == 0 || due_ms < remarks->touched_ms) remarks->touched_ms = due_ms;
     engine_wake_at(engine, remarks->touched_ms);
 }
 
@@ -108,6 +109,13 @@ static void row_add(struct engine *engine, struct store_batch *batch, const uint
     if (err == OK && at == SIZE_MAX) row_watch(engine, rows->count - 1);
 }
 
+/* Which exits an item's marks close depends on the policy of the day, so that is not kept. */
+static struct secrecy least_of(struct engine *engine, const struct item *item, const uint8_t *author_id) {
+    struct secrecy secrecy = secrecy_of_item(engine, item, author_id, NULL);
+    secrecy.closed = 0;
+    return secrecy;
+}
+
 static void comment_note(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct page_head *head = object->head;
     struct jsontree tree;
@@ -122,7 +130,8 @@ static void comment_note(struct engine *engine, struct store_batch *batch, const
                              .about = comment.about,
                              .at_ms = head->arrived_ms,
                              .inside = agency_is_own(engine, head->agency_id) && !comment.addressed,
-                             .met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0};
+                             .met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0,
+                             .least = least_of(engine, object->item, head->agency_id)};
         memcpy(row.agency_id, head->agency_id, AGENCY_ID_BYTES);
         memcpy(row.about_author, comment.author, AGENCY_ID_BYTES);
         row_add(engine, batch, head->agency_id, &row);
@@ -134,8 +143,12 @@ static void correction_note(struct engine *engine, struct store_batch *batch, co
                             const uint8_t *author_id, const struct item *item) {
     if (agency_is_own(engine, head->agency_id) || agency_is_own(engine, author_id) || statement_is(item->type)) return;
     if (!correction_may_be(item->text) || versions_none(engine, item->id) || !correction_is(item->text)) return;
-    struct remark row = {
-        .kind = REMARK_CORRECTION, .id = item->id, .about = item->id, .at_ms = head->arrived_ms, .version_ms = item->modified_ms};
+    struct remark row = {.kind = REMARK_CORRECTION,
+                         .id = item->id,
+                         .about = item->id,
+                         .at_ms = head->arrived_ms,
+                         .version_ms = item->modified_ms,
+                         .least = least_of(engine, item, author_id)};
     memcpy(row.agency_id, author_id, AGENCY_ID_BYTES);
     memcpy(row.about_author, author_id, AGENCY_ID_BYTES);
     row_add(engine, batch, head->agency_id, &row);
@@ -149,12 +162,12 @@ void remarks_arrived(struct engine *engine, struct store_batch *batch, const str
     if (comment_has_type(item->type)) comment_note(engine, batch, object);
     if (passed_on) item = &original;
     correction_note(engine, batch, object->head, passed_on ? facts.object.entry.agency_id : object->head->agency_id, item);
-    touch(engine, item->id);
+    remarks_touch(engine, item->id, PAUSE_MS);
 }
 
 void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
     (void)batch;
-    touch(engine, object->item->id);
+    remarks_touch(engine, object->item->id, PAUSE_MS);
 }
 
 /* Makes rows for the comments that release 0.4.0 has stored. One on a damaged page stays a plain note. */
@@ -196,32 +209,6 @@ static bool is_stored(struct engine *engine, const struct remark *row) {
     return stored.err != OK;
 }
 
-static bool was_erased(struct engine *engine, const struct remark *row) {
-    const struct ends ends = ends_of(engine, (struct object_name){row->about_author, row->about});
-    for (size_t i = 0; i < ends.count; i++)
-        if (ends.list[i].kind == END_ERASED) return true;
-    return false;
-}
-
-/* Ends an own comment whose subject has ended or has become more secret. Returns whether the row was changed. */
-static bool own_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
-    const struct read_mark reads = store_read_mark(engine->store);
-    if (said_load(said, engine, row) != OK) return false;
-    const enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
-    const bool accepted = err == OK && row->accepted_ms == 0 && said_accepted(said, engine);
-    if (store_read_since(engine->store, reads) != OK) return false;
-    const char *reason = err == ERR_NOT_FOUND && row->met                       ? "what it is about has ended"
-                         : err == OK && said->subject.item.tlp > said->item.tlp ? "what it is about has a stricter label now"
-                                                                                : NULL;
-    if (reason)
-        ending_add(engine, batch, row->id, said->item.modified_ms, was_erased(engine, row) ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR,
-                   bytes_of_text(reason));
-    if (err != OK || (row->met && !accepted)) return false;
-    row->met = true;
-    if (accepted) row->accepted_ms = engine_wall_ms(engine);
-    return true;
-}
-
 static void row_look(struct engine *engine, struct store_batch *batch, struct said *said, size_t index) {
     struct records *rows = &remarks_of(engine)->rows;
     struct remark row;
@@ -229,7 +216,7 @@ static void row_look(struct engine *engine, struct store_batch *batch, struct sa
                       (row.kind == REMARK_CORRECTION && row.at_ms + REMARKS_NEWS_MS < engine_wall_ms(engine));
     if (over)
         records_drop(rows, batch, index);
-    else if (agency_is_own(engine, row.agency_id) && own_look(engine, batch, said, &row))
+    else if (row.kind == REMARK_COMMENT && following_look(engine, batch, said, &row))
         exchange_kept(engine, engine->agency_id, records_keep(rows, batch, index, remark_schema(), &row, NULL));
 }
 

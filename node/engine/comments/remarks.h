@@ -4,12 +4,14 @@
    comment.
 
    This file: a table of the stored comments, and of partners' corrections, so that neither a page nor the news (news.h) has to
-   search the store. It also ends this agency's comments with their subjects. A row has only ids; all else is read when it is shown.
+   search the store. It also finds the comments whose subjects have changed (following.h). A row has no words; they are read when
+   it is shown.
    Release 0.4.0 kept no rows, so one pass in the background makes them after the upgrade.
    Meta keys "secret/remark/NUMBER", and "remarks-unlisted": the cursor at the upgrade; 0 after that pass. */
 #ifndef NODE_REMARKS_H
 #define NODE_REMARKS_H
 
+#include "node/control/secrecy.h"
 #include "node/engine/ownlog/inflight.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/records.h"
@@ -28,6 +30,7 @@ struct remark {
     /* This node has had the subject. Otherwise a sibling's comment may only have come before it. */
     bool met;
     uint64_t accepted_ms; /* when this node found that its agency's proposal was accepted; 0: it has not */
+    struct secrecy least; /* the label and group with which it arrived */
 };
 SCHEMA_FOR(remark);
 
@@ -47,6 +50,8 @@ MODULE_STATE(remarks);
 uint64_t remarks_mark(const struct engine *engine, struct bytes id);
 /* `out` points into the row. False: it cannot be read. */
 bool remarks_at(const struct engine *engine, size_t index, struct remark *out) MUST_USE;
+/* Has the rows that name this id compared with the store, after this pause at the latest. */
+void remarks_touch(struct engine *engine, struct bytes id, uint64_t pause_ms);
 
 enum err remarks_load(struct engine *engine) MUST_USE;
 void remarks_free(struct engine *engine);

@@ -2,7 +2,7 @@
 
    This agency's publications are in the register. A partner does not say where a publication begins and ends, and earlier releases
    kept no register. Those objects are grouped as they arrived: a *run* is one block of a node, with those that followed it at once
-   because it was full. A run with several reports or MISP events has a row for each of them. */
+   because it was full. A run with several reports or MISP events has a row for each of them. A comment is in no row. */
 #ifndef NODE_SORTING_H
 #define NODE_SORTING_H
 

@@ -5,6 +5,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/announced.h"
 #include "node/formats/stix/about.h"
+#include "node/formats/stix/comment.h"
 #include "node/engine/publish/omitted.h"
 
 #include <string.h>
@@ -114,6 +115,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     struct marks marks;
     struct policy_facts facts;
     static struct verdict unreadable;
+    static const struct verdict internal = {.rule = "comment.internal", .reason = "it is an internal comment"};
     struct decision *decision = &publication->decision;
     uint64_t now_ms = engine_wall_ms(engine);
     struct policy_object object = {.tlp = item->tlp,
@@ -127,6 +129,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     /* Agreements need the exact end of validity; without them it only matters whether the item is still valid. */
     uint64_t until_ms = item->valid_until_ms;
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
+    if (publication->agencies.size > AGENCY_ID_BYTES && comment_stays(item)) return &internal;
     if (!readers_open(engine, publication, item, &unreadable)) return &unreadable;
     const bool by_text = (engine->policy.protected_roles.count > 0 && item->marks.size > 0) ||
                          (suspended_partners_of(engine)->rows.size > 0 && about_type_may_be_person(item->type));

@@ -10,10 +10,9 @@ const char *comment_type(const struct comment *comment) { return comment->disput
 
 bool comment_has_type(struct bytes type) { return bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion"); }
 
-bool comment_stays(const struct item *item) {
-    return comment_has_type(item->type) && jsonpick_exists(item->text, COMMENT_KEY) &&
-           !jsonpick_exists(item->text, COMMENT_KEY ".to");
-}
+bool comment_is(const struct item *item) { return comment_has_type(item->type) && jsonpick_exists(item->text, COMMENT_KEY); }
+
+bool comment_stays(const struct item *item) { return comment_is(item) && !jsonpick_exists(item->text, COMMENT_KEY ".to"); }
 
 static void list_put(struct json_out *json, const char *key, struct bytes only) {
     json_out_key(json, key);
@@ -56,6 +55,7 @@ bool comment_read(struct comment *out, struct jsontree *tree, const struct item 
     *out = (struct comment){.about = jsontree_string(tree, own, "about"),
                             .replies_to = jsontree_string(tree, own, "replies_to"),
                             .value = jsontree_string(tree, own, "value"),
+                            .created = jsontree_string(tree, root, "created"),
                             .disputes = bytes_equal_text(item->type, "opinion")};
     out->text = jsontree_string(tree, root, out->disputes ? "explanation" : "content");
     out->addressed = agency_read(out->to, jsontree_string(tree, own, "to"));

@@ -17,15 +17,17 @@ struct comment {
     uint8_t to[AGENCY_ID_BYTES];
     struct bytes replies_to; /* a comment's id; may be empty */
     struct bytes text;
-    struct bytes value; /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
-    struct bytes by;    /* the person; only in a comment that stays */
+    struct bytes value;   /* to be added to the object's publication or, in a dispute, to replace its value; may be empty */
+    struct bytes by;      /* the person; only in a comment that stays */
+    struct bytes created; /* as comment_read found it */
     bool disputes;
 };
 
 /* "note" or "opinion". */
 const char *comment_type(const struct comment *comment);
 bool comment_has_type(struct bytes type);
-/* Is the item a comment without a recipient? Objects of other types are not parsed. */
+/* Is the item a comment? One without a recipient? Objects of other types are not parsed. */
+bool comment_is(const struct item *item);
 bool comment_stays(const struct item *item);
 void comment_write(struct buf *out, const struct comment *comment, const char *id, uint64_t now_ms);
 /* False: the item is no comment, or memory ran out. Clears `tree`, into which `out` then points, as it does into the item. */

@@ -129,6 +129,7 @@ function comment(each, here, page, refresh) {
       !each.to && badge(t("comments.inside")),
     ),
     words && el("p", {}, words, each.accepted && [" ", badge(t("comments.accepted"), "good")]),
+    each.earlier && el("p", {}, badge(t("comments.earlier"), "warn")),
     el("p", { class: "words" }, foreign(each.text, 1200)),
     may("share") &&
       el(

@@ -1,0 +1,143 @@
+#include "node/engine/comments/following.h"
+
+#include "node/engine/comments/draft.h"
+#include "node/engine/objects/stored.h"
+#include "node/engine/ownlog/recipients.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/recall/ending.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/json/json_out.h"
+#include "node/formats/markings/marking.h"
+#include "node/formats/stix/correction.h"
+
+#include <stdlib.h>
+
+#define AGAIN_MS 10000
+
+static void look_again(struct engine *engine, const struct remark *row) { remarks_touch(engine, row->id, AGAIN_MS); }
+
+/* --- the subject has ended --- */
+
+static bool has_end(struct engine *engine, const struct remark *row, enum end_kind kind) {
+    const struct ends ends = ends_of(engine, (struct object_name){row->about_author, row->about});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind == kind && standing_in_force(ends, &ends.list[i])) return true;
+    return false;
+}
+
+static void comment_end(struct engine *engine, struct store_batch *batch, const struct said *said, const struct remark *row) {
+    const struct object_name name = {row->agency_id, row->id};
+    const struct bytes reason = bytes_of_text("what it is about has ended");
+    const bool own = agency_is_own(engine, row->agency_id), erased = has_end(engine, row, END_ERASED);
+    /* A partner's comment may have crossed the recall. */
+    if (!row->met && (own || !(erased || has_end(engine, row, END_RECALLED)))) return;
+    if (!erased && outbox_has(engine, row->about)) { /* another publication has it, so it is sent again */
+        look_again(engine, row);
+    } else if (own) {
+        ending_add(engine, batch, row->id, said->item.modified_ms, erased ? RECALL_BY_ERASURE : RECALL_BY_AUTHOR, reason);
+    } else {
+        const struct end end = ending_upto(engine, name, erased ? END_ERASED : END_EXPIRED, said->item.modified_ms);
+        ending_put(engine, batch, name, &end, (struct ending_reason){.text = reason});
+    }
+}
+
+/* --- the subject has become more secret --- */
+
+enum change { TERMS_SAME, TERMS_STRICTER, TERMS_CONTRADICT };
+
+/* `out`: the terms that obey both the comment's and its subject's. Another retention or group alone is no change: the comment ends
+   with its subject anyway, and is listed only for those who see both. */
+static enum change terms_join(struct draft_terms *out, const struct said *said) {
+    struct marks subject;
+    struct buf before = {0}, after = {0};
+    out->tlp = tlp_stricter(said->item.tlp, said->subject.item.tlp);
+    if (marks_decode(&out->marks, said->item.marks) != OK || marks_decode(&subject, said->subject.item.marks) != OK)
+        return TERMS_SAME;
+    const struct bytes group = subject.group;
+    subject.group = bytes_of(NULL, 0);
+    subject.retain_until_ms = 0;
+    const bool written = marks_empty(&out->marks) || marks_write(&before, &out->marks) == OK;
+    const bool joined = marking_derive(&out->marks, &subject);
+    const bool restricted = written && joined && !marks_empty(&out->marks) && marks_write(&after, &out->marks) == OK &&
+                            !bytes_equal(bytes_of_buf(&before), bytes_of_buf(&after));
+    buf_free(&before);
+    buf_free(&after);
+    if (out->marks.group.size == 0) out->marks.group = group;
+    return !joined ? TERMS_CONTRADICT : restricted || out->tlp > said->item.tlp ? TERMS_STRICTER : TERMS_SAME;
+}
+
+/* All nodes of the agency write the same text. */
+static bool version_write(struct buf *out, const struct said *said) {
+    char id[ITEM_ID_BYTES_MAX + 1] = "";
+    struct buf text = {0}, created = {0};
+    struct json_out json = json_out_of(&created);
+    memcpy(id, said->item.id.data, said->item.id.size);
+    comment_write(&text, &said->comment, id, said->item.modified_ms + 1);
+    json_out_string(&json, said->comment.created);
+    const bool good =
+        !text.failed && !created.failed && correction_member_set(out, bytes_of_buf(&text), "created", bytes_of_buf(&created));
+    buf_free(&text);
+    buf_free(&created);
+    return good;
+}
+
+/* Puts the internal comment's next version into the outbox. ERR_DENIED: it cannot have these terms. */
+static enum err version_publish(struct engine *engine, const struct said *said, const struct draft_terms *terms) {
+    struct publication *publication = calloc(1, sizeof *publication);
+    struct buf text = {0}, encoded = {0};
+    struct item_verdict verdict = {0};
+    char refusal[INTAKE_REASON_BYTES];
+    if (!publication) return ERR_MEMORY;
+    enum err err = version_write(&text, said) ? OK : ERR_MEMORY;
+    if (err == OK) err = draft_encode(engine, INTAKE_STIX, bytes_of_buf(&text), terms, &encoded, refusal);
+    if (err == OK) err = draft_audience(engine, publication, terms, NULL);
+    if (err == OK) err = outbox_item(engine, publication, bytes_of_buf(&encoded), 0, &verdict);
+    if (err == OK) err = verdict.err == ERR_DENIED ? ERR_DENIED : outbox_put(engine, publication);
+    outbox_wake_at(engine, engine_monotonic_ms(engine));
+    publisher_drop(engine, publication);
+    free(publication);
+    buf_free(&text);
+    buf_free(&encoded);
+    return err;
+}
+
+static bool has_earlier(struct engine *engine, const struct said *said) {
+    const struct stored_versions stored = stored_rivals(engine, said->item.id);
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
+        if (each->shown && agency_is_own(engine, each->author) && each->version.modified_ms < said->item.modified_ms) return true;
+    return false;
+}
+
+/* An earlier version ends only once the stricter one is stored, so that no failure loses the words. */
+static void terms_follow(struct engine *engine, struct store_batch *batch, const struct said *said, const struct remark *row) {
+    const struct bytes reason = bytes_of_text("what it is about has a stricter label or a further restriction now");
+    struct draft_terms terms;
+    const enum change change = terms_join(&terms, said);
+    if (row->inside && has_earlier(engine, said))
+        ending_add(engine, batch, row->id, said->item.modified_ms - 1, RECALL_BY_AUTHOR, reason);
+    if (change == TERMS_SAME) return;
+    const bool stays = row->inside && change == TERMS_STRICTER;
+    const enum err err = !stays ? ERR_DENIED : outbox_has(engine, row->id) ? ERR_BUSY : version_publish(engine, said, &terms);
+    if (err == ERR_DENIED)
+        ending_add(engine, batch, row->id, said->item.modified_ms, RECALL_BY_AUTHOR, reason);
+    else if (err != OK)
+        look_again(engine, row);
+}
+
+/* --- both --- */
+
+bool following_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    const bool own = agency_is_own(engine, row->agency_id);
+    if (said_load(said, engine, row) != OK) return false;
+    const enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
+    const bool accepted = own && err == OK && row->accepted_ms == 0 && said_accepted(said, engine);
+    if (store_read_since(engine->store, reads) != OK) return false;
+    if (err == ERR_NOT_FOUND) comment_end(engine, batch, said, row);
+    if (err == OK && own) terms_follow(engine, batch, said, row);
+    if (err != OK || (row->met && !accepted)) return false;
+    row->met = true;
+    if (accepted) row->accepted_ms = engine_wall_ms(engine);
+    return true;
+}
