@@ -215,6 +215,10 @@ static void stricter_label_ends_a_comment(void **state) {
     world_run(world, MINUTE);
     assert_true(world_finds(world, B, "rising.example"));
     assert_false(world_holds(world, A, "Seen here"));
+    /* That is no report which b has taken back. */
+    world_publish(world, B, "theirs.example", "green", "a");
+    world_run(world, MINUTE);
+    lacks(world_must(world, A, "source b"), "recalled");
     world_close(world);
 }
 

@@ -5,6 +5,7 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/follow.h"
 #include "node/engine/recall/tombstones.h"
+#include "node/formats/stix/comment.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/sources/levels.h"
 #include "node/engine/sources/misreports.h"
@@ -251,7 +252,8 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
 static bool recall_hear(void *context, const struct tombstone_row *row) {
     struct sources *sources = context;
     uint32_t number = row->cause == TOMBSTONE_RECALL ? agency_number(sources, row->author) : UINT32_MAX;
-    if (number == UINT32_MAX) return true;
+    /* A comment is recalled with its object, through no error of its writer. */
+    if (number == UINT32_MAX || comment_has_type(bytes_of_text(row->type))) return true;
     level_set(sources, row->tlp, row->grouped || (row->exits >> POLICY_CONSOLE & 1) == 0);
     sources->taken_back[number][sources->level]++;
     return true;
