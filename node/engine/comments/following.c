@@ -127,10 +127,16 @@ static void terms_follow(struct engine *engine, struct store_batch *batch, const
 
 /* --- both --- */
 
+/* Behind a one-way link, the link's inventory alone says what is to be here. */
+static bool is_carried(struct engine *engine, const struct remark *row) {
+    const struct stored_version *current = stored_current(stored_versions(engine, row->id), row->agency_id);
+    return current && store_carried(current->node_id);
+}
+
 bool following_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
     const struct read_mark reads = store_read_mark(engine->store);
     const bool own = agency_is_own(engine, row->agency_id);
-    if (said_load(said, engine, row) != OK) return false;
+    if (is_carried(engine, row) || said_load(said, engine, row) != OK) return false;
     const enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
     const bool accepted = own && err == OK && row->accepted_ms == 0 && said_accepted(said, engine);
     if (store_read_since(engine->store, reads) != OK) return false;
