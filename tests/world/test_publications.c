@@ -79,11 +79,12 @@ static void test_a_title_makes_a_report(void **state) {
                "\"b\",\"arrival\":\"received\",\"linked\":true,\"received\":true,\"seen\":false,\"state\":\"sent\"}");
     assert_has(world_must(world, A, "recall %s --reason 'a wrong title'", report.text), "2 other parts of its publication remain");
     assert_has(world_said(world), id.text);
+    world_run(world, SECOND);
     recall(world, A, id, "2 parts withdrawn");
     assert_false(world_finds(world, B, "one.example") || world_finds(world, B, "two.example"));
     world_run(world, 10 * MINUTE);
     assert_has(world_must(world, A, "publication show %s --json", id.text), "\"state\":\"erased\"");
-    assert_has(world_must(world, A, "publication list"), "(recalled; it had 3)");
+    assert_has(world_must(world, A, "publication list"), "(recalled; it had 3) reason: the wrong agency");
     assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b --summary alone", world_file(world, "input", "x.example")),
                      2);
     world_close(world);
@@ -173,6 +174,7 @@ static void test_nothing_returns_to_a_reader(void **state) {
                publish(world, A, "other.example\n", "--tlp green --to b").text);
     world_run(world, MINUTE);
     assert_false(world_finds(world, C, "other.example"));
+    assert_has(world_must(world, A, "publication list"), "reason: it was erased");
     world_close(world);
 }
 

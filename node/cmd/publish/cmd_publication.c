@@ -31,6 +31,8 @@ static void title_cell(struct buf *out, struct bytes row, struct bytes document)
     if (document_number(row, "parts") > 0) return;
     buf_put_format(out, "(%s; it had %" PRIu64 ")", document_number(row, "recalled_ms") != 0 ? "recalled" : "no part is stored",
                    document_number(row, "published"));
+    if (document_string(row, "reason").size > 0) buf_put_text(out, " reason: ");
+    buf_put(out, document_string(row, "reason"));
 }
 
 static const struct print_own cells[] = {{"to", recipients_cell}, {"title", title_cell}, {0}};
@@ -69,7 +71,7 @@ static enum err show_words(struct buf *out, struct bytes document) {
     print_facts(out, document,
                 "publication: id, title: heading, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): "
                 "recalled_ms, "
-                "parts stored: parts, parts published: published");
+                "reason, parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
     (void)print_table(out, document, "readers", "reader: agency, state, through, arrival, linked", NULL);
     size_t unknown = 0;

@@ -82,6 +82,8 @@ static bool part_index(struct registry *registry, struct registered *row, struct
     struct inclusion *added = hashtable_add(&registry->inclusions, sizeof *added, part.mark);
     if (!added) return false;
     *added = (struct inclusion){added->mark, row->id, part.version, (uint32_t)(registry->times.size / 8 - 1)};
+    if (row->parts == 0) row->marks[0] = part.mark;
+    row->marks[1] = part.mark;
     row->parts += !counted;
     return true;
 }

@@ -59,7 +59,8 @@ void register_recall(struct engine *engine, struct store_batch *batch, uint64_t 
 struct registered {
     uint64_t id, recalled_ms; /* recalled_ms 0: it stands */
     uint64_t parts;
-    struct buf head; /* encoded; empty: a sibling's fact is still on its way */
+    uint64_t marks[2]; /* of the part that was indexed first, and last */
+    struct buf head;   /* encoded; empty: a sibling's fact is still on its way */
 };
 
 /* That one publication has an object in one version. */

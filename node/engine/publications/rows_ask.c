@@ -14,6 +14,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/recalled.h"
+#include "node/engine/recall/recalled_reason.h"
 #include "node/engine/recall/receipts.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -32,7 +33,7 @@
 #define WINDOW_FIRST      16384 /* cursors */
 #define SIGHTED_PARTS_MAX 2000  /* the parts of a publication whose sightings are looked up */
 #define TITLE_BYTES       200
-#define ROW_KEYS          16
+#define ROW_KEYS          17
 
 enum err publication_asking_begin(struct client *client, const struct frame *frame) {
     struct publication_asking *asking = publication_asking_of(client);
@@ -103,6 +104,12 @@ static uint32_t names_put(const struct engine *engine, struct buf *out, const st
     return count;
 }
 
+/* A recall leaves no title, for no erasure would find it. Its reason is kept anyway, and is for those who may ask for its status. */
+static void reason_put(struct engine *engine, const struct client *client, struct buf *out, const struct registered *entry) {
+    if (!entry || entry->recalled_ms == 0 || client->principal.role != BY_LOGIN) return;
+    for (size_t i = 2; i-- > 0 && out->size == 0;) recalled_reason(engine, entry->marks[i], entry->recalled_ms, out);
+}
+
 /* Writes ROW_KEYS keys. */
 static void row_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row) {
     const struct sorting *sorting = publication_asking_of(client)->sorting;
@@ -110,7 +117,7 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     struct object_view view;
     struct marks marks;
     struct document_rows types = {0}, to = {0};
-    struct buf readers = {0}, title = {0}, cover = {0};
+    struct buf readers = {0}, title = {0}, cover = {0}, reason = {0};
     struct title heading = {""};
     char id[ITEM_ID_BYTES_MAX + 1] = "";
     uint8_t author[AGENCY_ID_BYTES];
@@ -127,6 +134,7 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     const struct registered *entry = row->id != 0 ? register_find(engine, row->id, NULL) : NULL;
     const bool whole = entry && secrecy_shown(engine, &client->principal, &head.source);
     const struct group_known *group = publication_grouped(&head) ? groups_find(engine, head.group_id) : NULL;
+    reason_put(engine, client, &reason, entry);
     if (entry) register_id_text(id, row->id);
     if (sees_readers(client)) to.count = names_put(engine, &to.values, &head);
     for (const struct row_type *type = row->types; type < row->types + ROW_TYPES_MAX && type->count > 0; type++)
@@ -136,10 +144,11 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
                   KEY("heading", heading.text[0] ? bytes_of_text(heading.text) : bytes_of_buf(&title)), KEY("id", id),
                   KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
                   KEY("parts", row->parts), KEY("published", whole ? entry->parts : row->parts),
-                  KEY("recalled_ms", entry ? entry->recalled_ms : 0), KEY_IF(row->rough, KEY("rough", row->rough)),
-                  KEY("time_ms", entry ? head.time_ms : row->time_ms), KEY("title", bytes_of_buf(&title)), KEY("to", &to),
-                  KEY("to_all", head.everybody), KEY("types", &types));
-    out->failed |= title.failed || cover.failed;
+                  KEY("reason", bytes_of_buf(&reason)), KEY("recalled_ms", entry ? entry->recalled_ms : 0),
+                  KEY_IF(row->rough, KEY("rough", row->rough)), KEY("time_ms", entry ? head.time_ms : row->time_ms),
+                  KEY("title", bytes_of_buf(&title)), KEY("to", &to), KEY("to_all", head.everybody), KEY("types", &types));
+    out->failed |= title.failed || cover.failed || reason.failed;
+    buf_free(&reason);
     buf_free(&readers);
     buf_free(&title);
     buf_free(&cover);

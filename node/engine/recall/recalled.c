@@ -6,6 +6,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/ending.h"
+#include "node/engine/recall/recalled_reason.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/lifetime.h"
 
@@ -273,6 +274,31 @@ static bool object_visit(void *context, const struct memory_fact *fact) {
 
 enum err recalled_objects_each(const struct engine *engine, recalled_object_visit *visit, void *context) {
     return memory_each(engine, FACT_RECALLED_OBJECT, bytes_of(NULL, 0), object_visit, &(struct objects_walk){visit, context});
+}
+
+struct reason_walk {
+    uint64_t since_ms, found_ms;
+    struct buf *out;
+};
+
+static bool reason_visit(void *context, const struct memory_fact *fact) {
+    struct reason_walk *walk = context;
+    struct recalled_version version;
+    struct own_block block;
+    if (!version_of_fact(fact, &block, &version)) return true;
+    if (version.object.time_ms < walk->since_ms || version.object.time_ms >= walk->found_ms) return true;
+    walk->found_ms = version.object.time_ms;
+    buf_clear(walk->out);
+    buf_put(walk->out, version.object.reason);
+    return true;
+}
+
+void recalled_reason(const struct engine *engine, uint64_t mark, uint64_t since_ms, struct buf *out) {
+    struct reason_walk walk = {since_ms, UINT64_MAX, out};
+    uint8_t key[8];
+    put_be64(key, mark);
+    buf_clear(out);
+    if (memory_each(engine, FACT_RECALLED_OBJECT, bytes_of(key, sizeof key), reason_visit, &walk) != OK) buf_clear(out);
 }
 
 static bool version_visit(void *context, const struct memory_fact *fact) {
