@@ -104,7 +104,7 @@ static uint32_t names_put(const struct engine *engine, struct buf *out, const st
     return count;
 }
 
-/* A recall leaves no title, for no erasure would find it. Its reason is kept anyway, and is for those who may ask for its status. */
+/* A recall leaves no title, since no erasure would find it. As in `recall status`, only logins see its reason. */
 static void reason_put(struct engine *engine, const struct client *client, struct buf *out, const struct registered *entry) {
     if (!entry || entry->recalled_ms == 0 || client->principal.role != BY_LOGIN) return;
     for (size_t i = 2; i-- > 0 && out->size == 0;) recalled_reason(engine, entry->marks[i], entry->recalled_ms, out);
