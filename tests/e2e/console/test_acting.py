@@ -86,6 +86,28 @@ def share(page, node, police, energy, press):
                 "the table tells 'was sent' from 'may be sent'")
 
 
+def steady_review(page, police):
+    """A new answer replaces no tick box, and keeps the focus and the length of the list."""
+    def answered():
+        must(lambda: page.all(".sending:not([data-checking])"), 20, "the node has answered", page.text)
+
+    page.go("Share")
+    page.fill("Values", "\n".join("host-%d.evil.example" % number for number in range(102)))
+    page.click("Show more", ".review")
+    boxes = page.all(".review input")
+    page.fill("Title", "Hosts")
+    page.click(police.name, ".recipients")
+    answered()
+    page.click("host-101.", ".review")
+    answered()
+    page.sees("left out")
+    check_equal(page.driver.execute_script(
+        """const now = [...document.querySelectorAll(".review input")], last = now[101];
+        return [now.slice(0, 102).every((box, at) => box === arguments[0][at]), last.checked, last === document.activeElement]""",
+        boxes), [True, False, True], "the boxes are the first ones, and the last is unticked and has the focus")
+    page.click("Discard", "main")
+
+
 def share_prose_and_file(page, place, police):
     page.go("Share")
     page.fill("Values", "The actor phished staff last week.\nIts server was prose[.]evil[.]com at first.\nWe are still looking.")
@@ -499,6 +521,7 @@ def day(place):
     page = Browser()
     try:
         page.enter(node, "anna", "analyst", "--may", "act,evidence,confirm", "--max-label", "amber+strict")
+        steady_review(page, police)
         share(page, node, police, energy, press)
         share_prose_and_file(page, place, police)
         correct(page, node, police, energy)

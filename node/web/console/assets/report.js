@@ -6,6 +6,7 @@ import { catalogued, context, sections, sources_of } from "./context.js";
 import { preview } from "./dossier.js";
 import { area, button, check, field } from "./forms.js";
 import { quoted } from "./object.js";
+import { patch } from "./patch.js";
 import { new_object, sending } from "./sending.js";
 import { never_block, review, text_notes } from "./share.js";
 import { address, el, empty, head, plain, put, section } from "./show.js";
@@ -246,6 +247,7 @@ export async function show(page) {
     report.left[taken ? "delete" : "add"](number);
     changed();
   };
+  const view = { toggle, most: 10 };
 
   const checked = async (answer, running) => {
     if (running.aborted) return;
@@ -259,15 +261,13 @@ export async function show(page) {
       editor.draw();
       return true;
     }
-    const warning = await never_block(pasted, lists, (listed) => listed.forEach((row) => toggle(row.number, false)), running);
+    const warning = await never_block(pasted, lists, toggle, running);
     if (running.aborted) return;
     const words = written.words(),
       label = strictest([form.node["tlp"].value, ...rows.filter((row) => row.tlp && row.state !== "left").map((row) => row.tlp)]);
-    const refused = rows.filter((row) => row.state === "refused" && !pasted.includes(row)),
-      focused = /** @type {HTMLElement} */ (document.activeElement)?.dataset?.row;
-    const parts = [answer && text_notes(answer), warning, pasted.length > 0 && review(pasted, toggle, 10)];
-    put(reviewed, (words.text || refused.length > 0) && section(t("share.review"), parts, refused.length > 0 && review(refused)));
-    /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
+    const refused = rows.filter((row) => row.state === "refused" && !pasted.includes(row));
+    const parts = [answer && text_notes(answer), warning, pasted.length > 0 && review(pasted, view)];
+    patch(reviewed, (words.text || refused.length > 0) && section(t("share.review"), parts, refused.length > 0 && review(refused)));
     const unadded = editor.unadded() && el("p", { class: "notice" }, t("report.unadded", { name: plain(editor.unadded(), 80) }));
     put(warned, notices(report, words, answer, label, form.node["tlp"].value), unadded || null);
     put(drawn, preview(dossier_make(report, words, user.agency, label), main.clientWidth - 124));

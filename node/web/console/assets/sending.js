@@ -2,6 +2,7 @@
 // button. What the preview shows is the node's dry run of exactly what the button sends.
 import { label_choice, reasoned, told } from "./act.js";
 import { check, choice, field } from "./forms.js";
+import { patch } from "./patch.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
 import { el, empty, foreign, node_says, problem, put, tlp } from "./show.js";
 import { t } from "./words.js";
@@ -81,6 +82,7 @@ export async function sending(plan) {
   );
   let timer = 0,
     running = new AbortController(),
+    drawn = "", // what the preview shows
     approved = null; // the fields of the dry run in sight
 
   const fields_now = () => {
@@ -104,13 +106,16 @@ export async function sending(plan) {
     if (signal.aborted) return;
     const rows = answers.length > 0 ? planned_rows(answers, answer.accepted > 0) : [];
     const strangers = (answer?.recipients ?? []).filter((each) => each.nodes === 0 && !each.away);
-    redraw(
-      preview,
-      rows.length > 0 ? reach_picture(t("sending.preview"), rows) : null,
-      answers[0]?.hidden ? el("p", { class: "quiet" }, t("sending.hidden")) : null,
-      strangers.map((each) => el("p", { class: "quiet" }, foreign(each.name))),
-    );
-    put(status, outcome(answer, fields, rows));
+    const facts = JSON.stringify([answers, answer?.accepted > 0, strangers]);
+    if (facts !== drawn)
+      redraw(
+        preview,
+        rows.length > 0 ? reach_picture(t("sending.preview"), rows) : null,
+        answers[0]?.hidden ? el("p", { class: "quiet" }, t("sending.hidden")) : null,
+        strangers.map((each) => el("p", { class: "quiet" }, foreign(each.name))),
+      );
+    drawn = facts;
+    patch(status, outcome(answer, fields, rows));
     approved = fields?.to && answer.accepted > 0 ? fields : null;
     send.disabled = !approved;
   }
@@ -127,6 +132,7 @@ export async function sending(plan) {
       if (plan.signal.aborted) return;
       await dry_run(signal).catch((error) => {
         if (signal.aborted) return;
+        drawn = "";
         put(preview);
         put(status, problem(error));
       });

@@ -3,6 +3,7 @@
 import { lacking, may, request, told } from "./act.js";
 import { area, button, check, field, toast } from "./forms.js";
 import { never_block_note } from "./lookup.js";
+import { patch } from "./patch.js";
 import { publication_reach, why } from "./reach.js";
 import { counts, sending } from "./sending.js";
 import { address, badge, card, el, empty, foreign, head, node_says, plain, put, section, table, tlp } from "./show.js";
@@ -75,8 +76,16 @@ function about(changed) {
 
 const name_of = (row) => row.value || (row.type && type_name(row.type)) || t("share.line", { line: row.line });
 
-// `toggle` leaves an object out or takes it back in; without it the list is final.
-export function review(rows, toggle = null, most = ROWS_SHOWN) {
+// This button can stay through a patch.
+const link = (text, onclick) => Object.assign(el("button", { type: "button", class: "link" }, text), { onclick });
+
+/**
+ * @param {any[]} rows
+ * @param {{toggle?: (number: number, taken: boolean) => void, most?: number}} view `toggle` leaves an object out or takes it back
+ * in; without it the list is final. `most` rows are shown; it grows when the user asks for more, so pass the same view each time.
+ */
+export function review(rows, view = {}) {
+  const { toggle, most = ROWS_SHOWN } = view;
   // Rows that are refused for the same reason follow each other, and only the first one gives it.
   const refusals = new Map();
   for (const row of rows.filter((each) => each.state === "refused")) {
@@ -84,11 +93,11 @@ export function review(rows, toggle = null, most = ROWS_SHOWN) {
     refusals.get(row.reason).push(row);
   }
   const others = rows.filter((row) => row.state !== "refused").sort((a, b) => Number(!a.list) - Number(!b.list)),
-    ordered = [...refusals.values(), others].flat();
+    ordered = [...refusals.values(), others].flat().slice(0, most);
   const refusal = (row) => {
     const same = refusals.get(row.reason),
       text = foreign(why(row));
-    return same[0] === row && el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
+    return same[0].number === row.number && el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
   };
   const name = (row) => {
     const text = [
@@ -98,7 +107,7 @@ export function review(rows, toggle = null, most = ROWS_SHOWN) {
     ];
     const onchange = (event) => toggle(row.number, event.target.checked);
     return [
-      toggle && row.type ? check(text, { checked: row.state !== "left", onchange, "data-row": row.number }) : text,
+      toggle && row.type ? check(text, { checked: row.state !== "left", onchange }) : text,
       row.list ? el("small", {}, badge(t("share.never"), "warn"), " ", foreign(row.list, 60)) : null,
       row.state === "refused" && refusal(row),
     ];
@@ -112,14 +121,14 @@ export function review(rows, toggle = null, most = ROWS_SHOWN) {
     { head: t("act.label"), cell: (row) => (row.tlp ? tlp(row.tlp) : ""), class: "tight" },
     { head: t("state"), cell: state, class: "tight" },
   ];
-  const more = () => node.replaceWith(review(rows, toggle, most * 5));
-  const node = el(
+  const keyed = ordered.map((row) => ({ ...row, key: row.number }));
+  const more = ({ target }) => patch(target.parentNode, [...review(rows, Object.assign(view, { most: most * 5 })).children]);
+  return el(
     "div",
     { class: "review" },
-    table(t("share.review"), columns, ordered.slice(0, most)),
-    rows.length > most ? button(t("share.more", { count: rows.length - most }), more, "link") : null,
+    table(t("share.review"), columns, keyed),
+    rows.length > most ? link(t("share.more", { count: rows.length - most }), more) : null,
   );
-  return node;
 }
 
 const untaken_kind = ({ kind, values, more }) =>
@@ -141,7 +150,7 @@ export const text_notes = ({ label, aside, aside_count, left_out, left_out_and_r
   );
 
 // Gives each row the never-block `list` that has its value. Returns the warning, if there is one.
-export async function never_block(rows, lists, leave, signal) {
+export async function never_block(rows, lists, toggle, signal) {
   const valued = rows.filter((row) => row.values > 0);
   try {
     await never_block_note(
@@ -155,8 +164,10 @@ export async function never_block(rows, lists, leave, signal) {
   for (const row of valued) row.list = lists.get(row.value);
   const listed = valued.filter((row) => row.list && row.state !== "left"),
     count = listed.length;
-  const all_out = button(t("share.never.leave", { count }), () => leave(listed), "link");
-  all_out.dataset.row = listed[0]?.number; // the focus moves on to that row
+  const all_out = link(t("share.never.leave", { count }), () => {
+    for (const row of listed) toggle(row.number, false);
+    /** @type {HTMLElement} */ (document.querySelector(`.review [data-key="${listed[0].number}"] input`))?.focus();
+  });
   return count > 0 && el("p", { class: "notice", role: "status" }, t("share.never.count", { count }), " ", all_out);
 }
 
@@ -206,7 +217,7 @@ export async function show(page) {
     left[taken ? "delete" : "add"](number);
     form.changed();
   };
-  const leave = (rows) => rows.forEach((row) => toggle(row.number, false));
+  const view = { toggle };
   const prose_choose = (event) => {
     prose = event.target.checked;
     left.clear();
@@ -216,20 +227,18 @@ export async function show(page) {
     const plain_text = answer && answer.format !== "stix" && answer.format !== "misp";
     const unread = answer?.rows.filter((row) => row.rule === "input").length ?? 0;
     if (plain_text && prose === null && 2 * unread > answer.rows.length) return (prose = true);
-    const warning = answer && (await never_block(answer.rows, lists, leave, running));
+    const warning = answer && (await never_block(answer.rows, lists, toggle, running));
     if (running.aborted) return;
-    const focused = /** @type {HTMLElement} */ (document.activeElement)?.dataset?.row;
     const parts = answer && [
       plain_text && (prose !== null || unread > 0)
-        ? check(t("share.prose"), { checked: prose, onchange: prose_choose, "data-row": "prose" })
+        ? check(t("share.prose"), { checked: prose, onchange: prose_choose })
         : null,
       answer.withdrawn > 0 ? el("p", { class: "problem" }, t("share.withdrawn", { count: answer.withdrawn })) : null,
       text_notes(answer),
       warning,
-      answer.rows.length === 0 ? empty(t("share.nothing")) : review(answer.rows, toggle),
+      answer.rows.length === 0 ? empty(t("share.nothing")) : review(answer.rows, view),
     ];
-    put(reviewed, parts && section(t("share.review"), parts));
-    /** @type {HTMLElement} */ (reviewed.querySelector(`[data-row="${focused}"]`))?.focus();
+    patch(reviewed, parts && section(t("share.review"), parts));
   };
   const content = () =>
     input.text().trim()

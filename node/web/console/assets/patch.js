@@ -1,0 +1,45 @@
+// patch: draws a part of a page again while the user works in it. An element that is still wanted stays the same element, so a
+// click that has begun on it arrives, and it keeps the focus.
+import { el } from "./show.js";
+
+// Siblings of one kind are matched in their order. A row's `data-key` makes it a kind of its own.
+const kind = (node) => (node instanceof HTMLElement ? [node.tagName, node.className, node.dataset.key].join() : node.nodeName);
+
+function renew(kept, fresh) {
+  if (!(kept instanceof Element)) {
+    if (kept.data !== fresh.data) kept.data = fresh.data;
+    return;
+  }
+  for (const name of kept.getAttributeNames()) if (!fresh.hasAttribute(name)) kept.removeAttribute(name);
+  for (const { name, value } of fresh.attributes) if (kept.getAttribute(name) !== value) kept.setAttribute(name, value);
+  if (kept instanceof HTMLInputElement) kept.checked = fresh.checked;
+  if (kept instanceof HTMLButtonElement) kept.onclick = fresh.onclick;
+  children_renew(kept, fresh);
+}
+
+function children_renew(parent, fresh) {
+  const spare = new Map();
+  for (const each of [...parent.childNodes].reverse()) spare.get(kind(each))?.push(each) ?? spare.set(kind(each), [each]);
+  const wanted = [...fresh.childNodes].map((each) => {
+    const kept = spare.get(kind(each))?.pop();
+    if (kept) renew(kept, each);
+    return kept ?? each;
+  });
+  for (const each of [...spare.values()].flat()) each.remove();
+  let next = parent.firstChild;
+  for (const each of wanted) {
+    if (each === next) next = next.nextSibling;
+    else parent.insertBefore(each, next);
+  }
+}
+
+/**
+ * Like put. An element that stays keeps its first listeners, so they must not depend on what was drawn; only a button's property
+ * `onclick` is renewed.
+ * @param {Element} parent @param {...import("./show.js").Content} children
+ */
+export function patch(parent, ...children) {
+  const focused = /** @type {HTMLElement} */ (document.activeElement);
+  children_renew(parent, el("div", {}, children));
+  if (focused !== document.activeElement && parent.contains(focused)) focused.focus(); // its row has moved
+}
