@@ -2,6 +2,7 @@
 """A case as a workplace: records that are corrected and removed, files, an owner, what is filed under it, and a group's tasks."""
 import json
 import os
+import re
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
@@ -283,6 +284,24 @@ def refused_attachment(page, place, node, partner):
     check_equal(len(node("request", "list", "--json").value["requests"]), 1, "the request was not repeated")
 
 
+def last_days(page, node, partner):
+    """East and west of Greenwich, the last day is the one that was typed, on the page and at the command line."""
+    for number, zone in enumerate(("America/Lima", "Asia/Tokyo")):
+        page.driver.execute_cdp_cmd("Emulation.setTimezoneOverride", {"timezoneId": zone})
+        page.open(node, "#cases")
+        page.driver.refresh()
+        page.click("Open a case", "main")
+        page.fill("Name", "Z-%d" % number)
+        put(page, "Kept until", "2097-12-31")
+        submit(page, "Open a case")
+        must(lambda: re.search("31 Dec 2097|Dec 31, 2097", page.text()), 20, "the case has the day in " + zone, page.text)
+        check("2097-12-31" in node("case", "show", "Z-%d" % number).text, "and the command line agrees")
+    sent = node("request", "send", "--to", partner.name, "--kind", "context", "--about", "203.0.113.7", "--purpose", "fraud",
+                "--retain-until", "2096-12-31T23:59:59Z", "--json")
+    page.open(node, "#requests?id=" + sent.value["id"])
+    must(lambda: re.search("31 Dec 2096|Dec 31, 2096", page.text()), 20, "so has a request", page.text)
+
+
 @story
 def pages(place):
     """In Chromium, whose clock is one hour ahead of UTC."""
@@ -300,6 +319,7 @@ def pages(place):
         page.sees("All searches begin", "Server seized", "Called the clinic")
         page.judge("case")
         check_equal(node("case", "list", "--json").value["cases"][0]["owner"], "user anna", "she has taken the case")
+        last_days(page, node, partner)
         check_equal((page.wrong(), page.driver.title.count("taken")), ([], 0), "the browser has nothing to complain about")
     finally:
         page.close()

@@ -8,7 +8,7 @@ import { markdown } from "./markdown.js";
 import { status_badges } from "./object.js";
 import { adding_buttons, record_address, record_page, role_badges } from "./record.js";
 import { ask_partner } from "./requests.js";
-import { address, badge, card, el, empty, facts, foreign, head, person, put, section, table, tlp, when } from "./show.js";
+import { address, badge, card, el, empty, facts, foreign, head, last_day, person, put, section, table, tlp, when } from "./show.js";
 import { cut, joined, link_to, long_table, patiently, title_of, type_name } from "./terms.js";
 import { number, t, t_or } from "./words.js";
 
@@ -33,7 +33,7 @@ async function case_open() {
       ...texts,
       name: name.trim(),
       tlp: labels.indexOf(label) + 1,
-      retain_until_ms: until ? Date.parse(until + "T23:59:59") : 0,
+      retain_until_ms: until ? Date.parse(until + "T23:59:59Z") : 0,
     });
   const made = await dialog(t("case.new"), fields, t("case.new"), submit);
   if (made) location.hash = address("cases", { name: made.name });
@@ -103,7 +103,7 @@ function list({ cases }) {
     { head: t("case.label"), cell: (row) => tlp(row.tlp), class: "tight" },
     { head: t("case.owner"), cell: (row) => person(row.owner) },
     { head: t("case.records"), cell: (row) => number(row.records), class: "number" },
-    { head: t("case.until"), cell: (row) => (row.retain_until ? when(row.retain_until) : t("case.no.end")), class: "tight" },
+    { head: t("case.until"), cell: (row) => (row.retain_until ? last_day(row.retain_until) : t("case.no.end")), class: "tight" },
   ];
   const none = empty(t("case.none"), t("case.none.next"));
   cases.sort((a, b) => Number(a.state !== "open") - Number(b.state !== "open") || a.name.localeCompare(b.name));
@@ -173,7 +173,7 @@ async function case_page(page) {
     [t("case.owner"), person(file.owner)],
     [t("case.purpose"), file.purpose && foreign(file.purpose)],
     [t("case.basis"), file.legal_basis && foreign(file.legal_basis)],
-    [t("case.until"), file.retain_until && when(file.retain_until)],
+    [t("case.until"), file.retain_until && last_day(file.retain_until)],
     [t("case.offered"), offers.length > 0 && joined(offers.map((each) => foreign(each.agency, 60)))],
   ]);
   put(

@@ -19,6 +19,7 @@ import {
   empty,
   foreign,
   head,
+  last_day,
   plain,
   put,
   section,
@@ -255,7 +256,7 @@ export function grounds_of(row) {
   const clause = (text) => {
     const [, name, rest] = /^(data|purpose|basis|keep until) (.*)$/s.exec(text) ?? [];
     if (name === "data") return joined(rest.split(", ").map((each) => t_or("condition." + each.split(" ")[0], each)));
-    if (name === "keep until") return [t("condition.retain_until"), " ", when(rest)];
+    if (name === "keep until") return [t("condition.retain_until"), " ", last_day(rest)];
     if (name === "purpose") return rest !== row.purpose && [t("condition.purposes"), " ", foreign(rest)];
     if (name === "basis") return !row.legal_basis?.startsWith(rest) && [t("condition.legal_basis"), " ", foreign(rest)];
     return foreign(text);

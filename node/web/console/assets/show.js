@@ -186,6 +186,10 @@ export const deadline = (moment) => el("span", {}, exact(moment), " (", distance
 /** The zone in which the user's entries of a time are read: "Europe/Vienna". */
 export const zone = clock.resolvedOptions().timeZone;
 
+/** The last day on which data are kept: in UTC, so that all agencies, the command line and a letter give one date. */
+export const last_day = (end) =>
+  new Date(end).toLocaleDateString(locale, { day: "numeric", month: "short", year: "numeric", timeZone: "UTC" });
+
 export const date = (moment) =>
   moment ? new Date(moment).toLocaleDateString(locale, { day: "numeric", month: "short", timeZone: "UTC" }) : "–"; // of a whole day
 

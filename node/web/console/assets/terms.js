@@ -1,5 +1,5 @@
 // terms: STIX's and Comity's terms in the user's language, and the small pieces that the pages for reading share.
-import { address, badge, el, foreign, plain, put, table } from "./show.js";
+import { address, badge, el, foreign, last_day, plain, put, table } from "./show.js";
 import { has, t, t_or } from "./words.js";
 
 // As title_of_type in node/formats/stix/title.c.
@@ -82,7 +82,7 @@ export const conditions = (marks) =>
       ),
       ...["purposes", "legal_basis", "case", "gradings", "retain_until", "unknown_marking"]
         .filter((key) => marks[key])
-        .map((key) => [t("condition." + key), " ", foreign(flat(key === "retain_until" ? marks[key].slice(0, 10) : marks[key]))]),
+        .map((key) => [t("condition." + key), " ", key === "retain_until" ? last_day(marks[key]) : foreign(flat(marks[key]))]),
     ],
     "; ",
   );
