@@ -1,6 +1,6 @@
 #!/usr/bin/python3
 """languages [FILE...]: checks the console's catalogues, or these ones, and prints a line for each fault. English must have every
-text that the scripts and the node's matters name. Other languages must have the texts of English, with the same placeholders."""
+text that the scripts, the node's matters and its letter name. Other languages must have the texts of English, with the same placeholders."""
 import glob
 import json
 import os
@@ -30,6 +30,19 @@ def causes():
                 print("%s: the id of a cause must be a literal, or a choice of literals: %s" % (path, choice.strip()))
             for name in names:
                 yield path, name, None if "matter_value(" in source else form.replace("%%", "").count("%")
+
+
+def phrases():
+    """Yields the file and the words of each phrase of the letter to a person (node/engine/privacy/plain_words.h)."""
+    literals = r"((?:%s\s*)+)" % STRING
+    for path, part, each in (("node/engine/privacy/letter.c", r".*", r"PHRASE\(" + literals),
+                             ("node/engine/privacy/privacy_tell.c", r".*", r"PHRASE\(" + literals),
+                             ("node/engine/privacy/plain_words.c", r".*", r'\{"[^"]*", (%s)\}' % STRING),
+                             ("node/engine/privacy/findings.c", r"places\[\] = \{.*?\};", "(%s)" % STRING),
+                             ("node/formats/text/person_field.c", r".*", r"\.plain = " + literals)):
+        source = re.sub(r'PHRASE_VALUE\("[^"]*"\)', '"{value}"', re.search(part, read(path), re.S).group())
+        for found in re.findall(each, source):
+            yield path, "".join(literal[1:-1] for literal in re.findall(STRING, found))
 
 
 def catalogue(path):
@@ -72,6 +85,10 @@ def check_english(english):
         numbers = re.findall(r"\{(\d+)", english.get(key, {}).get(None, ""))
         if count is not None and max(map(int, numbers), default=0) > count:
             print('%s: "%s" uses more than the %d values that %s gives' % (ENGLISH, key, count, path))
+    letter = {forms.get(None) for key, forms in english.items() if key.startswith("letter.")}
+    for path, words in sorted(set(phrases())):
+        if words not in letter | {"", "%s"}:
+            print('%s: add a text "letter.*" with the words "%s" to %s' % (path, words, ENGLISH))
     for key in sorted({key for key in english if key.startswith("cause.")} - {key for _, key, _ in found}):
         print('%s: no matter has the text "%s"' % (ENGLISH, key))
 

@@ -422,11 +422,15 @@ static void test_letter_is_plain_and_whole(void **state) {
     world_must(world, A, "search L01X00T47 --json");
     world_must(world, A, "alert send --kind missing --about %s --text 'Last seen in May' --tlp amber --to b",
                police_string(world, "id"));
+    world_must(world, A, "group task heath --text 'Visit Jonas Probemann 1979-06-21' --for b --personal " GROUNDS);
     world_run(world, MINUTE);
     world_must(world, A, "ledger subject 'Jonas Probemann 1979-06-21' --answer %s", letter);
     const char *text = police_read(letter);
     assert_true(times_in(text, "<th>date of birth") == 1 && times_in(text, "Whose card is it?") == 1 &&
                 strstr(text, "Last seen in May"));
+    /* A task says "open" for ever, because other objects tell that it is done. */
+    assert_true(strstr(text, "Visit Jonas") && !strstr(text, "<th>state"));
+    assert_null(strpbrk(text, "\1\2\3")); /* the marks of phrases are for the console */
     assert_true(!strstr(text, "identity_class") && !strstr(text, "x-comity") && !strstr(text, "identity--"));
     assert_true(strstr(text, "<th>given to<td>b, c") || strstr(text, "<th>given to<td>c, b"));
 

@@ -2,13 +2,16 @@
 """The data protection officer's page: what it finds, what it tells of its limits, and that it erases only what it has shown."""
 import json
 import os
+import re
+import subprocess
 import sys
+import tempfile
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from caseworkers import PDF, attach  # noqa: E402
-from lib import check, check_equal, main, must, settle, story  # noqa: E402
+from caseworkers import PDF, attach, submit  # noqa: E402
+from lib import COMITY, Result, check, check_equal, main, must, note, settle, story  # noqa: E402
 
 CITIZEN, SUSPECT = "Timo Muster", "Ilka Beispiel"
 GROUNDS = ("--personal", "--purpose", "fraud", "--legal-basis", "Art. 3", "--retain-until", "90d")
@@ -81,7 +84,8 @@ def limits(place):
     check_equal(after, before, "a stricter record and a case change nothing in her answer")
     check_equal((after["label"], after["records"], after["police"]), ("TLP:AMBER", False, True), "which says how far she sees")
     for letter in ("letter", "neutral"):
-        check("data labelled up to TLP:AMBER; not the agency's own case records" in after[letter], "as does the " + letter)
+        check("data labelled up to TLP:AMBER; not the agency's own case records" in re.sub("[\1-\3]", "", after[letter]),
+              "as does the " + letter)
     check_equal(dora("privacy preview", value=CITIZEN, cursors=list(range(1, 200)), records=list(range(1, 50)))["goes"], [],
                 "guessed numbers bring nothing into a preview")
 
@@ -136,15 +140,83 @@ def person_in_a_file(place):
     check_equal([row["others"] for row in goes if row["chosen"]], [[SUSPECT]], "and no hash of the file stands for her", goes)
 
 
+def search(browser, button="Search"):
+    browser.fill("Person", CITIZEN)
+    browser.click(button, "main")
+
+
+def saved(browser, button):
+    folder = tempfile.mkdtemp(dir=browser.profile)
+    browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": folder})
+    browser.click(button)
+    must(lambda: os.listdir(folder) == ["answer.html"], 20, "the letter is saved")
+    with open(os.path.join(folder, "answer.html"), encoding="utf-8") as file:
+        letter = file.read()
+    check(not re.search("[\1-\3]", letter), "without the marks of its phrases", letter)
+    return letter
+
+
+def german_letters(browser):
+    """The letter's own words follow the console. What is stored stays as it is, even the question "nobody"."""
+    def speak(language, button):
+        browser.driver.execute_script("localStorage.setItem('language', arguments[0])", language)
+        browser.driver.refresh()
+        search(browser, button)
+
+    speak("de", "Suchen")
+    letter, neutral = saved(browser, "Schreiben entwerfen"), saved(browser, "Weder bestätigen")
+    wanted = ('lang="de"', "Daten bis zur Stufe TLP:AMBER", "<th>Geburtsdatum", "Vermisste Person", "Kontext", "<mark>nobody<",
+              "pays the bill", "Aufsichtsbehörde")
+    check_equal([each for each in wanted if each not in letter], [], "the letter is German", letter)
+    check_equal(re.findall("<th>[a-z].*", letter + neutral), [], "with the name of each line")
+    check("weder bestätigen" in neutral and "You may" not in letter + neutral, "and so is the neutral one", neutral)
+    speak("en", "Search")
+
+
+def at_another_login(node):
+    """The node's commands as a second operator runs them. None: this kernel keeps no logins, or the test has one already."""
+    def run(*words):
+        ended = subprocess.run(["sh", "-c", 'echo 4711 >/proc/self/loginuid && exec "$@"', "sh", COMITY, *words, "--dir", node.dir],
+                               capture_output=True, check=False)
+        return Result(words, ended.returncode, ended.stdout, ended.stderr)
+
+    return run if run("user", "list").code == 0 else None
+
+
+def second_person(browser, operator, name):
+    browser.wrong()  # the refusal before is in the browser's log
+    browser.driver.delete_all_cookies()
+    browser.driver.get("about:blank")
+    browser.enter(operator, name, "officer", "--may", "confirm,records", "--max-label", "amber", "--groups", "*")
+    browser.click("Confirm as second person")
+
+
+def confirmed(browser, node, partner):
+    """A user whom another operator has added confirms the order."""
+    operator = at_another_login(node)
+    if not operator:
+        return note("no second person confirms: a second login cannot be had here")
+    second_person(browser, operator, "fritz")
+    browser.sees("Ticked (2)")
+    submit(browser, "Confirm and carry out")
+    browser.sees("The action was carried out")
+    must(lambda: "Confirm as second person" not in browser.text(), 20, "the order leaves the inbox", browser.text)
+    must(lambda: not partner.finds("+436645550102"), 20, "the recipient erases the record")
+    left = json.dumps(held(node))
+    check("+436645550102" not in left and "K-17" not in left and "comity-request-state" in left, "only the answer stays", left)
+    return check("user fritz" in node("ledger", "show").text, "the ledger names him")
+
+
 @story
 def page(place):
     """A citizen stands in a case and in a partner's answer on a suspect. The officer keeps the answer, and a second person
-    reads the order. tests/world/test_persons.c has one confirm it."""
+    confirms the order."""
     node, partner = agencies(place, "two_persons: [erase]\n")
     record = record_send(node, partner, CITIZEN, "+436645550102")
     done(node("alert", "send", "--kind", "missing", "--about", record, "--text", HOSTILE, "--tlp", "amber", "--to", partner.name,
               *GROUNDS))
-    done(node("request", "send", "--to", partner.name, "--kind", "context", "--about", record, "--deadline", "3d"))
+    done(node("request", "send", "--to", partner.name, "--kind", "context", "--about", record, "--deadline", "3d",
+              "--text", "nobody"))
     record_send(partner, node, "Timo Musterr", "+436645550105")
     done(node("case", "open", "K-17", "--tlp", "amber", *GROUNDS[1:]))
     done(node("case", "add", "K-17", "-", "--format", "csv", "--personal", input=b"name,date_of_birth\nTimo Muster,1981-02-17\n"))
@@ -153,20 +225,15 @@ def page(place):
     try:
         browser.enter(node, "dora", "officer", "--may", "privacy,records", "--max-label", "amber", "--groups", "*")
         browser.go("Data protection")
-        browser.fill("Person", CITIZEN)
-        browser.click("Search", "main")
+        search(browser)
         browser.sees("Searched: data labelled up to TLP:AMBER", "Held on this person (3)", "Similar names (1)", "K-17",
                      "Also names: " + SUSPECT + " · Telephone +436645550188")
         check("Muster" not in browser.driver.current_url, "the name is not in the address")
         browser.judge("privacy")
-        browser.driver.execute_cdp_cmd("Browser.setDownloadBehavior", {"behavior": "allow", "downloadPath": browser.profile})
-        browser.click("Draft the letter")
-        path = os.path.join(browser.profile, "answer.html")
-        must(lambda: os.path.exists(path), 20, "the letter is saved")
-        with open(path, encoding="utf-8") as file:
-            letter = file.read()
+        letter = saved(browser, "Draft the letter")
         check(all(each in letter for each in ("up to TLP:AMBER", "pays the bill", partner.name)) and "<script" not in letter,
               "with the label, the answer and the recipient", letter)
+        german_letters(browser)
         browser.click("Preview the erasure")
         browser.sees("Other persons' data may go too", "Ticked (3)", "Goes with it (1)")
         browser.judge("privacy-preview")
@@ -179,17 +246,14 @@ def page(place):
         browser.sees("Nothing is erased yet")
         check(record in [each["id"] for each in held(node)], "and it is not")
         check(CITIZEN not in node("matter", "list").text, "the matter does not name the person")
-        browser.wrong()  # the answer "a second person is needed" is in the browser's log
-        browser.driver.delete_all_cookies()
-        browser.driver.get("about:blank")
-        browser.enter(node, "emil", "officer", "--may", "confirm,records", "--max-label", "amber", "--groups", "*")
-        browser.click("Confirm as second person")
+        second_person(browser, node, "emil")
         browser.sees("Erase a person's data " + CITIZEN, "DS-7", "Ticked (2)", "Goes with it (1)")
         browser.judge("privacy-second")
         check_equal(browser.wrong(), [], "the browser has nothing to complain about")
         browser.click("Confirm and carry out")
         browser.sees("created or reset the accounts of both")
         check(record in [each["id"] for each in held(node)], "two accounts that one login has made are not two persons")
+        confirmed(browser, node, partner)
     finally:
         browser.close()
 

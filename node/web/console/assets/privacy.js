@@ -2,6 +2,7 @@
 import { request, told } from "./act.js";
 import { download } from "./files.js";
 import { area, button, check, dialog, field, form, progress } from "./forms.js";
+import { letter_of, translated } from "./letter.js";
 import { badge, card, el, empty, facts, foreign, head, put, section, style, tlp, when } from "./show.js";
 import { joined, title_of, type_name } from "./terms.js";
 import { sentence, t } from "./words.js";
@@ -97,7 +98,7 @@ function found_row(row, user, boxes) {
     title = here ? check(heading(row), { checked: row.closeness === "exact" }) : heading(row),
     ours = row.author === user.agency;
   if (here) boxes.set(title.querySelector("input"), row);
-  const given = row.given_to ? foreign(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
+  const given = row.given_to ? foreign(translated(row.given_to)) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
   return thing(row, title, [
     [t("privacy.since"), when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
@@ -128,7 +129,7 @@ function results(value, found, page, ended) {
   ];
   const letter = (text) => () => {
     if (!text) throw new Error(t("privacy.letter.long"));
-    download("answer.html", text, "text/html");
+    download("answer.html", letter_of(text), "text/html");
   };
   const order = async () => {
     const chosen = [...boxes].filter(([box]) => box.checked).map(([, row]) => row);
@@ -139,7 +140,7 @@ function results(value, found, page, ended) {
   return [
     limits(found),
     lists,
-    found.gone_to && section(t("privacy.gone"), el("p", {}, sentence("privacy.gone.to", { names: foreign(found.gone_to) }))),
+    found.gone_to && section(t("privacy.gone"), el("p", {}, sentence("privacy.gone.to", { names: foreign(translated(found.gone_to)) }))),
     section(
       t("privacy.letter"),
       el("p", { class: "quiet" }, t("privacy.letter.note")),

@@ -50,6 +50,10 @@ export function t(key, values = {}) {
   );
 }
 
+/** The keys that begin so, by their English texts. @param {string} start @returns {Map<string, string>} */
+export const keys_by_english = (start) =>
+  new Map([...catalogues.at(-1).texts].filter(([key]) => key.startsWith(start)).map(([key, text]) => [text, key]));
+
 /** For a key that is made of a word of the node, which a later version may not have. @param {string} key @param {string} other */
 export const t_or = (key, other) => (has(key) ? t(key) : other);
 
