@@ -193,6 +193,9 @@ static void test_same_answers(void **unused) {
     /* Authors and groups are names only: nothing can be sent to them, and what is said of their objects stays inside. */
     world_refused(world, diode.inner, "pinned", "publish %s --tlp green --to a", world_file(world, "x.txt", "x.example\n"));
     assert_int_not_equal(world_ask(world, diode.inner, "publish %s --tlp green --to group:nightfall", world->file), 0);
+    assert_says(world, diode.inner, "group list --json", "\"membership\":\"reader\"");
+    assert_says(world, diode.inner, "group show nightfall --json", "\"membership\":\"reader\"");
+    world_refused(world, diode.inner, "only reads", "group join nightfall");
     assert_non_null(strstr(world_must(world, diode.inner, "sighting %s --seen", said_id(0)), "nobody"));
     world_refused(world, diode.inner, "carries no proofs", "share %s --to b", said_id(0));
     world_crash(world, diode.inner);
@@ -434,6 +437,35 @@ static void test_what_leaves(void **unused) {
     world_close(world);
 }
 
+static void assert_why(struct diode *diode, const char *id, const char *rule) {
+    const char *said = world_must(diode->world, B, "why %s oneway --json", id);
+    const bool allowed = strstr(said, "\"allow\":true") != NULL;
+    if (!strstr(said, rule)) fail_msg("not %s: %s", rule, said);
+    assert_int_equal(world_ask(diode->world, diode->inner, "get %s", id) == 0, allowed);
+}
+
+/* `why` allows exactly what arrives inside. */
+static void test_why_agrees(void **unused) {
+    struct diode diode;
+    char comment[64];
+    (void)unused;
+    diode_open(&diode, 22, "max-label: TLP:AMBER, filter: 'not value = v4.example'");
+    publish(&diode, 1, NULL);
+    publish(&diode, 2, "--tlp amber+strict --to b");
+    publish(&diode, 3, "--tlp amber --to b --personal " GROUNDS);
+    publish(&diode, 4, NULL);
+    world_must(diode.world, B, "comment add %s --text 'Between us' --internal --json", said_id(1));
+    snprintf(comment, sizeof comment, "%s", police_string(diode.world, "id"));
+    assert_why(&diode, said_id(1), "hook.none");
+    diode_pass(&diode, false);
+    assert_why(&diode, said_id(1), "the hook diode");
+    assert_why(&diode, said_id(2), "hook.label");
+    assert_why(&diode, said_id(3), "hook.personal");
+    assert_why(&diode, said_id(4), "hook.filter");
+    assert_why(&diode, comment, "comment.internal");
+    world_close(diode.world);
+}
+
 /* A repeat renews nothing. The author's renewal does. */
 static void test_times_are_the_outer_ones(void **unused) {
     struct diode diode;
@@ -542,6 +574,7 @@ int main(void) {
                                        world_test(test_changed_bytes_and_keys),
                                        world_test(test_four_hundred_days),
                                        world_test(test_what_leaves),
+                                       world_test(test_why_agrees),
                                        world_test(test_times_are_the_outer_ones),
                                        world_test(test_alerts),
                                        world_test(test_large_round_and_repair),

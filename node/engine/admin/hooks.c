@@ -2,6 +2,7 @@
    object passes through here. To reload hooks.yaml, the engine asks the parent process, which reads the file itself; so a
    compromised engine cannot name a program to start. */
 #include "node/control/requests_processes.h"
+#include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/admin/hooks.h"
 #include "node/engine/runtime/request_answers.h"
@@ -80,6 +81,7 @@ void hooks_reloaded(struct engine *engine, const struct frame *frame) {
     struct proc_reloaded told;
     if (!proc_reloaded_read(&told, frame->body)) return;
     desk->reload_count = told.hooks;
+    if (told.err == OK && told.hooks == 0) principals_hooks(engine, bytes_of(NULL, 0)); /* no process starts that would say so */
     if (frame->tag != desk->reload_number || !desk->reloader) return;
     if (told.err == OK && desk->with_policy && !policy_follows(engine)) return;
     if (told.err != OK) {

@@ -16,7 +16,11 @@
 
 /* --- documents --- */
 
-static const char *const places[] = {"invited", "member", "removed"};
+/* The inner node of a one-way link reads a group's objects, and the group does not know of it. */
+static const char *membership_name(const struct engine *engine, const struct group_known *known) {
+    static const char *const places[] = {"invited", "member", "removed"};
+    return known->carried ? "reader" : places[group_standing(engine, known, engine->agency_id)];
+}
 
 static const char *state_name(const struct engine *engine, const struct group_known *known) {
     static const char *const names[] = {"not-yet", "running", "over"};
@@ -91,7 +95,7 @@ static enum err document_send(struct engine *engine, struct client *client, cons
           KEY_IF(roster, KEY("history", roster->history == ROSTER_HISTORY_ALL ? "all" : "none")),
           KEY_HEX("id", known->id, HASH_BYTES), KEY("introduced_by", AGENCY(engine, known->introducer)),
           KEY_IF(roster, KEY("lead", AGENCY(engine, roster->lead))), KEY_IF(roster, KEY("members", &members)),
-          KEY_IF(!roster, KEY("membership", places[group_standing(engine, known, engine->agency_id)])), KEY("name", facts.name),
+          KEY_IF(!roster, KEY("membership", membership_name(engine, known))), KEY("name", facts.name),
           KEY_IF(roster, KEY("originator", AGENCY(engine, roster->originator))),
           KEY_HEX("own_id", engine->agency_id, AGENCY_ID_BYTES), KEY("purpose", facts.purpose), KEY_TIME("starts", facts.starts_ms),
           KEY("state", state_name(engine, known)), KEY("threshold", facts.threshold), KEY("tlp_max", tlp_name(facts.ceiling)),
@@ -144,7 +148,10 @@ enum err group_named(struct engine *engine, struct client *client, struct bytes 
 
 enum err group_to_change(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
     enum err err = barred(engine, client);
-    return err == OK ? group_named(engine, client, name, out) : err;
+    if (err == OK) err = group_named(engine, client, name, out);
+    if (err != OK || !(*out)->carried) return err;
+    return server_refuse(client, ERR_DENIED, "this agency is not a member of %s: it only reads what a one-way link brings",
+                         group_name(*out));
 }
 
 enum err group_ask_create(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -283,7 +290,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
         const struct group_known *each = groups_of(engine)->list[i];
         if (group_belongs(engine, each) && group_seen(client, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES),
-                         KEY("membership", places[group_standing(engine, each, engine->agency_id)]), KEY("name", group_name(each)),
+                         KEY("membership", membership_name(engine, each)), KEY("name", group_name(each)),
                          KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
     }
     reply(client, frame, KEY("groups", &groups));

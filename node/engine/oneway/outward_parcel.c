@@ -124,7 +124,7 @@ static enum err objects_put(struct making *making) {
         if (!spans_has(wanted, view.cursor)) continue;
         if (is_full(making, &view.item))
             reached = view.cursor;
-        else if (gate_passes(making->gate, &view))
+        else if (gate_ask(making->gate, &view) == GATE_OPEN)
             err = object_put(making, checker, &view);
     }
     const enum err read = walk_end(&walk);
@@ -307,7 +307,7 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
         return server_refuse(
             client, ERR_DENIED,
             "the exit oneway is closed: write \"oneway: open\" under \"exits:\" in policy.yaml, then `comity reload`");
-    if (err == OK) err = gate_open(&gate, engine, client, hook);
+    if (err == OK) err = gate_open(&gate, engine, hook);
     if (err != OK) return err;
     err = stock_turn(&link->stock, &gate, &current);
     struct told_parcel told = {.series = link->row.series, .more = !current};

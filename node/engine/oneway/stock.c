@@ -7,49 +7,10 @@
 #include "node/engine/query/fetch.h"
 #include "node/engine/recall/visibility.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/formats/json/jsonpick.h"
-#include "node/formats/stix/about.h"
 #include "node/hook/settings/hook_file.h"
 
 #define TURN_ITEMS 8192
 #define WHOLE_MS   HOUR_MS
-
-/* --- the gate --- */
-
-enum err gate_open(struct gate *out, struct engine *engine, struct client *client, const struct hook *hook) {
-    const struct bytes filter = bytes_of_text(hook->filter ? hook->filter : "");
-    *out = (struct gate){.hook = hook, .scope.any = true};
-    const enum err err = selection_read(&out->selection, client, NULL, filter);
-    if (err != OK) return err;
-    out->selection.labels = selection_labels(hook->label_max);
-    if (out->selection.asked) {
-        out->selection.asked_names = group_owner_hook(bytes_of_text(hook->name), filter);
-        group_names_filter(engine, out->selection.asked_names, out->selection.asked, false);
-    }
-    sight_open(&out->sight, engine, POLICY_ONEWAY, out->selection.labels, &out->scope);
-    return OK;
-}
-
-void gate_close(struct gate *gate) { selection_free(&gate->selection); }
-
-bool gate_is_personal(const struct item *item) {
-    struct marks marks;
-    if (item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.personal || marks.police)) return true;
-    if (bytes_equal_text(item->type, "identity") && jsonpick_has(item->text, "identity_class", "individual")) return true;
-    return about_person(item->type, item->text);
-}
-
-enum gate_answer { GATE_CLOSED, GATE_PERSONAL, GATE_OPEN };
-
-static enum gate_answer gate_ask(const struct gate *gate, const struct object_view *view) {
-    if (!sight_allows(&gate->sight, view)) return GATE_CLOSED;
-    const bool withheld = !gate->hook->personal && gate_is_personal(&view->item);
-    if (!selection_matches(&gate->selection, &gate->sight, view) || versions_superseded(gate->sight.engine, view))
-        return GATE_CLOSED;
-    return withheld ? GATE_PERSONAL : GATE_OPEN;
-}
-
-bool gate_passes(const struct gate *gate, const struct object_view *view) { return gate_ask(gate, view) == GATE_OPEN; }
 
 /* Changes with everything that decides about all objects alike. */
 static uint64_t gate_terms(const struct gate *gate) {
@@ -63,8 +24,6 @@ static uint64_t gate_terms(const struct gate *gate) {
             bytes_of_text(gate->hook->filter ? gate->hook->filter : ""));
     return get_be64(hash);
 }
-
-/* --- the inventory --- */
 
 static size_t id_place(const struct buf *ids, const uint8_t *id) {
     for (size_t at = 0; at < ids->size; at += AGENCY_ID_BYTES)

@@ -4,23 +4,7 @@
 #define NODE_STOCK_H
 
 #include "node/base/spans.h"
-#include "node/engine/blocking/sight.h"
-#include "node/engine/query/selection.h"
-
-struct hook;
-
-/* What may leave by one hook. Valid for one round of the engine's loop. */
-struct gate {
-    const struct hook *hook;
-    struct scope scope;
-    struct selection selection;
-    struct sight sight;
-};
-/* An error comes with a message for the client. Release with gate_close. */
-enum err gate_open(struct gate *out, struct engine *engine, struct client *client, const struct hook *hook) MUST_USE;
-void gate_close(struct gate *gate);
-bool gate_passes(const struct gate *gate, const struct object_view *view); /* the view is a walk's: other pages are read */
-bool gate_is_personal(const struct item *item);
+#include "node/engine/query/gate.h"
 
 struct stock {
     bool begun;

@@ -89,6 +89,7 @@ void principals_hooks(struct engine *engine, struct bytes settings) {
     if (!principals) return;
     hook_file_free(&principals->hooks);
     principals->hooks = (struct hook_file){0};
+    if (settings.size == 0) return;
     if (hook_settings_read(&read, settings) && hook_file_parse(&principals->hooks, read.file, DIR_HOOKS, read.dir) == OK) return;
     log_warn("the hooks' settings cannot be read: no hook may see anything");
     hook_file_free(&principals->hooks);
@@ -194,6 +195,11 @@ static const struct hook *hook_of(const struct principals *principals, struct by
 
 const struct hook *principals_hook(const struct engine *engine, struct bytes name) {
     return principals_of(engine) ? hook_of(principals_of(engine), name) : NULL;
+}
+
+const struct hook *principals_hook_at(const struct engine *engine, size_t index) {
+    const struct principals *principals = principals_of(engine);
+    return principals && index < principals->hooks.count ? &principals->hooks.hooks[index] : NULL;
 }
 
 static void reader_take(struct principal *out, enum principal_role role, struct bytes name, unsigned labels,

@@ -20,10 +20,11 @@ void principals_free(struct engine *engine);
 void principals_tokens(struct engine *engine, struct buf *told);
 void principals_clients(struct engine *engine, struct buf *told);
 /* Called when the parent starts a hook process: takes the hooks' rights from these settings
-   (node/hook/settings/hook_settings.h). */
+   (node/hook/settings/hook_settings.h). Empty: there are no hooks any more. */
 void principals_hooks(struct engine *engine, struct bytes settings);
 /* The running hook of this name; null: none. */
 const struct hook *principals_hook(const struct engine *engine, struct bytes name);
+const struct hook *principals_hook_at(const struct engine *engine, size_t index); /* null: there are no more */
 
 struct token;
 void principal_of_token(struct engine *engine, struct principal *out, const struct token *token);

@@ -17,7 +17,7 @@
 #include "node/engine/exchange/reply.h"
 #include "node/formats/json/document_put.h"
 #include "node/formats/values/stixid.h"
-#include "node/engine/policy/follows.h"
+#include "node/engine/query/gate.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/blocking/neverblock.h"
@@ -276,11 +276,22 @@ static void verdict_put(const struct object_view *view, struct verdict *verdict)
     snprintf(verdict->reason, sizeof verdict->reason, "its value is not blocked: %s", verdict_reason_text(reason));
 }
 
-static void expelled_put(const struct engine *engine, const struct object_view *view, struct verdict *verdict) {
-    if (!verdict->allow || !follows_unblocks(engine, view->author)) return;
+/* Every exit also keeps back some objects that the policy's own rules allow. */
+static void egress_put(struct engine *engine, enum policy_exit exit, const struct object_view *view, struct verdict *verdict) {
+    static const char *const reasons[][2] = {
+        {"group.expelled", "a followed group has removed its author, whose values block nothing"},
+        {"comment.internal", "an internal comment is shown to this agency's people, and given to no tool"},
+        {"expired", "the time for which this node may keep it is over"}};
+    const struct egress leaving = egress_of(view, NULL);
+    struct policy_facts facts;
+    const char *rule;
+    policy_context_fill(&facts, engine, exit, NULL);
+    if (!verdict->allow || egress_policy(engine, &facts, &leaving, &rule)) return;
     verdict->allow = false;
-    verdict->rule = "group.expelled";
-    snprintf(verdict->reason, sizeof verdict->reason, "a followed group has removed its author, whose values block nothing");
+    verdict->rule = rule;
+    snprintf(verdict->reason, sizeof verdict->reason, "this exit keeps it back");
+    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++)
+        if (strcmp(rule, reasons[i][0]) == 0) snprintf(verdict->reason, sizeof verdict->reason, "%s", reasons[i][1]);
 }
 
 static void decision_put(struct engine *engine, struct buf *out, const struct target *target, const struct object_view *view,
@@ -298,7 +309,8 @@ static void decision_put(struct engine *engine, struct buf *out, const struct ta
         const struct policy_facts *reading = reading_facts(engine, &facts, &marks, view->author, grant);
         policy_decide(&verdict, &object, &reading->reader, &reading->context);
     }
-    if (exit == POLICY_BLOCKING) expelled_put(engine, view, &verdict);
+    if (target->exit) egress_put(engine, exit, view, &verdict);
+    if (exit == POLICY_ONEWAY) gate_explain(engine, view, &verdict);
     held_put(engine, held, &verdict);
     struct buf stopped = {0};
     uint32_t stopped_count = neverblock_why(engine, exit, item, &stopped, &verdict);
@@ -390,7 +402,7 @@ enum err why_ask(struct engine *engine, struct client *client, const struct fram
         return server_refuse(
             client, ERR_NOT_FOUND,
             "'%.*s' is neither a pinned agency nor an exit (local, search, feed, export-stix, export-list, export-blocking, "
-            "taxii, live, hook, console, metrics)",
+            "taxii, live, hook, console, oneway, metrics)",
             (int)(name.size < 64 ? name.size : 64), (const char *)name.data);
     if (client->principal.role != BY_LOGIN) {
         ledger_access(engine, client, "why");

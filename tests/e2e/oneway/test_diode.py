@@ -217,8 +217,11 @@ def earlier_release(place):
     outgoing = linked(place, outer, inner.start())
     must(lambda: parcels(outgoing), 20, "a parcel is written", outer.log_tail)
     good(inner("parcel", "read", outgoing))
-    write(outer, "policy.yaml", "version: 1\nexits:\n  taxii: closed\n")  # stores a fence
     os.unlink(os.path.join(outer.dir, "hooks.yaml"))
+    good(outer("reload"))
+    why = good(outer("why", "evil.example", "oneway"))
+    check("hook.none" in why.text, "a deleted hook sends nothing", why)
+    write(outer, "policy.yaml", "version: 1\nexits:\n  taxii: closed\n")  # stores a fence
     good(outer("reload"))
     for node in (outer, inner):
         node.stop()

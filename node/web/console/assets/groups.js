@@ -137,7 +137,7 @@ function changes(group, name, { user, reload }) {
           )
         : null,
       leads ? [button(t("groups.add"), add, "main"), button(t("groups.close"), sure("close", { name }))] : null,
-      open && !leads && (own?.state ?? group.membership) !== "removed" ? button(t("groups.leave"), sure("leave", { name })) : null,
+      open && !leads && !["removed", "reader"].includes(own?.state ?? group.membership) ? button(t("groups.leave"), sure("leave", { name })) : null,
     ],
     remove: (row) =>
       leads && row.state === "member" && row !== own

@@ -1,0 +1,77 @@
+#include "node/engine/query/gate.h"
+
+#include "node/engine/objects/versions.h"
+#include "node/engine/policy/principals.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/stix/about.h"
+#include "node/hook/settings/hook_file.h"
+
+#include <stdio.h>
+
+enum err gate_open(struct gate *out, struct engine *engine, const struct hook *hook) {
+    const struct bytes filter = bytes_of_text(hook->filter ? hook->filter : "");
+    struct filter_problem problem; /* reading hooks.yaml has reported it */
+    *out = (struct gate){.hook = hook, .scope.any = true, .selection.labels = selection_labels(hook->label_max)};
+    const enum err err = filter.size > 0 ? filter_parse(&out->selection.asked, filter, &problem) : OK;
+    if (err != OK) return err;
+    if (out->selection.asked) {
+        out->selection.asked_names = group_owner_hook(bytes_of_text(hook->name), filter);
+        group_names_filter(engine, out->selection.asked_names, out->selection.asked, false);
+    }
+    sight_open(&out->sight, engine, POLICY_ONEWAY, out->selection.labels, &out->scope);
+    return OK;
+}
+
+void gate_close(struct gate *gate) { selection_free(&gate->selection); }
+
+bool gate_is_personal(const struct item *item) {
+    struct marks marks;
+    if (item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.personal || marks.police)) return true;
+    if (bytes_equal_text(item->type, "identity") && jsonpick_has(item->text, "identity_class", "individual")) return true;
+    return about_person(item->type, item->text);
+}
+
+enum gate_answer gate_ask(const struct gate *gate, const struct object_view *view) {
+    if (!sight_allows(&gate->sight, view)) return selection_label(&gate->selection, view->item.tlp) ? GATE_POLICY : GATE_LABEL;
+    if (!selection_matches(&gate->selection, &gate->sight, view)) return GATE_FILTER;
+    if (versions_superseded(gate->sight.engine, view)) return GATE_REPLACED;
+    return !gate->hook->personal && gate_is_personal(&view->item) ? GATE_PERSONAL : GATE_OPEN;
+}
+
+static enum gate_answer hook_ask(struct engine *engine, const struct hook *hook, const struct object_view *view) {
+    struct gate gate;
+    if (gate_open(&gate, engine, hook) != OK) return GATE_FILTER;
+    const enum gate_answer answer = gate_ask(&gate, view);
+    gate_close(&gate);
+    return answer;
+}
+
+void gate_explain(struct engine *engine, const struct object_view *view, struct verdict *verdict) {
+    static const struct {
+        const char *rule, *words;
+    } limits[GATE_OPEN] = {[GATE_LABEL] = {"hook.label", "has a lower max-label"},
+                           [GATE_POLICY] = {"default", "is not shown it"},
+                           [GATE_FILTER] = {"hook.filter", "has a filter that it does not match"},
+                           [GATE_REPLACED] = {"default", "sends only the version that counts"},
+                           [GATE_PERSONAL] = {"hook.personal", "lacks `personal-data: yes`"}};
+    const struct hook *hook;
+    const char *rule = NULL;
+    char reason[sizeof verdict->reason] = "";
+    if (!verdict->allow) return;
+    for (size_t i = 0; (hook = principals_hook_at(engine, i)) != NULL; i++) {
+        if (!hook->parcels || hook->inward) continue;
+        const enum gate_answer answer = hook_ask(engine, hook, view);
+        if (answer == GATE_OPEN) {
+            snprintf(verdict->reason, sizeof verdict->reason, "no rule forbids it, and it is within the limits of the hook %s",
+                     hook->name);
+            return;
+        }
+        const size_t used = strlen(reason);
+        snprintf(reason + used, sizeof reason - used, "%sthe hook %s %s", rule ? "; " : "", hook->name, limits[answer].words);
+        if (!rule) rule = limits[answer].rule;
+    }
+    verdict->allow = false;
+    verdict->rule = rule ? rule : "hook.none";
+    snprintf(verdict->reason, sizeof verdict->reason, "the policy allows it, but %.280s",
+             rule ? reason : "no running hook has `parcels-to`");
+}
