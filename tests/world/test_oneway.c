@@ -286,6 +286,10 @@ static void test_gaps_are_named(void **unused) {
     diode_assert_equal(&diode);
     assert_silent(world, diode.inner, "matter list", "one-way");
     assert_int_equal(diode_number(&diode, diode.inner, "missed"), 3);
+    assert_int_equal(diode_write(&diode, false), OK);
+    world_run(world, 4 * MINUTE);
+    world_must(world, diode.inner, "parcel read %s", diode.out); /* nor is one that was long on its way */
+    assert_says(world, diode.inner, "parcel status", "silent");
     world_close(world);
 }
 
@@ -432,7 +436,9 @@ static void test_what_leaves(void **unused) {
     assert_int_equal(diode_number(&diode, diode.inner, "objects"), 1);
     assert_int_equal(diode_number(&diode, B, "removals_unconfirmed"), 2);
     diode_policy(&diode, B, "");
-    diode_pass(&diode, false);
+    world_must(world, diode.inner, "parcel trust %s", diode_key(&diode, "--new")); /* a closed exit begins a series too */
+    assert_int_equal(diode_write(&diode, false), OK);
+    world_must(world, diode.inner, "parcel read %s", diode.out);
     assert_false(world_holds(world, diode.inner, ".example"));
     world_close(world);
 }

@@ -9,6 +9,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/store/store_private.h"
 #include "tests/world/helpers/blockers.h"
+#include "tests/world/helpers/diode.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -28,11 +29,12 @@ enum harm { NO_HARM, PAGE_SEAL, PAGE_BLOCK, PAGE_IO, INDEX, HARM_END };
 
 static struct {
     enum harm harm;
+    size_t node;          /* a, but for a one-way link */
     uint64_t first, last; /* the pages with one of these cursors */
     uint64_t work;        /* cursors that the index gave, and pages that were asked for, by their size */
 } disk;
 
-static struct engine *engine_a(void) { return world_here->nodes[A].engine; }
+static struct engine *engine_a(void) { return world_here->nodes[disk.node].engine; }
 static const struct store *store_a(void) { return engine_a() ? engine_a()->store : NULL; }
 
 static bool page_harmed(const struct pages *pages, const struct page_head *head) {
@@ -85,6 +87,7 @@ enum err __wrap_index_find_observable(struct index *index, struct observable val
 
 static struct world *world_sound(size_t nodes, uint64_t seed) {
     disk.harm = NO_HARM;
+    disk.node = A;
     return world_open(nodes, seed);
 }
 
@@ -573,6 +576,62 @@ static void crowds_cost_linear_work(void **unused) {
     }
 }
 
+/* --- a one-way link: a publishes, b is the outer node --- */
+
+static void inside(struct diode *diode, const char *state, const char *list) {
+    const char *said = world_must(diode->world, diode->inner, "parcel status");
+    if (!strstr(said, state)) fail_msg("not %s: %s", state, said);
+    assert_string_equal(world_must(diode->world, diode->inner, "export list --kind domain"), list);
+}
+
+static void link_damaged(enum harm how) {
+    static const char *const values[] = {"a.example", "b.example", "c.example", "d.example"};
+    struct diode diode;
+    disk.harm = NO_HARM;
+    disk.node = B;
+    diode_open(&diode, 40 + how, "max-label: TLP:GREEN, heartbeat: 5 minutes, repeat: 1 minute");
+    struct world *world = diode.world;
+    for (unsigned i = 0; i < 3; i++) said_publish(world, A, (struct said){.id = i, .value = values[i]});
+    diode_pass(&diode, false);
+    harm(how, values[1]);
+    world_run(world, 5 * MINUTE);
+    assert_int_not_equal(diode_write(&diode, false), OK); /* the rotation meets the damage */
+    world_must(world, A, "recall %s --reason mistaken", said_id(2));
+    said_publish(world, A, (struct said){.id = 3, .value = values[3]});
+    diode_pass(&diode, false);
+    world_stop(world, diode.inner);
+    world_start(world, diode.inner);
+    inside(&diode, "stale", "a.example\nb.example\nd.example\n");
+    assert_non_null(strstr(world_must(world, diode.inner, "matter list"), "cannot read some of its objects"));
+    diode_policy(&diode, B, "");
+    diode_pass(&diode, false);
+    inside(&diode, "complete", "");
+    diode_policy(&diode, B, DIODE_OPEN);
+    diode_pass(&diode, false);
+    inside(&diode, "stale", "a.example\nd.example\n");
+    disk.harm = NO_HARM;
+    diode_pass(&diode, true);
+    inside(&diode, "complete", "a.example\nb.example\nd.example\n");
+    /* The inner node cannot remove what it cannot read. */
+    disk.node = diode.inner;
+    harm(how, values[0]);
+    world_must(world, A, "recall %s --reason mistaken", said_id(0));
+    world_run(world, 5 * SECOND);
+    assert_int_equal(diode_write(&diode, false), OK);
+    assert_int_not_equal(world_ask(world, diode.inner, "parcel read %s", diode.out), 0);
+    assert_non_null(strstr(world_must(world, diode.inner, "parcel status"), "stale"));
+    mend(world);
+    inside(&diode, "complete", "b.example\nd.example\n");
+    world_close(world);
+    disk.node = A;
+}
+
+/* Recalls and new objects cross, nothing is removed for the damage alone, and the inner node does not say "complete". */
+static void parcels_go_past_damage(void **unused) {
+    (void)unused;
+    for (enum harm how = PAGE_SEAL; how <= PAGE_IO; how++) link_damaged(how);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {world_test(walks_equal_single_reads),
                                        world_test(commands_say_what_they_missed),
@@ -582,7 +641,8 @@ int main(int count, char **words) {
                                        world_test(seen_here_catches_up),
                                        world_test(a_share_ends_with_its_source),
                                        world_test(crowds_cost_linear_work),
-                                       world_test(recall_is_not_complete)};
+                                       world_test(recall_is_not_complete),
+                                       world_test(parcels_go_past_damage)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

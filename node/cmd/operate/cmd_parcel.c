@@ -143,7 +143,7 @@ static void withheld_words(void *out, struct bytes row) {
 static enum err status_words(struct buf *out, struct bytes document) {
     const size_t in =
         print_table(out, document, "oneway_in",
-                    "link, from: agency, state, objects, lacking, parcel, missing parcels: missing_numbers, heard, key", NULL);
+                    "link, from: agency, state, objects, lacking, parcel, missing parcels: missing_numbers, written, key", NULL);
     if (in > 0 && document_count(document, "oneway_out") > 0) buf_put_u8(out, '\n');
     const size_t leading_out =
         print_table(out, document, "oneway_out",

@@ -17,7 +17,7 @@
 #define TAG_BYTES (NODE_ID_BYTES - (sizeof STORE_CARRIED_PREFIX - 1)) /* of a link's id, in the node id of its pages */
 
 SCHEMA(inward_row, IS(1), RECORD(key, link_key), UINT(trusted_ms), UINT(silent_ms), UINT(series), UINT(number), UINT(written_ms),
-       UINT(heartbeat_ms), UINT(heard_ms), UINT(settled), UINT(blocks), BOOL(removed));
+       UINT(heartbeat_ms), UINT(heard_ms), UINT(settled), UINT(blocks), BOOL(damaged), BOOL(removed));
 
 /* What changes with every parcel. The large sets are stored apart, and only when they change. */
 struct inward_stored {
@@ -65,6 +65,7 @@ enum err inward_series_end(struct inward_link *link) {
     spans_free(&link->inventory);
     spans_free(&link->seen);
     link->row.series = link->row.number = link->row.written_ms = link->row.settled = 0;
+    link->row.damaged = false;
     return OK;
 }
 

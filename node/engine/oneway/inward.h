@@ -17,6 +17,7 @@ struct inward_row {
     uint64_t heard_ms;                                 /* when that was read, or the key was trusted */
     uint64_t settled;                                  /* the newest parcel after which nothing was lacking */
     uint64_t blocks;                                   /* the number of the last one */
+    bool damaged;                                      /* the newest parcel says that the outer node cannot read all objects */
     bool removed;                                      /* the link goes with its last object */
 };
 SCHEMA_FOR(inward_row);

@@ -194,12 +194,16 @@ static enum err object_take(struct taking *taking, const struct parcel_object *o
 
 /* --- one parcel --- */
 
-/* The newest inventory replaces the last one, and what it does not name is to leave. */
+/* The newest inventory replaces the last one, and what it does not name is to leave. What the outer node cannot read stays as
+   it was: a failing disk there must not empty the lists here. */
 static enum err inventory_take(struct taking *taking) {
     struct inward_link *link = taking->link;
     struct parcel_head *head = &taking->parcel->head;
     struct placement gone[INWARD_CAUSES] = {0};
-    enum err err = placement_keep(&link->placed, &head->inventory, true, &gone[INWARD_RECALLED]);
+    link->row.damaged = head->unread.total > 0;
+    enum err err = spans_select(&head->unread, &head->unread, &link->inventory, true);
+    if (err == OK) err = spans_join(&head->inventory, &head->unread);
+    if (err == OK) err = placement_keep(&link->placed, &head->inventory, true, &gone[INWARD_RECALLED]);
     if (err == OK) err = placement_keep(&gone[INWARD_RECALLED], &head->erased, false, &gone[INWARD_ERASED]);
     if (err == OK) err = placement_keep(&gone[INWARD_RECALLED], &head->expired, false, &gone[INWARD_EXPIRED]);
     for (size_t i = 0; i < INWARD_CAUSES; i++) {
@@ -241,7 +245,7 @@ static enum err state_settle(struct taking *taking) {
     if (err == OK && !taking->cramped && number <= link->row.number) err = spans_add(&link->seen, number, number + 1);
     if (err == OK && link->seen.count > SEEN_SPANS_MAX) err = spans_add(&link->seen, 1, link->seen.list[1].from);
     memset(link->leaving_at, 0, sizeof link->leaving_at);
-    if (err != OK || inward_lacking(link) > 0) return err;
+    if (err != OK || inward_lacking(link) > 0 || link->row.damaged) return err;
     link->row.settled = link->row.number;
     err = spans_join(&link->leaving[INWARD_RECALLED], &link->former);
     spans_free(&link->former);

@@ -43,18 +43,26 @@ static struct gap gap_of(const struct inward_link *link) {
     return gap;
 }
 
+/* An old parcel that is read today says nothing of today's recalls. */
+static uint64_t informed_ms(const struct inward_row *row) {
+    return row->series ? MIN(row->heard_ms, row->written_ms) : row->heard_ms;
+}
+
+/* Objects may be here that the outer node no longer allows. */
+static bool is_stale(const struct inward_link *link) { return link->row.damaged || link->former.total + inward_leaving(link) > 0; }
+
 static bool is_silent(const struct engine *engine, const struct inward_link *link) {
     const struct inward_row *row = &link->row;
     const uint64_t usual_ms = row->heartbeat_ms ? MAX(SILENT_BEATS * row->heartbeat_ms, MINUTE_MS) : SILENT_FIRST_MS;
     const uint64_t now_ms = engine_wall_ms(engine);
-    return now_ms > row->heard_ms && now_ms - row->heard_ms > (row->silent_ms ? row->silent_ms : usual_ms);
+    return now_ms > informed_ms(row) && now_ms - informed_ms(row) > (row->silent_ms ? row->silent_ms : usual_ms);
 }
 
 static const char *state_of_link(const struct engine *engine, const struct inward_link *link) {
     if (link->row.removed) return "removing";
     if (is_silent(engine, link)) return "silent";
     if (link->row.series == 0) return "waiting";
-    return inward_lacking(link) > 0 ? "lacking" : "complete";
+    return inward_lacking(link) > 0 ? "lacking" : is_stale(link) ? "stale" : "complete";
 }
 
 static void inward_row_put(struct document_rows *rows, const struct engine *engine, const struct inward_link *link) {
@@ -97,14 +105,16 @@ void oneway_metrics(const struct engine *engine, struct metrics *out) {
         {"comity_oneway_lacking_objects", "Of those, the objects that have not arrived."},
         {"comity_oneway_missing_parcels", "Parcels that have not arrived since the link last lacked nothing."},
         {"comity_oneway_heard_timestamp_seconds", "When the link's newest parcel was read; 0: never."},
-        {"comity_oneway_silent", "1 if the link's next parcel is overdue."}};
+        {"comity_oneway_silent", "1 if the link's next parcel is overdue."},
+        {"comity_oneway_stale", "1 if recalled objects may still be here: a store is damaged, or a new series is not whole."}};
     const struct inward *inward = inward_of(engine);
     const struct outward *outward = outward_of(engine);
     for (size_t family = 0; family < sizeof families / sizeof *families; family++) {
         metrics_family(out, METRIC_GAUGE, families[family][0], families[family][1]);
         for (const struct inward_link *link = inward->links; link < inward->links + inward->count; link++) {
-            const uint64_t values[] = {link->inventory.total, inward_lacking(link), gap_of(link).count,
-                                       link->row.series ? link->row.heard_ms / 1000 : 0, is_silent(engine, link)};
+            const uint64_t values[] = {link->inventory.total,   inward_lacking(link),
+                                       gap_of(link).count,      link->row.series ? link->row.heard_ms / 1000 : 0,
+                                       is_silent(engine, link), is_stale(link)};
             metrics_put(out, "link", link->row.key.name, values[family]);
         }
     }
@@ -144,14 +154,22 @@ static void inward_matters(const struct engine *engine, const struct inward_link
     const struct inward_row *row = &link->row;
     if (inward_lacking(link) > 0) gap_matter(link, visitor);
     if (is_silent(engine, link)) {
-        struct matter matter = matter_of("silent", &row->key, row->heard_ms);
+        struct matter matter = matter_of("silent", &row->key, informed_ms(row));
         char since[MOMENT_TEXT_BYTES];
-        moment_text(since, row->heard_ms);
+        moment_text(since, informed_ms(row));
         matter_cause(
             &matter, "oneway.silent",
-            "no new parcel has come by the one-way link %s since %.16s UTC, so no recall has either: check the outer node's "
-            "hook, the transfer, and that both ends show the same key",
+            "the one-way link %s has brought no new parcel written after %.16s UTC, so no later recall either: check the outer "
+            "node's hook, the transfer, both clocks, and that both ends show the same key",
             row->key.name, since);
+        visitor->visit(visitor->context, &matter);
+    }
+    if (row->damaged) {
+        struct matter matter = matter_of("damage", &row->key, 0);
+        matter_cause(&matter, "oneway.damage",
+                     "the outer node of the one-way link %s cannot read some of its objects. Until its store is repaired, they do "
+                     "not come, and those that are here stay, even if they were recalled",
+                     row->key.name);
         visitor->visit(visitor->context, &matter);
     }
     if (link->former.count == 0) return;
@@ -198,7 +216,7 @@ enum err oneway_ask_remove(struct engine *engine, struct client *client, const s
     if (!in && !out)
         return server_refuse(client, ERR_NOT_FOUND, "no one-way link has this name: `comity parcel status` shows them");
     /* Its last parcel is to name nothing, or the inner node would keep everything for ever. */
-    if (!in && out->row.named > 0)
+    if (!in && out->row.named + out->unread > 0)
         return server_refuse(client, ERR_DENIED,
                              "the inner node still holds the objects of this link. First have the hook send an empty inventory: "
                              "close the exit oneway, or give it a filter that nothing matches");

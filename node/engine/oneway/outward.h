@@ -27,6 +27,7 @@ struct outward_link {
     /* Not stored: */
     struct stock stock;
     struct spans last;               /* the objects of the last parcel */
+    uint64_t unread;                 /* how many cursors the last parcel called so */
     uint64_t beat_ms;                /* wall time of the last parcel; 0: one is due */
     struct parcel_renewal *renewals; /* for the next parcel; the rotation makes up for those that are lost */
     size_t renewal_count, renewal_capacity;

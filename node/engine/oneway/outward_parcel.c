@@ -129,6 +129,7 @@ static enum err objects_put(struct making *making) {
     }
     const enum err read = walk_end(&walk);
     jsonwalk_free(checker);
+    if (read != OK) making->link->stock.begun = false; /* the next reading finds out how far the damage goes */
     if (err == OK) err = read;
     struct span before = {0, reached};
     if (err == OK) err = spans_select(wanted, wanted, &(struct spans){.list = &before, .count = 1}, true);
@@ -174,6 +175,7 @@ static enum err file_make(struct making *making, const struct outward_row *row) 
                                .written_ms = row->written_ms,
                                .heartbeat_ms = MAX(hook->heartbeat_ms, hook->interval_ms),
                                .inventory = link->stock.inventory,
+                               .unread = link->stock.unread,
                                .erased = link->stock.erased,
                                .expired = link->stock.expired};
     struct buf text = {0};
@@ -217,6 +219,7 @@ static void sent_note(struct making *making, const struct outward_row *row, bool
     struct outward_link *link = making->link;
     link->row = *row;
     link->beat_ms = engine_wall_ms(making->engine);
+    link->unread = link->stock.unread.total;
     if (spans_select(&link->sent, &link->sent, &link->stock.inventory, true) != OK ||
         spans_join(&link->sent, &making->taken) != OK || spans_join(&link->crossed, &making->fresh) != OK ||
         spans_join(&link->personal, &making->personal) != OK)
@@ -270,7 +273,7 @@ static enum err parcel_send(struct client *client, uint64_t tag, struct outward_
     const uint64_t now_ms = engine_wall_ms(making.engine);
     const bool changed = !spans_equal(&link->sent, &link->stock.inventory) || link->row.named != link->sent.total;
     const bool beats = link->beat_ms == 0 || now_ms < link->beat_ms || now_ms - link->beat_ms >= gate->hook->heartbeat_ms;
-    if (!changed && !beats && link->renewal_count == 0) return OK;
+    if (!changed && !beats && link->renewal_count == 0 && link->unread == link->stock.unread.total) return OK;
     const enum err err = parcel_make(&making, changed);
     for (size_t at = 0; err == OK && at < making.file.size; at += PARCEL_PIECE_BYTES) {
         const struct told_bytes piece = {bytes_of(making.file.data + at, MIN(making.file.size - at, PARCEL_PIECE_BYTES))};
@@ -302,8 +305,8 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
     if (!link)
         return server_refuse(client, ERR_NOT_FOUND, "the link has no key yet: `comity parcel key %s --out FILE`", hook->name);
     enum err err = wishes_take(engine, link, frame->record);
-    /* Once a series has begun, a closed exit goes on to send its empty inventory. */
-    if (link->row.number == 0 && engine->policy.exits[POLICY_ONEWAY].closed)
+    /* Once something has left, a closed exit goes on to send its empty inventory, also in a new series. */
+    if (link->row.number == 0 && link->crossed.total == 0 && engine->policy.exits[POLICY_ONEWAY].closed)
         return server_refuse(
             client, ERR_DENIED,
             "the exit oneway is closed: write \"oneway: open\" under \"exits:\" in policy.yaml, then `comity reload`");
@@ -317,7 +320,8 @@ enum err outward_ask_next(struct engine *engine, struct client *client, const st
     told.unconfirmed = link->row.unconfirmed;
     if (err == ERR_TOO_BIG)
         return server_refuse(client, err, "the inventory does not fit into a parcel: give the hook a simpler filter");
-    if (err != OK) return server_refuse(client, err, "no parcel is written while not all objects can be read: %s", err_text(err));
+    if (err != OK)
+        return server_refuse(client, err, "no parcel was written, for some objects could not be read: %s", err_text(err));
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_parcel_schema(), &told);
     return OK;
 }

@@ -52,20 +52,35 @@ static enum err judge(struct stock *stock, const struct gate *gate, const struct
 }
 
 static enum err cursor_drop(struct stock *stock, uint64_t cursor) {
-    const enum err err = spans_remove(&stock->inventory, cursor, cursor + 1);
+    enum err err = spans_remove(&stock->inventory, cursor, cursor + 1);
+    if (err == OK) err = spans_remove(&stock->unread, cursor, cursor + 1);
     return err == OK ? spans_remove(&stock->withheld, cursor, cursor + 1) : err;
 }
 
-/* A new version takes out the one that counted, whether or not it may leave itself. */
+/* A new version takes out the one that counted, whether or not it may leave itself. The walk notices a failed read. */
 static enum err replaced_drop(struct stock *stock, struct engine *engine, struct bytes id) {
     const struct stored_versions stored = stored_rivals(engine, id);
-    enum err err = stored.err;
+    enum err err = OK;
     for (size_t i = 0; err == OK && i < stored.count; i++)
         if (!stored.list[i].current) err = cursor_drop(stock, stored.list[i].cursor);
     return err;
 }
 
+/* Steps over the item, or the pages, in front of which the reading has stopped. A closed exit keeps them back like all others. */
+static enum err damage_pass(struct stock *stock, struct engine *engine, enum err read) {
+    struct walk walk = {.engine = engine, .after = stock->after, .past_damage = true, .items_max = 1};
+    struct object_view view;
+    const uint64_t from = stock->after + 1;
+    (void)walk_next(&walk, &view);
+    walk_leave(&walk);
+    if (walk.after < from) return read;
+    stock->after = walk.after;
+    const enum err err = spans_remove(&stock->inventory, from, walk.after + 1);
+    return err != OK || engine->policy.exits[POLICY_ONEWAY].closed ? err : spans_add(&stock->unread, from, walk.after + 1);
+}
+
 static enum err arrivals_take(struct stock *stock, const struct gate *gate, bool *done) {
+    const struct read_mark mark = store_read_mark(gate->sight.engine->store);
     struct walk walk = {.engine = gate->sight.engine, .depth = WALK_OBJECTS, .after = stock->after, .items_max = TURN_ITEMS};
     struct object_view view;
     enum err err = OK;
@@ -76,7 +91,10 @@ static enum err arrivals_take(struct stock *stock, const struct gate *gate, bool
     const enum err read = walk_end(&walk);
     stock->after = walk.after;
     *done = walk.done;
-    return err != OK ? err : read;
+    if (err != OK || read == OK || read == ERR_MEMORY) return err != OK ? err : read;
+    err = damage_pass(stock, walk.engine, read);
+    if (err == OK) store_read_excuse(walk.engine->store, mark); /* the parcel tells of it */
+    return err;
 }
 
 struct following {
@@ -128,7 +146,8 @@ void stock_withdrawn(struct stock *stock, uint64_t cursor) {
 /* Rows that are on their way to the disk come first, for they say why. */
 static enum err ended_drop(struct stock *stock, const struct tombstones *gone) {
     if (stock->ended.count == 0 || gone->next > gone->last + 1) return OK;
-    const enum err err = spans_select(&stock->inventory, &stock->inventory, &stock->ended, false);
+    enum err err = spans_select(&stock->inventory, &stock->inventory, &stock->ended, false);
+    if (err == OK) err = spans_select(&stock->unread, &stock->unread, &stock->ended, false);
     spans_free(&stock->ended);
     return err;
 }
@@ -170,6 +189,7 @@ enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current)
 
 void stock_free(struct stock *stock) {
     spans_free(&stock->inventory);
+    spans_free(&stock->unread);
     spans_free(&stock->withheld);
     spans_free(&stock->ended);
     spans_free(&stock->erased);

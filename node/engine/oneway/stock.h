@@ -14,14 +14,15 @@ struct stock {
     uint64_t began_ms;    /* monotonic */
     uint64_t until_ms;    /* wall time at which a date changes a decision; 0: none does */
     struct spans inventory;
+    struct spans unread;          /* a read failed, so nobody knows whether they may leave; the next reading tries again */
     struct spans withheld;        /* they stay only because the hook lets no personal data leave */
     struct spans erased, expired; /* of those that have left; the owner empties them */
     struct spans ended;           /* see stock_withdrawn */
     struct buf authors, groups;   /* ids of those in the inventory, and of some that were since it began */
 };
 
-/* Does a bounded piece of work. *current: the inventory is now whole and up to date; nothing else may be sent, for the inner node
-   removes what it does not name. After an error it begins again. */
+/* Does a bounded piece of work. *current: the inventory is now up to date, and whole but for `unread`; nothing else may be
+   sent, for the inner node removes what it does not name. After an error it begins again. */
 enum err stock_turn(struct stock *stock, const struct gate *gate, bool *current) MUST_USE;
 /* The object is being removed. It leaves the inventory even if the withdrawal list gets no row for it. */
 void stock_withdrawn(struct stock *stock, uint64_t cursor);

@@ -2,7 +2,7 @@
 
      {"comity_parcel":1,"link":ID,"series":S,"number":7,"written_ms":T,"heartbeat_ms":H,
       "names":[{"id":ID,"name":"police"},{"id":ID,"name":"nightfall","ceiling":"TLP:AMBER","starts_ms":T,"ends_ms":0}],
-      "inventory":"1 9 1 30","erased":"10 1","expired":""}
+      "inventory":"1 9 1 30","unread":"","erased":"10 1","expired":""}
      {"cursor":12,"author":0,"arrived_ms":T,"type":"indicator","id":"indicator--...","label":"TLP:GREEN","modified_ms":T,
       "values":["domain","evil.example"]}
      {"type":"indicator", ...}                      the object, byte for byte
@@ -46,6 +46,7 @@ struct parcel_head {
     struct parcel_name *names;
     size_t name_count;
     struct spans inventory;       /* the outer cursors of all objects that may be inside now */
+    struct spans unread;          /* the outer store is damaged there: of these, those stay that were named before */
     struct spans erased, expired; /* hints on why some have left it since the last parcel */
 };
 

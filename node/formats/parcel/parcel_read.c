@@ -123,6 +123,7 @@ enum err parcel_head_read(struct parcel *out, struct bytes text) {
         return ERR_FORMAT;
     err = names_read(head, tree, jsontree_member(tree, root, bytes_of_text("names")));
     if (err == OK) err = cursors_get(&head->inventory, tree, root, "inventory");
+    if (err == OK) err = cursors_get(&head->unread, tree, root, "unread");
     if (err == OK) err = cursors_get(&head->erased, tree, root, "erased");
     return err == OK ? cursors_get(&head->expired, tree, root, "expired") : err;
 }
@@ -225,6 +226,7 @@ enum err parcel_rest_read(struct parcel *parcel) {
 void parcel_free(struct parcel *parcel) {
     free(parcel->head.names);
     spans_free(&parcel->head.inventory);
+    spans_free(&parcel->head.unread);
     spans_free(&parcel->head.erased);
     spans_free(&parcel->head.expired);
     for (size_t i = 0; i < parcel->renewal_count; i++) spans_free(&parcel->renewals[i].cursors);

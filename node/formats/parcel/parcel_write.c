@@ -43,6 +43,7 @@ void parcel_head_write(struct buf *out, const struct parcel_head *head) {
     }
     json_out_array_end(&json);
     cursors_put(&json, "inventory", &head->inventory);
+    cursors_put(&json, "unread", &head->unread);
     cursors_put(&json, "erased", &head->erased);
     cursors_put(&json, "expired", &head->expired);
     line_end(&json);

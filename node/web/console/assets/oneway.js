@@ -2,7 +2,7 @@
 import { badge, distance, el, foreign, section, table } from "./show.js";
 import { number, t, t_or } from "./words.js";
 
-const TONES = { complete: "good", open: "good", lacking: "bad", silent: "bad" };
+const TONES = { complete: "good", open: "good", lacking: "bad", silent: "bad", stale: "bad" };
 
 const name = {
   head: t("name"),
@@ -19,7 +19,7 @@ const part = (title, note, columns, rows) =>
 export function oneway(status) {
   const objects = count(t("objects"), "objects");
   const missing = { head: t("oneway.missing"), cell: (row) => row.missing_numbers || "–" };
-  const inward = [objects, count(t("oneway.lacking"), "lacking"), missing, last("heard")];
+  const inward = [objects, count(t("oneway.lacking"), "lacking"), missing, last("written")];
   const outward = [objects, count(t("oneway.unconfirmed"), "removals_unconfirmed"), last("written")];
   return [
     part(t("oneway.in"), t("oneway.in.note"), inward, status.oneway_in),
