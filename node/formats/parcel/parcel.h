@@ -2,16 +2,20 @@
 
      {"comity_parcel":1,"link":ID,"series":S,"number":7,"written_ms":T,"heartbeat_ms":H,
       "names":[{"id":ID,"name":"police"},{"id":ID,"name":"nightfall","ceiling":"TLP:AMBER","starts_ms":T,"ends_ms":0}],
-      "inventory":"1 9 1 30","unread":"","erased":"10 1","expired":""}
+      "inventory":"m1n","unread":"","erased":"Nc","expired":""}
      {"cursor":12,"author":0,"arrived_ms":T,"type":"indicator","id":"indicator--...","label":"TLP:GREEN","modified_ms":T,
       "values":["domain","evil.example"]}
      {"type":"indicator", ...}                      the object, byte for byte
-     {"renewed_ms":T,"cursors":"3 2"}
+     {"renewed_ms":T,"cursors":"Fd"}
 
-   A name with a ceiling is a group's. A set of cursors is a text of pairs: how many numbers to skip, and how many to take; so the
-   inventory above has 1 to 9 and 11 to 40. An object's line may also have renewed_ms, valid_until_ms, revoked, and its encoded
-   marks in hexadecimal. Addresses and hashes are hexadecimal too. So is a text that is no single line of JSON: it stands in "text",
-   and no line follows. A reader passes over members that it does not know. */
+   A name with a ceiling is a group's. An object's line may also have renewed_ms, valid_until_ms, revoked, and its encoded marks in
+   hexadecimal. Addresses and hashes are hexadecimal too. So is a text that is no single line of JSON: it stands in "text", and no
+   line follows. A reader passes over members that it does not know.
+
+   A set of cursors says in turn how many numbers to skip, from 0 on, and how many to take. A count is its twenties in decimal, if
+   any, and one of PARCEL_LETTERS for the rest: a capital to skip, a small one to take. A skip of 1 is left out. So "m1n" takes 9
+   and 30, which is 1 to 9 and 11 to 40, and "Nc" is 10 alone. Every parcel has the whole inventory, and a recall's gap mostly
+   takes one letter. There are no vowels, lest a guard find words in it. */
 #ifndef NODE_PARCEL_H
 #define NODE_PARCEL_H
 
@@ -26,6 +30,8 @@
 #define PARCEL_NAMES_MAX    4096
 #define PARCEL_RENEWALS_MAX 1024
 #define PARCEL_LINK_BYTES   16
+#define PARCEL_LETTERS      "bcdfghjklmnpqrstvwxzBCDFGHJKLMNPQRSTVWXZ"
+#define PARCEL_LETTER_BASE  20
 #define PARCEL_CURSOR_MAX   (UINT64_C(1) << 62) /* also of a series, a number and a time */
 
 /* An author or a group, as the outer node calls it. */

@@ -18,17 +18,25 @@ static bool digits_take(uint64_t *out, struct bytes *text) {
     return at > 0;
 }
 
-static bool blank_take(struct bytes *text) {
-    if (text->size == 0 || text->data[0] != ' ') return false;
-    *text = bytes_of(text->data + 1, text->size - 1);
+/* Takes a count off the front of *text, if it is of this kind. */
+static bool count_take(uint64_t *out, struct bytes *text, bool skips) {
+    static const char all[] = PARCEL_LETTERS;
+    const char *letters = all + (skips ? PARCEL_LETTER_BASE : 0);
+    struct bytes rest = *text;
+    uint64_t twenties;
+    (void)digits_take(&twenties, &rest); /* too many stay in front, where no letter is then */
+    const char *letter = rest.size > 0 ? memchr(letters, rest.data[0], PARCEL_LETTER_BASE) : NULL;
+    if (!letter || twenties > PARCEL_CURSOR_MAX / PARCEL_LETTER_BASE) return false;
+    *out = twenties * PARCEL_LETTER_BASE + (uint64_t)(letter - letters);
+    *text = bytes_of(rest.data + 1, rest.size - 1);
     return true;
 }
 
 enum err parcel_cursors_read(struct spans *out, struct bytes text) {
     enum err err = OK;
     for (uint64_t at = 0, skip, take; err == OK && text.size > 0; at += skip + take) {
-        if ((at > 0 && !blank_take(&text)) || !digits_take(&skip, &text) || !blank_take(&text) || !digits_take(&take, &text))
-            return ERR_FORMAT;
+        if (!count_take(&skip, &text, true)) skip = 1;
+        if (!count_take(&take, &text, false)) return ERR_FORMAT;
         if (skip == 0 || take == 0 || skip > PARCEL_CURSOR_MAX - at || take > PARCEL_CURSOR_MAX - at - skip) return ERR_FORMAT;
         err = spans_add(out, at + skip, at + skip + take);
     }

@@ -5,13 +5,17 @@
 
 SCHEMA(parcel_name, FIXED(id), CHARS(name), BOOL(group), UINT(ceiling, 0, TLP_RED), UINT(starts_ms), UINT(ends_ms));
 
+static void count_put(struct buf *out, uint64_t count, bool skips) {
+    static const char letters[] = PARCEL_LETTERS;
+    if (count >= PARCEL_LETTER_BASE) buf_put_decimal(out, count / PARCEL_LETTER_BASE);
+    buf_put_u8(out, (uint8_t)letters[count % PARCEL_LETTER_BASE + (skips ? PARCEL_LETTER_BASE : 0)]);
+}
+
 void parcel_cursors_write(struct buf *out, const struct spans *cursors) {
     uint64_t at = 0;
     for (size_t i = 0; i < cursors->count; i++) {
-        if (i > 0) buf_put_u8(out, ' ');
-        buf_put_decimal(out, cursors->list[i].from - at);
-        buf_put_u8(out, ' ');
-        buf_put_decimal(out, cursors->list[i].until - cursors->list[i].from);
+        if (cursors->list[i].from - at != 1) count_put(out, cursors->list[i].from - at, true);
+        count_put(out, cursors->list[i].until - cursors->list[i].from, false);
         at = cursors->list[i].until;
     }
 }
