@@ -238,6 +238,7 @@ $(B)/tests/world/test_unreadable $(B)/tests/world/test_histories: private WORLD_
     $(call wrapped,pages_from pages_at pages_head_from index_find index_find_observable)
 $(B)/tests/world/test_guards: private WORLD_WRAPS += $(call wrapped,ending_notice)
 $(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
+$(B)/tests/world/test_unreadable: $(call objects,$(wildcard tests/world/unreadable/*.c))
 $(B)/tests/world/test_histories: $(call objects,$(wildcard tests/world/histories/*.c))
 $(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) $(WORLD_WRAPS) $(SIM_KNOWN) $(filter %.o,$^) $(ARCHIVES) $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -lcmocka -o $@

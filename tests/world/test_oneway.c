@@ -556,30 +556,6 @@ static void test_large_round_and_repair(void **unused) {
     world_close(world);
 }
 
-static void test_sets_of_cursors(void **unused) {
-    static const char *const wrong[] = {"1", "N", "NNc", "b", "Bc", "a", "c c", "99999999999999999999c", "230584300921369396c"};
-    struct spans set = {0}, read = {0};
-    struct buf text = {0};
-    (void)unused;
-    assert_int_equal(spans_add(&set, 1, 10) | spans_add(&set, 11, 41) | spans_add(&set, 81, 82), OK);
-    parcel_cursors_write(&text, &set);
-    assert_true(bytes_equal_text(bytes_of_buf(&text), "m1n2Bc"));
-    for (uint64_t at = 100, i = 0; i < 2000; at += 2 + i % 43 + i % 47, i++)
-        assert_int_equal(spans_add(&set, at, at + 1 + i % 43), OK);
-    assert_int_equal(spans_add(&set, PARCEL_CURSOR_MAX - 1, PARCEL_CURSOR_MAX), OK);
-    buf_clear(&text);
-    parcel_cursors_write(&text, &set);
-    assert_int_equal(parcel_cursors_read(&read, bytes_of_buf(&text)), OK);
-    assert_true(spans_equal(&read, &set));
-    for (size_t i = 0; i < sizeof wrong / sizeof *wrong; i++) {
-        spans_free(&read);
-        assert_int_equal(parcel_cursors_read(&read, bytes_of_text(wrong[i])), ERR_FORMAT);
-    }
-    spans_free(&read);
-    spans_free(&set);
-    buf_free(&text);
-}
-
 /* 0.4.0 takes a policy whose count of earlier versions, without the two highest bits, is at most 16. */
 static void test_policy_is_kept_from_0_4_0(void **unused) {
     struct diode diode;
@@ -607,7 +583,6 @@ int main(void) {
                                        world_test(test_why_agrees),
                                        world_test(test_times_are_the_outer_ones),
                                        world_test(test_alerts),
-                                       cmocka_unit_test(test_sets_of_cursors),
                                        world_test(test_large_round_and_repair),
                                        world_test(test_policy_is_kept_from_0_4_0)};
     return cmocka_run_group_tests(tests, NULL, NULL);

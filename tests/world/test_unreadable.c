@@ -7,10 +7,9 @@
 #include "node/engine/objects/follow.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/store/store_private.h"
 #include "tests/world/helpers/blockers.h"
-#include "tests/world/helpers/diode.h"
 #include "tests/world/parts.h"
+#include "tests/world/unreadable/unreadable.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -25,86 +24,11 @@
 
 /* --- a's disk --- */
 
-enum harm { NO_HARM, PAGE_SEAL, PAGE_BLOCK, PAGE_IO, INDEX, HARM_END };
-
-static struct {
-    enum harm harm;
-    size_t node;          /* a, but for a one-way link */
-    uint64_t first, last; /* the pages with one of these cursors */
-    uint64_t work;        /* cursors that the index gave, and pages that were asked for, by their size */
-} disk;
-
-static struct engine *engine_a(void) { return world_here->nodes[disk.node].engine; }
-static const struct store *store_a(void) { return engine_a() ? engine_a()->store : NULL; }
-
-static bool page_harmed(const struct pages *pages, const struct page_head *head) {
-    return disk.harm != NO_HARM && disk.harm != INDEX && store_a() && store_a()->pages == pages && head->cursor <= disk.last &&
-           head->cursor + head->item_count > disk.first;
-}
-
-enum err __real_pages_from(struct pages *pages, uint64_t cursor, struct page *out);
-enum err __real_pages_head_from(struct pages *pages, uint64_t cursor, struct page_head *out);
-enum err __real_index_find(struct index *index, uint64_t hash, uint64_t *cursors, size_t max, size_t *count);
-enum err __real_index_find_observable(struct index *index, struct observable value, uint64_t *cursors, size_t max, size_t *count);
-__typeof__(__real_pages_from) __wrap_pages_from, __wrap_pages_at;
-__typeof__(__real_pages_head_from) __wrap_pages_head_from;
-__typeof__(__real_index_find) __wrap_index_find;
-__typeof__(__real_index_find_observable) __wrap_index_find_observable;
-
-enum err __wrap_pages_from(struct pages *pages, uint64_t cursor, struct page *out) {
-    const enum err err = __real_pages_from(pages, cursor, out);
-    if (err == OK && store_a() && store_a()->pages == pages) disk.work += 1 + out->plain.size / 4096;
-    if (err != OK || !page_harmed(pages, &out->head)) return err;
-    if (disk.harm != PAGE_SEAL) out->head.item_count = 0;
-    return disk.harm == PAGE_IO ? ERR_IO : ERR_CORRUPT;
-}
-
-enum err __wrap_pages_at(struct pages *pages, uint64_t cursor, struct page *out) {
-    const enum err err = __wrap_pages_from(pages, cursor, out);
-    return out->head.item_count > 0 && out->head.cursor > cursor ? ERR_NOT_FOUND : err;
-}
-
-enum err __wrap_pages_head_from(struct pages *pages, uint64_t cursor, struct page_head *out) {
-    const enum err err = __real_pages_head_from(pages, cursor, out);
-    if (err != OK || disk.harm == PAGE_SEAL || !page_harmed(pages, out)) return err;
-    return disk.harm == PAGE_IO ? ERR_IO : ERR_CORRUPT;
-}
-
-static enum err index_found(const struct index *index, enum err err, size_t *count) {
-    if (!store_a() || store_a()->index != index) return err;
-    disk.work += 1 + *count;
-    if (disk.harm == INDEX) *count = 0;
-    return disk.harm == INDEX ? ERR_CORRUPT : err;
-}
-
-enum err __wrap_index_find(struct index *index, uint64_t hash, uint64_t *cursors, size_t max, size_t *count) {
-    return index_found(index, __real_index_find(index, hash, cursors, max, count), count);
-}
-
-enum err __wrap_index_find_observable(struct index *index, struct observable value, uint64_t *cursors, size_t max, size_t *count) {
-    return index_found(index, __real_index_find_observable(index, value, cursors, max, count), count);
-}
+static struct engine *engine_a(void) { return world_here->nodes[A].engine; }
 
 static struct world *world_sound(size_t nodes, uint64_t seed) {
     disk.harm = NO_HARM;
-    disk.node = A;
     return world_open(nodes, seed);
-}
-
-/* Harms the page of the newest object that has this name. */
-static void harm(enum harm how, const char *name) {
-    struct found found = {0};
-    disk.harm = NO_HARM;
-    assert_int_equal(found_add(&found, engine_a(), (struct observable){OBSERVABLE_DOMAIN, bytes_of_text(name)}), OK);
-    assert_true(found.count > 0);
-    disk.first = disk.last = found.cursors[found.count - 1];
-    disk.harm = how;
-    found_free(&found);
-}
-
-static void mend(struct world *world) {
-    disk.harm = NO_HARM;
-    world_run(world, 2ull * FOLLOW_RETRY_MS + 10 * SECOND);
 }
 
 static void restart(struct world *world) {
@@ -574,62 +498,6 @@ static void crowds_cost_linear_work(void **unused) {
         const uint64_t few = works[i](400), many = works[i](1600);
         if (many > 6 * few) fail_msg("work %zu grows from %llu to %llu", i, (unsigned long long)few, (unsigned long long)many);
     }
-}
-
-/* --- a one-way link: a publishes, b is the outer node --- */
-
-static void inside(struct diode *diode, const char *state, const char *list) {
-    const char *said = world_must(diode->world, diode->inner, "parcel status");
-    if (!strstr(said, state)) fail_msg("not %s: %s", state, said);
-    assert_string_equal(world_must(diode->world, diode->inner, "export list --kind domain"), list);
-}
-
-static void link_damaged(enum harm how) {
-    static const char *const values[] = {"a.example", "b.example", "c.example", "d.example"};
-    struct diode diode;
-    disk.harm = NO_HARM;
-    disk.node = B;
-    diode_open(&diode, 40 + how, "max-label: TLP:GREEN, heartbeat: 5 minutes, repeat: 1 minute");
-    struct world *world = diode.world;
-    for (unsigned i = 0; i < 3; i++) said_publish(world, A, (struct said){.id = i, .value = values[i]});
-    diode_pass(&diode, false);
-    harm(how, values[1]);
-    world_run(world, 5 * MINUTE);
-    assert_int_not_equal(diode_write(&diode, false), OK); /* the rotation meets the damage */
-    world_must(world, A, "recall %s --reason mistaken", said_id(2));
-    said_publish(world, A, (struct said){.id = 3, .value = values[3]});
-    diode_pass(&diode, false);
-    world_stop(world, diode.inner);
-    world_start(world, diode.inner);
-    inside(&diode, "stale", "a.example\nb.example\nd.example\n");
-    assert_non_null(strstr(world_must(world, diode.inner, "matter list"), "cannot read some of its objects"));
-    diode_policy(&diode, B, "");
-    diode_pass(&diode, false);
-    inside(&diode, "complete", "");
-    diode_policy(&diode, B, DIODE_OPEN);
-    diode_pass(&diode, false);
-    inside(&diode, "stale", "a.example\nd.example\n");
-    disk.harm = NO_HARM;
-    diode_pass(&diode, true);
-    inside(&diode, "complete", "a.example\nb.example\nd.example\n");
-    /* The inner node cannot remove what it cannot read. */
-    disk.node = diode.inner;
-    harm(how, values[0]);
-    world_must(world, A, "recall %s --reason mistaken", said_id(0));
-    world_run(world, 5 * SECOND);
-    assert_int_equal(diode_write(&diode, false), OK);
-    assert_int_not_equal(world_ask(world, diode.inner, "parcel read %s", diode.out), 0);
-    assert_non_null(strstr(world_must(world, diode.inner, "parcel status"), "stale"));
-    mend(world);
-    inside(&diode, "complete", "b.example\nd.example\n");
-    world_close(world);
-    disk.node = A;
-}
-
-/* Recalls and new objects cross, nothing is removed for the damage alone, and the inner node does not say "complete". */
-static void parcels_go_past_damage(void **unused) {
-    (void)unused;
-    for (enum harm how = PAGE_SEAL; how <= PAGE_IO; how++) link_damaged(how);
 }
 
 int main(int count, char **words) {

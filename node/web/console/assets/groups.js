@@ -126,6 +126,7 @@ function changes(group, name, { user, reload }) {
   });
   const leads = open && group.admins.includes(user.agency),
     own = group.members?.find((each) => each.agency === user.agency);
+  const leaves = open && !leads && !["removed", "reader"].includes(own?.state ?? group.membership);
   const joins = open && (group.membership === "invited" || (!leads && own?.state === "member" && !own.agreed));
   return {
     buttons: [
@@ -137,7 +138,7 @@ function changes(group, name, { user, reload }) {
           )
         : null,
       leads ? [button(t("groups.add"), add, "main"), button(t("groups.close"), sure("close", { name }))] : null,
-      open && !leads && !["removed", "reader"].includes(own?.state ?? group.membership) ? button(t("groups.leave"), sure("leave", { name })) : null,
+      leaves ? button(t("groups.leave"), sure("leave", { name })) : null,
     ],
     remove: (row) =>
       leads && row.state === "member" && row !== own
