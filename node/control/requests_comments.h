@@ -12,8 +12,8 @@ VERB(ASK_NEWS, "count", "news count", TABLE(ask_verb), BY_LOGIN | BY_USERS, SHOW
 VERB(ASK_NEWS, "read", "news read", TABLE(ask_news_read), BY_LOGIN | BY_USERS | BY_HOOK, 0, news_ask_read)
 
 VERBS(237, ASK_COMMENT)
-/* Oldest first. Reply: {comments: [{about, accepted, agency, by, id, kind, may_accept, own, replies_to, text, time_ms, title, tlp,
-   to, value}...], more: earlier ones are left out}. */
+/* Oldest first. Reply: {comments: [{about, accepted, agency, by, earlier, id, kind, may_accept, own, replies_to, text, time_ms,
+   title, tlp, to, value}...], more: earlier ones are left out}. */
 VERB(ASK_COMMENT, "list", "comment list", TABLE(ask_comments), BY_LOGIN | BY_USERS, SHOWS, comments_ask_list)
 /* A dry run of "add". Reply: {refused: why, or "", tlp, to, via: who passed the object on to this agency}. */
 VERB(ASK_COMMENT, "plan", "comment plan", TABLE(ask_comment), BY_LOGIN | BY_ANALYSTS, SHOWS | NEEDS_TO_READ(SHARE),

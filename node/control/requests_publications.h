@@ -3,7 +3,7 @@
    A ROW is {author, by, cover, group, id, label, own, parts, published, recalled_ms, time_ms, title, to: [names], to_all, types:
    [{count, type}...]}. `parts` counts the stored objects that the principal may see, `published` all that an own publication had.
    `cover` is the id of its report or MISP event. An own publication has an id of 16 digits; any other goes by one of its
-   objects. A row and each of its objects also have `heading`, a name for people. */
+   objects. A row and each of its objects also have `heading`, a name for people. A recalled row has `reason`, for a login. */
 #ifdef REQUEST
 
 VERBS(186, ASK_PUBLICATION)

@@ -1,9 +1,11 @@
 /* "comment plan" and "comment add". A comment has one recipient at most, for only an author knows the other readers. */
+#include "gossip/records/features.h"
 #include "node/control/requests_comments.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/said.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/comments/news_read.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/passing/corrections.h"
 #include "node/engine/policy/suspended.h"
@@ -71,6 +73,12 @@ static enum err publication_open(struct engine *engine, struct client *client, s
         return server_refuse(client, ERR_DENIED,
                              "the object belongs to a hidden group, whose admins would pass a comment on to all members: keep the "
                              "comment within this agency, or send a request");
+    char hex[9];
+    if (!comment->addressed && sibling_unproven(engine, FEATURE_0_5_0, hex))
+        return server_refuse(client, ERR_DENIED,
+                             "this agency's node %s runs an earlier release, or was never linked to this one. An earlier release "
+                             "would give an internal comment to its tools: upgrade, link or revoke that node first",
+                             hex);
     enum err err = correction_sender(client, &publication->user, own_source);
     if (err == OK) err = draft_audience(engine, publication, &sending->terms, comment->addressed ? comment->to : NULL);
     if (err != OK) return err;

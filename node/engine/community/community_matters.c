@@ -1,4 +1,6 @@
 #include "node/control/matter.h"
+#include "gossip/records/features.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/community/following.h"
 #include "node/engine/groups/group_change.h"
 #include "node/engine/owed/owed.h"
@@ -129,7 +131,7 @@ static void followed_tell(struct engine *engine, const struct matter_visitor *vi
                      group_name(known));
         matter_command(&matter, "comity group unfollow %s", group_name(known));
         tell(visitor, &matter);
-    } else if (following_old_node(engine, hex)) {
+    } else if (sibling_unproven(engine, FEATURE_0_5_0, hex)) {
         matter_cause(
             &matter, "follow.sibling",
             "the group %s pins nobody until this agency's node %s is linked and runs this release. An earlier one does not "

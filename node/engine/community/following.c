@@ -1,6 +1,7 @@
 #include "node/engine/community/following.h"
 
 #include "gossip/records/features.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/community/profiles.h"
 #include "node/engine/community/told.h"
@@ -36,18 +37,6 @@ void following_free(struct engine *engine) {
 bool following_governs(const struct engine *engine, const struct group_known *known) {
     return !group_hidden(known) && group_phase(known, engine_wall_ms(engine)) != ROSTER_OVER &&
            group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER;
-}
-
-bool following_old_node(const struct engine *engine, char hex[static 9]) {
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    for (const struct agency_node *node = own->nodes; node < own->nodes + own->node_count; node++) {
-        uint32_t features;
-        if (node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_0_5_0)) continue;
-        hex_encode(hex, bytes_of(node->id, 4));
-        return true;
-    }
-    return false;
 }
 
 void following_decide(struct engine *engine, const struct group_known *known, enum tlp label_max, uint64_t decided_ms) {
@@ -214,7 +203,7 @@ static bool groups_look(struct engine *engine) {
     struct follow_terms terms;
     char hex[9];
     buf_clear(&following_of(engine)->waiters);
-    if (follows_of(engine)->rows.size == 0 || following_old_node(engine, hex)) return false;
+    if (follows_of(engine)->rows.size == 0 || sibling_unproven(engine, FEATURE_0_5_0, hex)) return false;
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
         if (follows_group(engine, known->id, &terms) && following_governs(engine, known) && members_pin(engine, known, &terms) > 0)

@@ -1,6 +1,8 @@
 #include "gossip/codec/armour.h"
 #include "gossip/statements/group_file.h"
 #include "node/control/requests_sharing.h"
+#include "gossip/records/features.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/community/following.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/groups/group_change.h"
@@ -122,7 +124,7 @@ enum err following_ask(struct engine *engine, struct client *client, const struc
     char problem[TRUST_PROBLEM_MAX] = "", hex[9];
     struct follow_terms terms;
     struct group_known *known;
-    if (following_old_node(engine, hex))
+    if (sibling_unproven(engine, FEATURE_0_5_0, hex))
         return server_refuse(
             client, ERR_DENIED,
             "this agency's node %s runs an earlier release, or has not been linked since its upgrade. It would go on "

@@ -35,6 +35,17 @@ bool sibling_lacks(const struct engine *engine, const uint8_t node_id[static NOD
     return announced_find(announced_of(engine), node_id, &features) && (features & feature) == 0;
 }
 
+bool sibling_unproven(const struct engine *engine, uint32_t feature, char hex[static 9]) {
+    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        const uint8_t *node_id = sibling_at(engine, i);
+        uint32_t features;
+        if (!node_id || (announced_find(announced_of(engine), node_id, &features) && (features & feature))) continue;
+        hex_encode(hex, bytes_of(node_id, 4));
+        return true;
+    }
+    return false;
+}
+
 void sibling_dial(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *dial_ms) {
     uint8_t copy[NODE_ID_BYTES];
     memcpy(copy, node_id, sizeof copy);

@@ -15,6 +15,8 @@ size_t sibling_of_message(const struct engine *engine, const struct statement_se
 bool sibling_linked(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Has the node announced its features, without this one? */
 bool sibling_lacks(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint32_t feature);
+/* Names an own node that has not announced this feature, because it lacks it or was never linked. False: there is none. */
+bool sibling_unproven(const struct engine *engine, uint32_t feature, char hex[static 9]);
 /* Asks for a link, at most once a minute: *dial_ms is the monotonic time of the next attempt. For a module's `work`. */
 void sibling_dial(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *dial_ms);
 /* Queues a message, of which the caller has set type, schema and record, for one sibling. It needs the keys that the policy file

@@ -69,7 +69,7 @@ def a_firewall(place):
     check(b"amber.example" not in firewall(firewall.collection("all") + "objects/").body, "over TAXII too")
     check_equal(cert("token", "list", "--json").value, [dict(before, max_label="TLP:GREEN")], "its other rights are as they were")
     granted = [row for row in cert("grant", "list").text.splitlines() if re.search(r"token +fw ", row)]
-    check(granted and all(re.search(r"AMBER.*  up to TLP:GREEN", row) for row in granted), "the grants show today's rights", granted)
+    check(granted and all(re.search(r"AMBER.*  up to TLP:GREEN", row) for row in granted), "grants show today's rights", granted)
     for words in (["--write"], ["--tlp-max", "red"], ["--without", "read"], ["--without", "dir"], []):
         check_equal(cert("token", "change", "fw", *words).code, USAGE, "token change %s" % " ".join(words))
     check_equal(cert("token", "change", "nobody", "--read").code, NOT_FOUND, "an unknown token")
