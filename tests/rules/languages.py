@@ -1,6 +1,7 @@
 #!/usr/bin/python3
 """languages [FILE...]: checks the console's catalogues, or these ones, and prints a line for each fault. English must have every
-text that the scripts, the node's matters and its letter name. Other languages must have the texts of English, with the same placeholders."""
+text that the scripts, the node's matters and its letter name. Other languages must have the texts of English, with the
+same placeholders."""
 import glob
 import json
 import os

@@ -10,6 +10,7 @@ import { sentence, t } from "./words.js";
 await style("privacy.css");
 
 const notice = (text) => el("p", { class: "notice" }, text);
+const names = (agencies) => foreign(translated(agencies));
 const listed = (texts) => texts.length > 0 && joined(texts.map((title) => foreign(title_of({ title }), 120)), " · ");
 
 // --- one thing that is held ---
@@ -98,7 +99,7 @@ function found_row(row, user, boxes) {
     title = here ? check(heading(row), { checked: row.closeness === "exact" }) : heading(row),
     ours = row.author === user.agency;
   if (here) boxes.set(title.querySelector("input"), row);
-  const given = row.given_to ? foreign(translated(row.given_to)) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
+  const given = row.given_to ? names(row.given_to) : t(row.records.length > 0 ? "privacy.given.record" : "privacy.given.nobody");
   return thing(row, title, [
     [t("privacy.since"), when(row.since)],
     [t(ours ? "privacy.given" : "privacy.passed"), given],
@@ -140,7 +141,7 @@ function results(value, found, page, ended) {
   return [
     limits(found),
     lists,
-    found.gone_to && section(t("privacy.gone"), el("p", {}, sentence("privacy.gone.to", { names: foreign(translated(found.gone_to)) }))),
+    found.gone_to && section(t("privacy.gone"), el("p", {}, sentence("privacy.gone.to", { names: names(found.gone_to) }))),
     section(
       t("privacy.letter"),
       el("p", { class: "quiet" }, t("privacy.letter.note")),

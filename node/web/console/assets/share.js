@@ -97,7 +97,8 @@ export function review(rows, view = {}) {
   const refusal = (row) => {
     const same = refusals.get(row.reason),
       text = foreign(why(row));
-    return same[0].number === row.number && el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
+    if (same[0].number !== row.number) return null;
+    return el("small", {}, same.length > 1 && [t("share.same", { count: same.length - 1 }), " "], text);
   };
   const name = (row) => {
     const text = [
