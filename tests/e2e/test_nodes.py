@@ -261,7 +261,9 @@ def cut_in_the_past(place):
     must(lambda: len(links(second)) == 2, 30, "the second node is in the mesh", second.log_tail)
     good, values = indicators("good", 3)
     second.publish_good(good, "TLP:GREEN", ["agency.b"])
-    must(lambda: len(b.feed()) == 3, 30, "the good ones are in its log, and at agency.b", b.log_tail)
+    # A node whose prekey came late gets copies in a later entry, which must be before the cut too.
+    for node in (a, b):
+        must(lambda: len(node.feed()) == 3, 30, "the good ones are at %s" % node.name, node.log_tail)
     cut = next(log["entries"] for log in second("status", "--json").value["logs"] if log["own"])
     stolen, lies = indicators("stolen", 3)
     second.publish_good(stolen, "TLP:GREEN", ["agency.b"])
