@@ -288,6 +288,7 @@ static struct scene scene_open(uint64_t seed) {
     world_run(world, MINUTE);
     world_must(world, second, "publish %s --tlp amber --to b",
                world_file(world, "three.json", OBJECT("1", "first.example") WANTED OBJECT("3", "third.example")));
+    world_run(world, SECOND); /* so that the next one is the newest publication of WANTED */
     world_must(world, second, "publish %s --tlp amber --to c", world_file(world, "one.json", WANTED));
     world_run(world, 5 * SECOND);
     return (struct scene){world, second};
