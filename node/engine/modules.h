@@ -1,8 +1,17 @@
-/* modules: the list of the engine's modules and of the messages between nodes that they handle. */
+/* modules: the engine's modules by level, and the messages between nodes that they handle. */
 #ifndef NODE_MODULES_H
 #define NODE_MODULES_H
 
 #include "node/engine/runtime/module.h"
+
+/* A module's state in the engine, and in each connection (node/engine/runtime/state.h). */
+#define STATE(name)      .state = {&name##_slot, sizeof *name##_of(NULL)}
+#define LATE_STATE(name) .state = {&name##_slot, 0}
+#define CLIENT(name)     .client = {&name##_slot, sizeof *name##_of(NULL)}
+
+/* The levels, each in the file of its name. modules.c gives their order. */
+extern const struct module modules_memory[], modules_ends[], modules_log[], modules_sharing[], modules_blocking[], modules_cases[],
+    modules_service[], modules_community[], modules_late[];
 
 extern const struct modules engine_modules;
 extern const struct message_type engine_messages[]; /* messages.c */

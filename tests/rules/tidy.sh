@@ -212,8 +212,8 @@ files '*.c' '*.h' | xargs -r awk '
     /^[^ }\/#]/ && /;$/ { start = 0 }' >"$found"
 verdict "functions fit the screen (80 lines)"
 
-# A table of data is as long as it is: a dictionary, and the engine's modules, whose order is one subject.
-files '*.c' '*.h' | grep -v -e '^crypto/dictionary' -e '^node/engine/modules\.c' | xargs -r wc -l |
+# A dictionary is as long as it is.
+files '*.c' '*.h' | grep -v -e '^crypto/dictionary' | xargs -r wc -l |
     awk '$2 != "total" && $1 > 600 { printf "%s:%d: %d lines   (at most 600: a second noun is trying to get out)\n", $2, $1, $1 }' >"$found"
 verdict "files end before 600 lines"
 

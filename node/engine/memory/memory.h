@@ -34,7 +34,7 @@ SCHEMA_FOR(memory_fact);
 
 /* Called after a sibling's fact has changed the table, under the rules of a statement_handler. It may put facts. */
 typedef void memory_handler(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact);
-/* A row of the table in modules.c, which ends with a null handler. A kind may have several rows. */
+/* A row of the table in learners.c, which ends with a null handler. A kind may have several rows. */
 struct memory_kind {
     uint8_t kind;
     memory_handler *learned;
@@ -58,7 +58,7 @@ enum err memory_from(const struct engine *engine, uint8_t kind, struct bytes pre
                      void *context) MUST_USE;
 uint64_t memory_count(const struct engine *engine, uint8_t kind);
 
-/* --- for memory_sync.c and modules.c --- */
+/* --- for memory_sync.c and modules_memory.c --- */
 
 /* A hash of kind and key puts each fact in one of MEMORY_FAN buckets in one of MEMORY_FAN shelves. */
 #define MEMORY_FAN 256
@@ -95,7 +95,7 @@ typedef bool memory_visit_place(void *context, struct bytes place, const struct 
 enum err memory_places(const struct engine *engine, struct bytes prefix, struct bytes from, memory_visit_place *visit,
                        void *context) MUST_USE;
 
-/* Called before the modules load. The row in modules.c sets `kinds`. */
+/* Called before the modules load. learners_load sets `kinds`. */
 enum err memory_load(struct engine *engine) MUST_USE;
 void memory_free(struct engine *engine);
 void memory_work(struct engine *engine);

@@ -5,15 +5,10 @@
 
 #include <stdlib.h>
 
-/* Returns the first module. Some tests run an engine without modules, and get an empty list. */
-static const struct module *first(const struct engine *engine) {
-    static const struct module none = {0};
-    return engine->modules ? engine->modules->list : &none;
-}
-
-/* Allocates a module's state in `slot`, which is the module's row number in the table, counted from 1. */
+/* Allocates a module's state in `slot`. Slots are counted from 1. */
 static enum err state_new(struct states *states, const struct module_state *state, size_t slot) {
-    if (state->slot) *state->slot = slot;
+    assert(slot < STATE_SLOTS);
+    *state->slot = slot;
     return state->bytes == 0 || (states->slots[slot] = calloc(1, state->bytes)) ? OK : ERR_MEMORY;
 }
 
@@ -26,59 +21,61 @@ static void state_free(struct states *states, const struct module_state *state) 
 
 enum err modules_new(struct engine *engine, const struct modules *modules) {
     enum err err = OK;
-    for (size_t row = 0; modules->list[row].name && err == OK; row++)
-        err = state_new(&engine->states, &modules->list[row].state, row + 1);
+    size_t slot = 0;
+    EACH_MODULE (module, modules)
+        if (err == OK && module->state.slot) err = state_new(&engine->states, &module->state, ++slot);
     return err;
 }
 
 enum err modules_prepare(struct engine *engine) {
     enum err err = OK;
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (err == OK && module->prepare) err = module->prepare(engine);
     return err;
 }
 
 enum err modules_load(struct engine *engine) {
     enum err err = OK;
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (err == OK && module->load) err = module->load(engine);
     return err;
 }
 
 void modules_free(struct engine *engine) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->free) module->free(engine);
 }
 
 void modules_end(struct engine *engine, const struct modules *modules) {
-    for (const struct module *module = modules->list; module->name; module++) state_free(&engine->states, &module->state);
+    EACH_MODULE (module, modules) state_free(&engine->states, &module->state);
 }
 
 enum err modules_client_new(const struct modules *modules, struct client *client) {
     enum err err = OK;
-    for (size_t row = 0; modules->list[row].name && err == OK; row++)
-        err = state_new(&client->states, &modules->list[row].client, row + 1);
+    size_t slot = 0;
+    EACH_MODULE (module, modules)
+        if (err == OK && module->client.slot) err = state_new(&client->states, &module->client, ++slot);
     return err;
 }
 
 void modules_client_end(const struct modules *modules, struct client *client) {
-    for (const struct module *module = modules->list; module->name; module++) state_free(&client->states, &module->client);
+    EACH_MODULE (module, modules) state_free(&client->states, &module->client);
 }
 
 void modules_client_left(struct engine *engine, struct client *client) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->left) module->left(engine, client);
 }
 
 void modules_work(struct engine *engine) {
     engine->wake_ms = UINT64_MAX;
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->work && !engine->stopping) module->work(engine);
 }
 
 uint64_t modules_due_ms(const struct engine *engine) {
     uint64_t earliest_ms = engine->wake_ms;
-    for (const struct module *module = first(engine); module->name; module++) {
+    EACH_MODULE (module, engine->modules) {
         if (module->busy && module->busy(engine)) return 0;
         const uint64_t due_ms = module->due_ms ? module->due_ms(engine) : UINT64_MAX;
         if (due_ms < earliest_ms) earliest_ms = due_ms;
@@ -87,56 +84,56 @@ uint64_t modules_due_ms(const struct engine *engine) {
 }
 
 void modules_stored(struct engine *engine, uint64_t ticket) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->stored) module->stored(engine, ticket);
 }
 
 void modules_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->arrived) module->arrived(engine, batch, object);
 }
 
 void modules_found(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->found) module->found(engine, batch, object);
 }
 
 void modules_page_arrived(struct engine *engine, struct store_batch *batch) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->page_arrived) module->page_arrived(engine, batch);
 }
 
 void modules_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->withdrawn) module->withdrawn(engine, batch, object);
 }
 
 void modules_hidden(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->hidden) module->hidden(engine, batch, object);
 }
 
 void modules_recalled(struct engine *engine, struct store_batch *batch, const uint8_t *node_id, const struct recall *recall) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->recalled) module->recalled(engine, batch, node_id, recall);
 }
 
 void modules_epoch_known(struct engine *engine, const struct epoch *epoch) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->epoch_known) module->epoch_known(engine, epoch);
 }
 
 void modules_trust_changed(struct engine *engine) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->trust_changed) module->trust_changed(engine);
 }
 
 void modules_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    for (const struct module *module = first(engine); module->name; module++)
+    EACH_MODULE (module, engine->modules)
         if (module->matters) module->matters(engine, visitor);
 }
 
 void modules_news(struct news_desk *desk) {
-    for (const struct module *module = first(desk->engine); module->name; module++)
+    EACH_MODULE (module, desk->engine->modules)
         if (module->news) module->news(desk);
 }

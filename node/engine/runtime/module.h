@@ -1,6 +1,6 @@
-/* module: one part of the engine. modules.c is the only file that lists all modules; the main loop, start-up and shutdown iterate
-   over that list. A folder of the engine calls only folders below it. To reach a module above, lower code announces an event here.
-   Every member is optional. Modules are called in list order. */
+/* module: one part of the engine. The main loop, start-up and shutdown call all modules in the order of their levels
+   (modules.c). A folder of the engine calls only folders below it. To reach a module above, lower code announces an event here.
+   Every member is optional. */
 #ifndef NODE_MODULE_H
 #define NODE_MODULE_H
 
@@ -105,7 +105,7 @@ typedef enum err statement_judge(struct engine *engine, const struct item *state
 
 /* The tables of modules and of message types. Each ends with a row whose name or type is null. */
 struct modules {
-    const struct module *list;
+    const struct module *const *levels; /* a table of modules for each level; ends with null */
     const struct message_type *messages;
     const struct dialogue *const *dialogues; /* exchange/dialogue.h; ends with null */
     statement_judge *judge;
@@ -113,6 +113,11 @@ struct modules {
     bool (*stranger_name)(const struct engine *engine, const uint8_t *agency_id, char *name);
     struct rank (*rank)(struct engine *engine, const struct item *statement); /* of the object that it carries */
 };
+
+/* Loops over all modules, in their order. `modules` may be null. Do not leave the loop with `break`. */
+#define EACH_MODULE(module, modules)                                                                                               \
+    for (const struct module *const *level = (modules) ? (modules)->levels : NULL; level && *level; level++)                       \
+        for (const struct module *module = *level; module->name; module++)
 
 /* Assigns each module's state its index in struct states, and allocates the state, zeroed. */
 enum err modules_new(struct engine *engine, const struct modules *modules) MUST_USE;

@@ -3,7 +3,7 @@
 
    Say an operator of A1 recalls an object. The server finds the request's row (request.h), knows who asks (principal.h), and notes
    the effects that the row allows (acting.h). The recall's module finds its own state (state.h), writes a batch, and answers
-   (answer.h). Modules above it hear of the removal through their rows in modules.c (module.h). A long job does a bounded part in
+   (answer.h). Modules above it hear of the removal through their rows in modules_*.c (module.h). A long job does a bounded part in
    each round.
 
    engine.c starts the engine and runs its loop, engine_frames.c handles the other processes' frames, and engine_act.c carries out

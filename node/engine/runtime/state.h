@@ -1,24 +1,23 @@
 /* state: gives a module its own struct in each engine, or in each connection to the control socket, without a member of struct
-   engine or struct client. The module declares the state in its header, and its row in node/engine/modules.c names it:
+   engine or struct client. The module declares the state in its header, and its row in node/engine/modules_*.c names it:
 
        struct turns { ... };
        MODULE_STATE(turns);                     declares  struct turns *turns_of(engine)
-       {.name = "turns", STATE(turns)},         in modules.c: allocated and zeroed before the module runs
+       {.name = "turns", STATE(turns)},         in that row: allocated and zeroed before the module runs
 
-   The slot of a state is the number of that row, so it is the same in all engines of a process. */
+   Slots are numbered in the order of the rows, so a state's slot is the same in all engines of a process. */
 #ifndef NODE_ENGINE_STATE_H
 #define NODE_ENGINE_STATE_H
 
 #include <assert.h>
 #include <stddef.h>
 
-#define STATE_SLOTS 192 /* most rows in the table of modules; modules.c checks that they fit */
+#define STATE_SLOTS 192 /* most states of an engine, or of a connection; modules_new checks that they fit */
 
 struct client;
 struct engine;
 
-/* Pointers to the modules' states, indexed by the module's row number in modules.c; slot 0 stays null. The first member of struct
-   engine and of struct client. */
+/* Pointers to the modules' states, by slot; slot 0 stays null. The first member of struct engine and of struct client. */
 struct states {
     void *slots[STATE_SLOTS];
 };

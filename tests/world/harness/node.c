@@ -184,7 +184,7 @@ void world_fail_restless(const struct world *world) {
         const struct engine *engine = node->engine;
         if (!engine || node_due_ms(node) > world->now_ms) continue;
         const char *why = engine->wake_ms <= world->now_ms ? "engine_wake_at" : "its loop";
-        for (const struct module *module = engine->modules->list; module->name; module++)
+        EACH_MODULE (module, engine->modules)
             if ((module->busy && module->busy(engine)) || (module->due_ms && module->due_ms(engine) <= world->now_ms))
                 why = module->name;
         fail_msg("%s never rests at %llu ms: %s", strrchr(node->dir, '/') + 1, (unsigned long long)world->now_ms, why);

@@ -36,9 +36,12 @@ static void other_work(struct engine *engine) {
     if (other_timer_of(engine)->wake_ms) engine_wake_at(engine, other_timer_of(engine)->wake_ms);
 }
 
-static const struct module list[] = {
+static const struct module early[] = {
     {.name = "timer", .state = {&timer_slot, sizeof(struct timer)}, .work = timer_work, .due_ms = timer_due_ms},
     {.name = "without state"},
+    {0},
+};
+static const struct module late[] = {
     {.name = "cache", .state = {&cache_slot, 0}, .client = {&visit_slot, sizeof(struct visit)}},
     {.name = "other timer",
      .state = {&other_timer_slot, sizeof(struct timer)},
@@ -47,7 +50,8 @@ static const struct module list[] = {
      .busy = other_busy},
     {0},
 };
-static const struct modules modules = {.list = list};
+static const struct module *const levels[] = {early, late, NULL};
+static const struct modules modules = {.levels = levels};
 
 static struct engine *engine_make(void) {
     struct engine *engine = calloc(1, sizeof *engine);

@@ -1,0 +1,88 @@
+/* The level "blocking" (modules.c): who reads, and what a reader may block: quarantine, verdicts, sources. */
+#include "node/engine/modules.h"
+
+#include "node/engine/accounts/sso_logins.h"
+#include "node/engine/blocking/blocklists.h"
+#include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/rules_held_back.h"
+#include "node/engine/blocking/stale.h"
+#include "node/engine/ingest/tallies.h"
+#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/observed/retro.h"
+#include "node/engine/passing/corrections.h"
+#include "node/engine/passing/passing.h"
+#include "node/engine/passing/reshare.h"
+#include "node/engine/policy/accounts.h"
+#include "node/engine/policy/group_names.h"
+#include "node/engine/query/consumers.h"
+#include "node/engine/query/fetch.h"
+#include "node/engine/query/subscriptions.h"
+#include "node/engine/sources/renewals.h"
+#include "node/engine/sources/sources.h"
+
+const struct module modules_blocking[] = {
+    {.name = "accounts", LATE_STATE(accounts), .load = accounts_load, .free = accounts_free},
+    {.name = "single sign-on", STATE(sso_logins)},
+    {.name = "subscriptions", STATE(subscriptions), .load = subscriptions_load, .free = subscriptions_free},
+    {.name = "group names", .load = group_names_load},
+    {.name = "group names in filters", .load = subscriptions_groups_load},
+    {.name = "consumers", STATE(consumers), .load = consumers_load, .free = consumers_free, .stored = acknowledge_stored},
+    {.name = "quarantine",
+     STATE(quarantine),
+     .load = quarantine_load,
+     .free = quarantine_free,
+     .work = quarantine_pump,
+     .arrived = quarantine_arrived,
+     .page_arrived = quarantine_stored,
+     .withdrawn = quarantine_withdrawn,
+     .matters = quarantine_matters},
+    {.name = "benign verdicts and revocations",
+     STATE(overrules),
+     .load = overrules_load,
+     .free = overrules_free,
+     .work = overrules_work,
+     .withdrawn = overrules_withdrawn,
+     .hidden = overrules_withdrawn},
+    {.name = "rules held back",
+     STATE(rules_held_back),
+     .load = rules_held_back_load,
+     .work = rules_held_back_work,
+     .matters = rules_held_back_matters},
+    {.name = "stale reports", STATE(stale), .work = stale_work},
+    {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
+    {.name = "tallies",
+     LATE_STATE(tallies),
+     .load = tallies_load,
+     .free = tallies_free,
+     .work = tallies_work,
+     .busy = tallies_busy,
+     .withdrawn = tallies_withdrawn},
+    {.name = "corrections",
+     STATE(corrections),
+     .load = corrections_load,
+     .free = corrections_free,
+     .work = corrections_work,
+     .arrived = corrections_arrived,
+     .withdrawn = corrections_withdrawn,
+     .matters = corrections_matters,
+     CLIENT(correcting),
+     .left = correcting_left},
+    {.name = "re-shares", .work = reshare_pump, .withdrawn = reshare_withdrawn},
+    {.name = "sightings", .work = sightings_pump},
+    {.name = "sources",
+     LATE_STATE(sources),
+     .load = sources_load,
+     .free = sources_free,
+     .work = sources_work,
+     .withdrawn = sources_withdrawn},
+    {.name = "renewals", LATE_STATE(renewals), .load = renewals_load, .free = renewals_free},
+    {.name = "observed values",
+     LATE_STATE(retro),
+     .load = retro_load,
+     .free = retro_free,
+     .work = retro_work,
+     .withdrawn = retro_withdrawn,
+     .matters = retro_matters},
+    {0},
+};

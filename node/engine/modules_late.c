@@ -1,0 +1,47 @@
+/* The level "late" (modules.c): the review of new pages, and what all other modules use. */
+#include "node/engine/modules.h"
+
+#include "node/engine/api/idempotency.h"
+#include "node/engine/delivery/makeup.h"
+#include "node/engine/memory/address.h"
+#include "node/engine/objects/value_labels.h"
+#include "node/engine/objects/valueids.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/epochs.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/policy/token_uses.h"
+#include "node/engine/query/turns.h"
+#include "node/engine/recall/ends/narrow.h"
+#include "node/engine/siblings/history.h"
+#include "node/engine/tools/faded.h"
+
+const struct module modules_late[] = {
+    {.name = "turns", STATE(turns), .busy = turns_busy},
+    {.name = "token uses", STATE(token_uses), .load = token_uses_load},
+    {.name = "faded values", STATE(faded)},
+    {.name = "idempotency", STATE(idempotency), .work = idempotency_work},
+    {.name = "principals", LATE_STATE(principals), .free = principals_free},
+    {.name = "versions",
+     STATE(value_labels),
+     .prepare = versions_init,
+     .free = versions_free,
+     .busy = versions_busy,
+     .arrived = versions_arrived},
+    {.name = "addresses", STATE(addresses), .load = narrow_load, .free = addresses_free},
+    {.name = "make-up",
+     STATE(makeup),
+     .load = makeup_load,
+     .free = makeup_free,
+     .work = makeup_work,
+     .arrived = makeup_arrived,
+     .recalled = makeup_recalled,
+     .matters = makeup_matters},
+    {.name = "history", STATE(history), .arrived = history_arrived},
+    {.name = "ids of values", STATE(valueids)},
+    {.name = "publisher", STATE(publisher), .prepare = publisher_init, .free = publisher_free},
+    {.name = "announced", STATE(announced), .free = announced_free},
+    {.name = "epochs", STATE(epochs), .prepare = epochs_init, .free = epochs_free},
+    {0},
+};

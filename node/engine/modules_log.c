@@ -1,0 +1,37 @@
+/* The level "log" (modules.c): what this node writes to its log, and what it lacks of other logs. */
+#include "node/engine/modules.h"
+
+#include "node/engine/delivery/delivery.h"
+#include "node/engine/ingest/reader.h"
+#include "node/engine/ownlog/prekeys.h"
+#include "node/engine/ownlog/say.h"
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/publish/outbox.h"
+#include "node/engine/restoring/briefing.h"
+#include "node/engine/restoring/gaps.h"
+#include "node/engine/restoring/heirs.h"
+#include "node/engine/restoring/late_epochs.h"
+#include "node/engine/restoring/lost_epochs.h"
+#include "node/engine/restoring/recovery.h"
+#include "node/engine/restoring/unfetched.h"
+
+const struct module modules_log[] = {
+    {.name = "delivery", STATE(delivery), .free = delivery_free, .trust_changed = owed_again},
+    {.name = "outbox", STATE(outbox), .load = outbox_load, .free = outbox_free, .due_ms = outbox_due_ms, .stored = outbox_stored},
+    {.name = "statements", STATE(statements), .load = statement_load, .free = statement_free, .arrived = statement_arrived},
+    {.name = "statements over links", LATE_STATE(says), .load = say_load, .free = say_free, .work = say_work, .stored = say_stored},
+    {.name = "prekeys", STATE(prekeys), .load = prekeys_load},
+    {.name = "late epochs",
+     STATE(late_epochs),
+     .load = late_epochs_load,
+     .work = late_epochs_work,
+     .epoch_known = late_epochs_tried},
+    {.name = "reading again", .work = reader_reread},
+    {.name = "heirs of lost nodes", .load = heirs_load, .work = heirs_work},
+    {.name = "gaps", STATE(gaps), .load = gaps_load, .free = gaps_free, .work = gaps_work, .matters = gaps_matters},
+    {.name = "unfetched", STATE(unfetched), .load = unfetched_load, .free = unfetched_free, .work = unfetched_work},
+    {.name = "recovery", STATE(recovery)},
+    {.name = "briefing", STATE(briefing), .matters = briefing_matters},
+    {.name = "lost epochs", .load = lost_epochs_load, .work = lost_epochs_work, .matters = lost_epochs_matters},
+    {0},
+};

@@ -1,0 +1,127 @@
+/* The level "service" (modules.c): requests of local clients, the ledger, reading new entries, and the node's health. */
+#include "node/engine/modules.h"
+
+#include "node/engine/backups/backups.h"
+#include "node/engine/dossiers/shelves.h"
+#include "node/engine/editions/edition.h"
+#include "node/engine/erasure/erase.h"
+#include "node/engine/health/allowances.h"
+#include "node/engine/health/node_matters.h"
+#include "node/engine/health/root_keys.h"
+#include "node/engine/ingest/reader.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/misp/catalogue.h"
+#include "node/engine/misp/catch_up.h"
+#include "node/engine/misp/feed_ask.h"
+#include "node/engine/objects/register.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/publications/asking.h"
+#include "node/engine/publications/parts.h"
+#include "node/engine/publications/whole_recall.h"
+#include "node/engine/publish/publishing.h"
+#include "node/engine/query/arrival.h"
+#include "node/engine/query/blocklist_ask.h"
+#include "node/engine/query/fetch.h"
+#include "node/engine/query/query.h"
+#include "node/engine/query/search.h"
+#include "node/engine/query/text_index_make.h"
+#include "node/engine/query/watch.h"
+#include "node/engine/recall/recalls.h"
+#include "node/engine/repair/consistency.h"
+#include "node/engine/repair/losses.h"
+#include "node/engine/repair/scrub.h"
+#include "node/engine/runtime/health.h"
+#include "node/engine/second_person.h"
+#include "node/engine/trust/courier.h"
+
+const struct module modules_service[] = {
+    {.name = "publications", CLIENT(publishing), .left = publish_left},
+    {.name = "register of publications",
+     STATE(registry),
+     .free = register_free,
+     .work = register_work,
+     CLIENT(parts),
+     .left = parts_left},
+    {.name = "recalls of publications",
+     STATE(whole_recalls),
+     .load = whole_recalls_load,
+     .work = whole_recalls_work,
+     .busy = publication_asking_busy,
+     CLIENT(publication_asking),
+     .left = publication_asking_end},
+    {.name = "editions",
+     STATE(editions_open),
+     .free = editions_free,
+     .matters = edition_matters,
+     CLIENT(edition),
+     .left = edition_left},
+    {.name = "erasures", CLIENT(erasure_asked), .left = ledger_erase_left},
+    {.name = "consistency", CLIENT(verifying), .left = consistency_end},
+    {.name = "queries", CLIENT(query_client), .left = query_left},
+    {.name = "searches", CLIENT(search_reply), .left = search_left},
+    {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
+    {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
+    {.name = "MISP feed",
+     STATE(misp_catalogues),
+     .load = catalogues_load,
+     .free = catalogues_free,
+     .work = catch_up_work,
+     CLIENT(misp_asking),
+     .left = misp_feed_left},
+    {.name = "index of texts", STATE(text_indexer), .work = text_indexer_work, .free = text_indexer_free},
+    {.name = "shelves",
+     STATE(shelves),
+     .work = shelves_work,
+     .busy = shelves_busy,
+     .withdrawn = shelves_withdrawn,
+     .free = shelves_free},
+    {.name = "watchers", CLIENT(watching), .work = watch_work},
+    {.name = "ledger",
+     STATE(ledger),
+     .load = ledger_open,
+     .due_ms = ledger_due_ms,
+     .stored = ledger_stored,
+     CLIENT(ledger_client),
+     .left = ledger_left},
+    {.name = "ledger witness", .work = witness_work},
+    {.name = "retention", .load = retention_load},
+    {.name = "reader",
+     STATE(reader),
+     .prepare = reader_init,
+     .free = reader_free,
+     .work = reader_work,
+     .epoch_known = reader_released},
+    {.name = "node", .matters = node_matters},
+    {.name = "second person", .matters = second_person_matters},
+    {.name = "partners' health", STATE(health_watch), .work = health_work, CLIENT(reach_asking)},
+    {.name = "scrub",
+     STATE(scrub),
+     .load = scrub_load,
+     .free = scrub_free,
+     .work = scrub_work,
+     .matters = scrub_matters,
+     CLIENT(scrub_asking)},
+    {.name = "backups",
+     STATE(backups),
+     .load = backups_load,
+     .free = backups_free,
+     .work = backups_work,
+     .matters = backups_matters,
+     CLIENT(backups_asking)},
+    {.name = "losses",
+     STATE(losses),
+     .load = losses_load,
+     .free = losses_free,
+     .work = losses_work,
+     .arrived = losses_arrived,
+     .matters = losses_matters},
+    {.name = "courier",
+     STATE(courier),
+     .load = courier_load,
+     .free = courier_free,
+     .work = courier_work,
+     .matters = courier_matters},
+    {.name = "root keys", STATE(root_keys), .matters = root_keys_matters},
+    {.name = "allowances", STATE(allowances), .load = allowances_load, .work = allowances_work, .matters = allowances_matters},
+    {0},
+};

@@ -1,0 +1,126 @@
+/* The level "sharing" (modules.c): groups, agreements, exchanges with partners, and the records that siblings share. */
+#include "node/engine/modules.h"
+
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/delivery/no_room.h"
+#include "node/engine/exchange/exchange.h"
+#include "node/engine/exchange/sharing_matters.h"
+#include "node/engine/exchange/traces.h"
+#include "node/engine/groups/group_errands.h"
+#include "node/engine/health/node_matters.h"
+#include "node/engine/inquiries/inquiries.h"
+#include "node/engine/matters/matters.h"
+#include "node/engine/objects/old_copies.h"
+#include "node/engine/objects/recall_rows.h"
+#include "node/engine/objects/share_verdicts.h"
+#include "node/engine/objects/sighting_row.h"
+#include "node/engine/oneway/inward.h"
+#include "node/engine/oneway/oneway.h"
+#include "node/engine/oneway/outward.h"
+#include "node/engine/owed/owed.h"
+#include "node/engine/ownlog/slots.h"
+#include "node/engine/passing/passing.h"
+#include "node/engine/policy/agreements.h"
+#include "node/engine/policy/follows.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/policy/permission_row.h"
+#include "node/engine/policy/places.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/recall/withdrawals/tombstones.h"
+#include "node/engine/recall/withdrawals/visibility.h"
+#include "node/engine/runtime/acting.h"
+#include "node/engine/runtime/carried.h"
+#include "node/engine/siblings/common_records.h"
+#include "node/engine/siblings/origins.h"
+#include "node/engine/siblings/standings.h"
+#include "node/engine/siblings/suspensions.h"
+#include "node/engine/siblings/two_persons.h"
+#include "node/engine/tools/post_store.h"
+
+const struct module modules_sharing[] = {
+    {.name = "groups",
+     STATE(groups),
+     .load = groups_load,
+     .free = groups_free,
+     .work = groups_pump,
+     .arrived = groups_arrived,
+     .matters = group_matters},
+    {.name = "carried names", STATE(carried), .free = carried_free},
+    {.name = "links that lead in",
+     STATE(inward),
+     .load = inward_load,
+     .free = inward_free,
+     .work = inward_work,
+     .matters = oneway_matters,
+     CLIENT(inward_client),
+     .left = inward_left},
+    {.name = "links that lead out",
+     STATE(outward),
+     .load = outward_load,
+     .free = outward_free,
+     .work = outward_work,
+     .withdrawn = outward_withdrawn,
+     .recalled = outward_recalled},
+    {.name = "ends of groups", STATE(group_errands), .free = group_errands_free},
+    {.name = "post status",
+     STATE(post_store),
+     .load = post_store_load,
+     .free = post_store_free,
+     .stored = post_store_stored,
+     CLIENT(post_waiting)},
+    {.name = "agreements", STATE(agreements), .load = agreements_load, .free = agreements_free, .matters = agreement_matters},
+    {.name = "room", STATE(no_room), .load = places_load, .free = places_free, .work = no_room_work, .matters = no_room_matters},
+    {.name = "common records", .load = common_records_load, .free = common_records_free},
+    {.name = "owed", STATE(owed), .matters = delivery_matters},
+    {.name = "copies of earlier releases", STATE(old_copies), .load = old_copies_load, .work = old_copies_work},
+    {.name = "revocation", .work = revocation_pump},
+    {.name = "revoked nodes", STATE(node_cuts)},
+    {.name = "visibility", STATE(tombstones), .work = visibility_pump, .free = tombstones_free},
+    {.name = "never-block list",
+     STATE(neverblock),
+     .prepare = neverblock_load,
+     .work = neverblock_pump,
+     .matters = neverblock_matters,
+     .free = neverblock_free},
+    {.name = "permissions", STATE(permission_rows)},
+    {.name = "shares", STATE(share_rows)},
+    {.name = "verdicts on shares", STATE(share_verdicts), .free = share_verdicts_free},
+    {.name = "sightings of objects", STATE(sighting_rows)},
+    {.name = "requests for information", STATE(inquiry_rows)},
+    {.name = "alerts told of", STATE(alert_rows)},
+    {.name = "alerts noted", STATE(noted_alert_rows)},
+    {.name = "pins", STATE(pin_rows)},
+    {.name = "users of all nodes", STATE(access_rows)},
+    {.name = "stored alerts", .load = alerts_load},
+    {.name = "exchange",
+     STATE(exchanges),
+     .load = exchange_load,
+     .free = exchange_free,
+     .withdrawn = inquiry_withdrawn,
+     .recalled = reshare_recalled,
+     .matters = exchange_matters},
+    {.name = "derived rows",
+     STATE(traces),
+     .load = traces_load,
+     .free = traces_free,
+     .work = traces_work,
+     .arrived = traces_arrived,
+     .withdrawn = traces_withdrawn},
+    {.name = "origins of grants", STATE(origins), .load = origins_load, .free = origins_free},
+    {.name = "suspended partners", STATE(suspended_partners)},
+    {.name = "followed groups", STATE(follows), .free = follows_free},
+    {.name = "suspensions",
+     STATE(suspensions),
+     .load = suspensions_load,
+     .free = suspensions_free,
+     .work = suspensions_work,
+     .due_ms = suspensions_due_ms,
+     .matters = suspensions_matters},
+    {.name = "nodes that could be readers", STATE(slots_all)},
+    {.name = "standings of partners", .matters = standings_matters},
+    {.name = "the running request", STATE(acting), CLIENT(acting_client)},
+    {.name = "undeclared effects", STATE(undeclared_effects)},
+    {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},
+    {.name = "acknowledgements", STATE(forgetting), .work = matters_forget},
+    {0},
+};
