@@ -27,7 +27,7 @@ static enum err create(struct outfile *file, const char *path, const char *tempo
     return file->fd >= 0 ? OK : dir_err_of(errno);
 }
 
-enum err outfile_open_path(struct outfile *file, const char *path) { return create(file, path, NULL, 0644); }
+enum err outfile_open_path(struct outfile *file, const char *path) { return create(file, path, NULL, outfile_mode(TLP_NONE)); }
 
 enum err outfile_open_as(struct outfile *file, const char *path, const char *temporary, mode_t mode) {
     const mode_t wanted = mode & 0777;
@@ -60,6 +60,12 @@ enum err outfile_write(struct outfile *file, struct bytes text) {
         file->begun = file->written;
     }
     return OK;
+}
+
+void outfile_label(const struct outfile *file, enum tlp label) {
+    const mode_t mask = umask(0077); /* it can only be read by setting it */
+    (void)umask(mask);
+    if (file->fd >= 0) (void)fchmod(file->fd, outfile_mode(label) & ~mask);
 }
 
 /* link() refuses a name that is taken, where rename() would replace it. Returns an errno value. */

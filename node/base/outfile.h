@@ -3,6 +3,7 @@
 #ifndef NODE_OUTFILE_H
 #define NODE_OUTFILE_H
 
+#include "gossip/records/label.h"
 #include "node/base/dir.h"
 
 /* A flag beside a mode: write the file even where the folder makes it more open than that. */
@@ -16,7 +17,10 @@ struct outfile {
     char path[DIR_PATH_MAX], temporary[DIR_PATH_MAX + 16];
 };
 
-/* Begins PATH, or FOLDER/NAME (the folder is made when missing, mode 0755), with mode 0644 under the caller's mask. Until it is
+/* The mode of a file whose strictest content has this label; TLP_NONE: it is not known. Everybody may read up to TLP:GREEN. */
+static inline mode_t outfile_mode(enum tlp label) { return label == TLP_CLEAR || label == TLP_GREEN ? 0644 : 0640; }
+
+/* Begins PATH, or FOLDER/NAME (the folder is made when missing, mode 0755), with the mode of an unknown label. Until it is
    placed, its name ends with ".tmp-PID". ERR_DENIED, ERR_NOT_FOUND, ERR_FULL, ERR_IO, ERR_TOO_BIG. */
 enum err outfile_open_path(struct outfile *file, const char *path) MUST_USE;
 enum err outfile_open(struct outfile *file, const char *folder, const char *name) MUST_USE;
@@ -24,6 +28,8 @@ enum err outfile_open(struct outfile *file, const char *folder, const char *name
    ERR_DENIED with `too_open` set: it would be more open, and nothing was written. */
 enum err outfile_open_as(struct outfile *file, const char *path, const char *temporary, mode_t mode) MUST_USE;
 enum err outfile_write(struct outfile *file, struct bytes text) MUST_USE;
+/* Gives an open file the mode of this label, under the caller's mask and as far as the folder has modes. */
+void outfile_label(const struct outfile *file, enum tlp label);
 /* Syncs and renames. OK when none is open. */
 enum err outfile_place(struct outfile *file) MUST_USE;
 /* The same, but ERR_EXISTS if the path is taken. Without hard links, two who try at one moment may both succeed. */

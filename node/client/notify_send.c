@@ -1,5 +1,6 @@
 #include "node/client/notify_send.h"
 
+#include "node/base/texts.h"
 #include "node/formats/affected/finding_csv.h"
 #include "node/formats/json/document.h"
 #include "node/formats/text/csvcell.h"
@@ -9,7 +10,8 @@
 #define BATCH_BYTES (256 * 1024)
 #define BATCH_ROWS  1024 /* each may become an object, in one turn of the engine */
 /* Among the rows that went nowhere, this column says why. It is no part of a finding when these rows are sent again. */
-#define NOTIFY_WHY_COLUMN "not_sent"
+#define NOTIFY_WHY_COLUMN   "not_sent"
+#define NOTIFY_LABEL_COLUMN "not_sent_marking"
 
 /* One batch is filled while the engine works on the other. */
 struct stream {
@@ -20,6 +22,7 @@ struct stream {
         uint32_t count;
     } filling, sent;
     struct buf cells, answer, line;
+    struct buf label;         /* of the notification, which the rows that go nowhere keep */
     struct finding_csv table; /* of the rows that go nowhere */
     bool headed;
 };
@@ -32,11 +35,14 @@ static enum err result(struct notify_send *send, enum err lost) {
 static enum err unsent_tell(struct stream *stream, const struct finding *row, enum finding_fate fate) {
     struct buf *line = &stream->line;
     buf_clear(line);
-    if (!stream->headed) buf_put_text(line, NOTIFY_WHY_COLUMN ",");
+    if (!stream->headed) buf_put_text(line, NOTIFY_WHY_COLUMN "," NOTIFY_LABEL_COLUMN ",");
     if (!stream->headed) finding_csv_header(line, &stream->table);
     stream->headed = true;
     csvcell_put(line, bytes_of_text(finding_fate_text(fate)));
     buf_put_u8(line, ',');
+    csvcell_put(line, bytes_of_buf(&stream->label));
+    buf_put_u8(line, ',');
+    line->failed |= stream->label.failed;
     finding_csv_row(line, &stream->table, row);
     return line->failed || stream->table.failed ? ERR_MEMORY : stream->send->unsent(stream->send->context, bytes_of_buf(line));
 }
@@ -86,7 +92,7 @@ static enum err on_row(void *context, const struct finding *read) {
     struct stream *stream = context;
     const struct notify_send *send = stream->send;
     struct finding row = *read;
-    if (row.column_count > 0 && bytes_equal_text(row.columns[0].name, NOTIFY_WHY_COLUMN)) {
+    while (row.column_count > 0 && bytes_begins(row.columns[0].name, NOTIFY_WHY_COLUMN)) {
         row.columns++;
         row.column_count--;
     }
@@ -110,7 +116,7 @@ static enum err report_read(struct stream *stream) {
     return findings_file_read(&options, stream->send->input, &stream->send->summary);
 }
 
-static enum err begin(struct notify_send *send) {
+static enum err begin(struct notify_send *send, struct buf *label) {
     struct intake_options terms = {.tlp = send->ask.tlp != TLP_NONE ? send->ask.tlp : TLP_AMBER, .marks = &send->marks};
     struct ask_notify_begin ask = send->ask;
     struct marks room;
@@ -125,6 +131,7 @@ static enum err begin(struct notify_send *send) {
         return ERR_SYNTAX;
     }
     enum err err = marks_empty(terms.marks) ? OK : marks_write(&marks, terms.marks);
+    textlabel_put(label, &(struct textlabel){.tlp = terms.tlp, .marks = *terms.marks});
     ask.tlp = terms.tlp;
     ask.marks = bytes_of_buf(&marks);
     if (err == OK)
@@ -138,7 +145,7 @@ enum err notify_send(struct notify_send *send, struct buf *document) {
     struct stream stream = {.send = send, .surveys = true};
     enum err err = report_read(&stream);
     stream.surveys = false;
-    if (err == OK) err = begin(send);
+    if (err == OK) err = begin(send, &stream.label);
     if (err == OK) err = report_read(&stream);
     if (err == OK) err = batch_send(&stream);
     const enum err last = answer_await(&stream); /* also after an error: a shared connection must not keep an answer */
@@ -149,6 +156,7 @@ enum err notify_send(struct notify_send *send, struct buf *document) {
     buf_free(&stream.cells);
     buf_free(&stream.answer);
     buf_free(&stream.line);
+    buf_free(&stream.label);
     finding_csv_free(&stream.table);
     return err;
 }

@@ -6,7 +6,7 @@
 
 SCHEMA(ask_case_open, WORD("open"), STR(name), UINT(tlp, 0, TLP_RED), STR(text), STR(purpose), STR(legal_basis),
        UINT(retain_until_ms));
-SCHEMA(ask_case_add, WORD("add"), STR(name), BINS(items));
+SCHEMA_SHORT(ask_case_add, 3, NULL, WORD("add"), STR(name), BINS(items), BOOL(exported));
 SCHEMA_SHORT(ask_case_records, 5, NULL, WORD("records"), STR(name), STR(value), UINT(after), BOOL(encoded), BOOL(one),
              BOOL(earlier));
 SCHEMA(ask_case_export, WORD("export"), STR(name), UINT(after), NAMES(records, 1, ITEM_ID_BYTES_MAX));

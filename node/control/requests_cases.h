@@ -80,6 +80,7 @@ SCHEMA_FOR(ask_case_open);
 struct ask_case_add {
     struct bytes name;
     struct schema_list items; /* the records to add, each an encoded item */
+    bool exported;            /* they come from the table of `comity export csv` (node/engine/cases/case_copies.h) */
 };
 SCHEMA_FOR(ask_case_add);
 SCHEMA_AS(ask_case_revise, ask_case_add);

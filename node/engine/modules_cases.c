@@ -1,6 +1,7 @@
 /* The level "cases" (modules.c): cases, what happens to the objects in them, and hit/no-hit. */
 #include "node/engine/modules.h"
 
+#include "node/engine/cases/case_copies.h"
 #include "node/engine/cases/case_holds.h"
 #include "node/engine/cases/case_rows.h"
 #include "node/engine/cases/case_sync.h"
@@ -27,6 +28,13 @@ const struct module modules_cases[] = {
     {.name = "retention of cases", STATE(case_expiry), .work = cases_expire, .matters = cases_expiry_matters},
     {.name = "cases", STATE(case_rows), .load = case_rows_load, .free = case_rows_free, .work = case_rows_work},
     {.name = "holds on own records", .work = case_holds_work, .busy = case_holds_busy},
+    {.name = "copies in cases",
+     STATE(case_copies),
+     .free = case_copies_free,
+     .work = case_copies_work,
+     .arrived = case_copies_arrived,
+     .withdrawn = case_copies_withdrawn,
+     .hidden = case_copies_withdrawn},
     {.name = "cases at all nodes",
      STATE(case_sync),
      .load = case_sync_load,

@@ -331,11 +331,20 @@ static void values_take(struct export *work, const struct answer *answer) {
         export_leave_out(work, stripped == VERDICT_POLICY ? EXPORT_STALE : stripped ? EXPORT_OVERRULED : EXPORT_MISSING, item->id);
 }
 
+static void label_count(struct export_counts *counts, const struct answer *answer) {
+    struct marks marks;
+    counts->label = tlp_stricter(counts->label, answer->tlp);
+    if (counts->label >= TLP_AMBER || answer->item.marks.size == 0) return;
+    if (marks_decode(&marks, answer->item.marks) != OK || marks.personal || marks.police) counts->label = TLP_AMBER;
+}
+
 enum err export_add(struct export *work, const struct answer *answer) {
     begin(work);
     work->counts.objects++;
     enum export_reason reason = object_judge(work->options.format, answer);
     if (reason == EXPORT_FITS) reason = moment_judge(&work->options, answer);
+    /* The node itself chooses what a MISP feed has. */
+    if (reason == EXPORT_FITS || work->options.format == &export_misp_feed) label_count(&work->counts, answer);
     if (reason != EXPORT_FITS) {
         export_leave_out(work, reason, answer->item.id);
     } else if (work->options.format->object) {

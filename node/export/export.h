@@ -147,6 +147,7 @@ struct export_counts {
     uint64_t objects; /* taken */
     uint64_t values;  /* written; of formats that carry objects: objects written */
     uint64_t doubles; /* written once already */
+    enum tlp label;   /* the strictest of what was taken; personal and police data count as TLP:AMBER at least */
     struct export_cut limit;
     uint64_t left_out[EXPORT_REASON_COUNT];
     struct bytes example[EXPORT_REASON_COUNT]; /* the id of the first object that was left out for it */

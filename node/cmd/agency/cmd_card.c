@@ -75,7 +75,7 @@ static enum outcome print(const struct invocation *invocation) {
     return invocation->argument_count == 1 ? own_show(invocation) : show(invocation, invocation->arguments[1]);
 }
 
-static enum outcome run(const struct invocation *invocation) { return out_printed(invocation, print); }
+static enum outcome run(const struct invocation *invocation) { return out_printed_public(invocation, print); }
 
 static const struct command_option options[] = {{"out", "FILE", "write to FILE instead of standard output"}, {0}};
 

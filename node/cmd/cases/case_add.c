@@ -15,6 +15,7 @@
 #include "node/formats/stix/comparison_keys.h"
 #include "node/formats/stix/roles.h"
 #include "node/formats/stix/value_kind.h"
+#include "node/formats/table/exported.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/left_out.h"
 #include "node/formats/text/passport.h"
@@ -41,6 +42,7 @@ struct adding {
     unsigned roles; /* of --role */
     uint64_t added, known, refused;
     struct left_out left;
+    bool exported;        /* the input is the table of `comity export csv` */
     bool dry;             /* the input is only read */
     enum outcome outcome; /* of a failure that was reported already */
 };
@@ -48,8 +50,8 @@ struct adding {
 /* --- sending --- */
 
 static enum err batch_send(struct adding *adding) {
-    const struct ask_case_add ask = {bytes_of_text(adding->invocation->arguments[1]),
-                                     {adding->batch_count, bytes_of_buf(&adding->batch)}};
+    const struct ask_case_add ask = {
+        bytes_of_text(adding->invocation->arguments[1]), {adding->batch_count, bytes_of_buf(&adding->batch)}, adding->exported};
     uint64_t counts[2] = {0};
     if (adding->dry)
         counts[0] = adding->batch_count;
@@ -80,8 +82,9 @@ static void on_leave_out(void *context, const struct intake_place *place, const 
 }
 
 static void on_layout(void *context, const struct table *table) {
-    const struct adding *adding = context;
+    struct adding *adding = context;
     struct buf text = {0};
+    adding->exported = table_exported(table);
     if (adding->dry && !adding->invocation->json && !table->refused) table_options_text(&text, table);
     command_print_buf(&text);
     buf_free(&text);

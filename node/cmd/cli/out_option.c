@@ -10,7 +10,7 @@
 
 #define ARGUMENTS_MAX 4
 
-enum outcome out_printed(const struct invocation *invocation, out_run *run) {
+static enum outcome printed(const struct invocation *invocation, out_run *run, enum tlp label) {
     const char *path = command_value(invocation, "out");
     struct outfile file = {.fd = -1};
     struct stat facts;
@@ -18,6 +18,7 @@ enum outcome out_printed(const struct invocation *invocation, out_run *run) {
     if (!path || strcmp(path, "-") == 0) return run(invocation);
     if (stat(path, &facts) == 0 && !S_ISREG(facts.st_mode)) return command_usage(invocation, "--out %s: name a plain file", path);
     enum err err = outfile_open_path(&file, path);
+    outfile_label(&file, label);
     if (err == OK && dup2(file.fd, STDOUT_FILENO) < 0) err = ERR_IO;
     if (err == OK) {
         terminal_begin(invocation->json);
@@ -28,6 +29,10 @@ enum outcome out_printed(const struct invocation *invocation, out_run *run) {
     outfile_drop(&file);
     return err == OK ? outcome : command_fail(invocation, command_outcome(err), "%s cannot be written: %s", path, err_text(err));
 }
+
+enum outcome out_printed(const struct invocation *invocation, out_run *run) { return printed(invocation, run, TLP_NONE); }
+
+enum outcome out_printed_public(const struct invocation *invocation, out_run *run) { return printed(invocation, run, TLP_CLEAR); }
 
 enum outcome out_as_argument(const struct invocation *invocation, size_t index, bool needed, out_run *run) {
     const char *path = command_value(invocation, "out");

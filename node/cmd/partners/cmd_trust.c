@@ -508,7 +508,7 @@ static enum outcome standing_set(const struct invocation *invocation) {
     return outcome;
 }
 
-static enum outcome card_out(const struct invocation *invocation) { return out_printed(invocation, card_newest); }
+static enum outcome card_out(const struct invocation *invocation) { return out_printed_public(invocation, card_newest); }
 
 static const struct command_form forms[] = {
     {"add", "FILE", "--as NAME [--fingerprint FP | --yes] [--with-history]", add},

@@ -54,6 +54,7 @@ static bool carries_values(const struct export_format *format) { return format->
 
 static enum err file_place(struct work *work) {
     enum err err = write_behind_drain(work->behind);
+    outfile_label(&work->file, tlp_stricter(export_counted(work->export)->label, TLP_CLEAR));
     return err == OK ? outfile_place(&work->file) : err;
 }
 

@@ -73,6 +73,13 @@ static enum outcome rules_take(struct work *work, const struct ask_feed *ask) {
     return outcome;
 }
 
+static enum tlp label_written(const struct ruleset *set) {
+    enum tlp label = TLP_CLEAR;
+    for (const struct ruleset_entry *entry = set->entries; entry < set->entries + set->count; entry++)
+        if (ruleset_entry_written(entry)) label = tlp_stricter(label, entry->label.tlp);
+    return label;
+}
+
 static enum outcome file_write(struct work *work) {
     const char *path = command_value(work->invocation, "out"), *config = command_value(work->invocation, "test-with");
     char why[RULE_WHY_BYTES] = "";
@@ -87,6 +94,7 @@ static enum outcome file_write(struct work *work) {
     if (err == OK && !path) command_print(bytes_of_buf(&text));
     if (err == OK && path) err = outfile_open_path(&file, path);
     if (err == OK && path) err = outfile_write(&file, bytes_of_buf(&text));
+    outfile_label(&file, label_written(&work->set));
     if (err == OK) err = outfile_place(&file);
     outfile_drop(&file);
     buf_free(&text);

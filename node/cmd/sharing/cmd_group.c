@@ -256,7 +256,7 @@ static enum outcome close_run(const struct invocation *invocation) {
     return command_has(invocation, "dry-run") ? close_foresee(invocation) : change_run(invocation);
 }
 
-static enum outcome invite_out(const struct invocation *invocation) { return out_printed(invocation, community_run); }
+static enum outcome invite_out(const struct invocation *invocation) { return out_printed_public(invocation, community_run); }
 
 static const struct command_form forms[] = {
     {"create", "NAME", "[--tlp-max LABEL] [--hidden] [--starts TIME] [--until TIME] [--purpose P] [--history none|all]",

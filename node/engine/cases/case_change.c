@@ -1,5 +1,6 @@
 #include "node/engine/cases/case_change.h"
 
+#include "node/engine/cases/case_copies.h"
 #include "node/engine/cases/case_correct.h"
 #include "node/engine/cases/case_history.h"
 #include "node/engine/cases/case_show.h"
@@ -9,6 +10,7 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/markings/marking.h"
 #include "node/formats/stix/amendment.h"
 #include "node/formats/stix/restated.h"
 #include "node/formats/stix/roles.h"
@@ -155,14 +157,26 @@ static enum err record_take(const struct engine *engine, struct case_row *row, s
     return err == OK ? item_decode(item, row->body) : err;
 }
 
-/* True if the case has this record already, or a later version of it. */
+static bool marks_within(struct bytes added, struct bytes held) {
+    struct marks joined, more;
+    struct buf encoded = {0};
+    const bool within = added.size == 0 ||
+                        (marks_decode(&joined, held) == OK && marks_decode(&more, added) == OK && marking_merge(&joined, &more) &&
+                         marks_write(&encoded, &joined) == OK && bytes_equal(bytes_of_buf(&encoded), held));
+    buf_free(&encoded);
+    return within;
+}
+
+/* True if the case has this record already, or a later version of it. A copy may have stricter terms from its source. */
 static bool is_known(const struct engine *engine, const struct case_row *row, const struct item *item) {
     struct case_row held;
     struct item before;
     if (!case_row_find(engine, row->case_id, CASE_ROW_RECORD, row->key, &held) || item_decode(&before, held.body) != OK)
         return false;
     if (before.modified_ms > item->modified_ms) return true;
-    return before.tlp == item->tlp && bytes_equal(before.marks, item->marks) && restated_same(before.text, item->text, true);
+    const bool terms_known = case_is_copy(engine, &held) ? before.tlp >= item->tlp && marks_within(item->marks, before.marks)
+                                                         : before.tlp == item->tlp && bytes_equal(before.marks, item->marks);
+    return terms_known && restated_same(before.text, item->text, true);
 }
 
 /* Asks before anything is added, so that a request that has to wait for a second person waits as a whole. */
@@ -207,7 +221,9 @@ enum err case_ask_add(struct engine *engine, struct client *client, const struct
         const bool known = is_known(engine, &row, &item);
         struct case_row held;
         const bool replaces = case_row_find(engine, row.case_id, CASE_ROW_RECORD, row.key, &held);
+        const bool entered = replaces && !case_is_copy(engine, &held); /* it stays the agency's own, whoever else has it */
         if (!known) err = own_record_put(engine, batch, client, &row, replaces ? &held : NULL);
+        if (err == OK && !entered) err = case_sources_put(engine, batch, client, &row, ask->exported);
         counts[known]++;
     }
     buf_free(&room);

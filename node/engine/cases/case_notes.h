@@ -9,11 +9,12 @@
 struct frame;
 
 enum {
-    NOTE_OWNER = 32,                /* a struct case_person; the key is zeros */
-    NOTE_ENTERED,                   /* a struct case_person; the key is that of the record, which the row is about */
-    NOTE_TIE,                       /* a struct case_tie; the key is own_record_key of its id */
-    NOTE_CHANGE,                    /* a struct case_change (case_history.h), with the key of its CASE_ROW_EARLIER */
-    NOTE_END = CASE_ROW_EARLIER + 1 /* a struct filed_end (node/engine/news/filed.h) */
+    NOTE_OWNER = 32,                 /* a struct case_person; the key is zeros */
+    NOTE_ENTERED,                    /* a struct case_person; the key is that of the record, which the row is about */
+    NOTE_TIE,                        /* a struct case_tie; the key is own_record_key of its id */
+    NOTE_CHANGE,                     /* a struct case_change (case_history.h), with the key of its CASE_ROW_EARLIER */
+    NOTE_END = CASE_ROW_EARLIER + 1, /* a struct filed_end (node/engine/news/filed.h) */
+    NOTE_SOURCE                      /* a struct case_source (case_copies.h); the row is about the copy */
 };
 
 struct case_person {

@@ -7,6 +7,7 @@
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/markings/marking.h"
 #include "node/formats/stix/file_object.h"
 
 #include <stdio.h>
@@ -137,11 +138,23 @@ static uint64_t earlier(uint64_t one_ms, uint64_t other_ms) {
     return one_ms == 0 || (other_ms != 0 && other_ms < one_ms) ? other_ms : one_ms;
 }
 
+/* An earlier text is no less secret than its record is now. A sibling may have it before the record. */
+static void record_inherit(const struct engine *engine, const struct case_row *row, struct own_record *out) {
+    struct case_row record;
+    struct item item;
+    struct marks marks;
+    const bool known = row->about.size == CASE_KEY_BYTES &&
+                       case_row_find(engine, row->case_id, CASE_ROW_RECORD, row->about.data, &record) &&
+                       item_decode(&item, record.body) == OK && marks_decode(&marks, item.marks) == OK;
+    out->item.tlp = known && marking_derive(&out->marks, &marks) ? MAX(out->item.tlp, item.tlp) : TLP_RED;
+}
+
 bool own_record_of(const struct engine *engine, const struct case_row *row, struct own_record *out) {
     const struct case_file *file = &out->file;
     struct marks *marks = &out->marks;
     if (!case_of_id(engine, row->case_id, &out->file) || item_decode(&out->item, row->body) != OK) return false;
     if (marks_decode(marks, out->item.marks) != OK) return false;
+    if (row->kind == CASE_ROW_EARLIER) record_inherit(engine, row, out);
     out->item.tlp = MAX(out->item.tlp, file->tlp);
     if (marks->purposes.count == 0 && file->purpose.size > 0) marks->purposes = (struct marks_names){{file->purpose}, 1};
     if (marks->legal_basis.size == 0) marks->legal_basis = file->legal_basis;

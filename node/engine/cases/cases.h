@@ -7,7 +7,8 @@
    deploy/manual/POLICE.md
 
    case_notes.h has a case's owner and what is filed under it, and node/engine/news/filed.h warns before that ends.
-   node/formats/stix/amendment.h completes a record that a user corrects, and case_history.h keeps what it said before. */
+   node/formats/stix/amendment.h completes a record that a user corrects, and case_history.h keeps what it said before.
+   case_copies.h ends a copy of a partner's object with that object. */
 #ifndef NODE_CASES_H
 #define NODE_CASES_H
 
@@ -70,7 +71,8 @@ enum tlp case_row_label(const struct case_row *row);
 /* Appends the body of such a row with another label. */
 enum err case_row_relabelled(struct buf *out, const struct case_row *row, enum tlp label) MUST_USE;
 
-/* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. */
+/* An own record as it is shown: with the label, purpose, legal basis, reference and retention that it inherits from its case. An
+   earlier text also inherits the label and marks that its record has now. */
 struct own_record {
     struct case_file file;
     struct item item;

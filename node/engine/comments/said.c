@@ -35,7 +35,7 @@ void said_free(struct said *said) {
     free(said);
 }
 
-static enum err item_copy(struct item *out, struct buf *copy, const struct object_view *view) {
+enum err said_item_copy(struct item *out, struct buf *copy, const struct object_view *view) {
     buf_clear(copy);
     buf_put(copy, view->encoded);
     return copy->failed ? ERR_MEMORY : item_decode(out, bytes_of_buf(copy));
@@ -59,7 +59,7 @@ static enum err subject_of_view(struct comment_subject *out, struct engine *engi
     out->request[0] = 0;
     out->secrecy = object_secrecy(engine, view);
     (void)title_of(&out->title, &view->item);
-    return item_copy(&out->item, &out->copy, view);
+    return said_item_copy(&out->item, &out->copy, view);
 }
 
 static enum err subject_of_request(struct comment_subject *out, struct engine *engine, const struct inquiry_row *row) {
@@ -140,7 +140,7 @@ static enum err said_of_view(struct said *said, struct engine *engine, const str
     said->carried = store_carried(view->head.node_id);
     memcpy(said->agency_id, view->author, AGENCY_ID_BYTES);
     said->secrecy = object_secrecy(engine, view);
-    const enum err err = item_copy(&said->item, &said->copy, view);
+    const enum err err = said_item_copy(&said->item, &said->copy, view);
     if (err != OK) return err;
     if (!comment_read(&said->comment, &said->tree, &said->item)) return ERR_NOT_FOUND;
     (void)!said_value_read(said, said->comment.value); /* without a value, it is still a comment */

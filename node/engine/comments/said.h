@@ -45,6 +45,8 @@ struct said {
 struct said *said_new(void); /* null: out of memory */
 void said_free(struct said *said);
 
+/* Decodes the view's item from a copy of its own. */
+enum err said_item_copy(struct item *out, struct buf *copy, const struct object_view *view) MUST_USE;
 /* Loads the current version of the row's comment, without its subject. ERR_NOT_FOUND: it has ended. */
 enum err said_load(struct said *said, struct engine *engine, const struct remark *row) MUST_USE;
 /* Loads comment and subject. False: one of them has ended, or the client may not see it. */

@@ -1,5 +1,6 @@
 #include "node/engine/comments/unblocking.h"
 
+#include "node/base/texts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -8,12 +9,26 @@
 #include <stdio.h>
 #include <stdlib.h>
 
+/* The text begins with this member, so that other own indicators need no parse. */
+#define ABOUT_KEY  "x_comity_unblocks"
+#define AUTHOR_KEY "x_comity_unblocks_author"
+
+bool unblocking_read(struct remark *row, uint8_t room[static ITEM_ID_BYTES_MAX], const struct item *item) {
+    uint8_t author[2 * AGENCY_ID_BYTES];
+    if (!bytes_begins(item->text, "{\"" ABOUT_KEY "\"")) return false;
+    row->about = jsonpick_string(item->text, ABOUT_KEY, room, ITEM_ID_BYTES_MAX);
+    return row->about.size > 0 &&
+           hex_decode(row->about_author, AGENCY_ID_BYTES, jsonpick_string(item->text, AUTHOR_KEY, author, sizeof author));
+}
+
 static void benign_write(struct buf *out, const char *id, const struct comment_subject *subject, struct bytes pattern,
                          uint64_t now_ms) {
     struct json_out json = json_out_of(out);
+    char author[2 * AGENCY_ID_BYTES + 1];
+    hex_encode(author, bytes_of(subject->author, AGENCY_ID_BYTES));
     json_out_object(&json);
-    json_out_keys(&json, KEY("type", "indicator"), KEY("spec_version", "2.1"), KEY("id", id), KEY_MOMENT("created", now_ms),
-                  KEY_MOMENT("modified", now_ms), KEY("name", subject->title.text),
+    json_out_keys(&json, KEY(ABOUT_KEY, subject->item.id), KEY(AUTHOR_KEY, (const char *)author), KEY("type", "indicator"),
+                  KEY("spec_version", "2.1"), KEY("id", id), KEY_MOMENT("created", now_ms), KEY_MOMENT("modified", now_ms),
                   KEY("description", "This agency has objected to a partner's indicator, and does not block this."),
                   KEY("pattern", pattern), KEY("pattern_type", "stix"), KEY_MOMENT("valid_from", now_ms));
     json_out_key(&json, "indicator_types");

@@ -125,6 +125,7 @@ static bool hook_whole(struct yaml_tree *tree, const struct yaml_node *map, void
     for (int each = TLP_CLEAR; each <= (int)hook->label_max; each++) hook->labels |= 1u << each;
     if (command && !path_good(tree, command->first)) return false;
     if (!hook->file) return true;
+    if ((hook->mode & 0777) == 0) hook->mode |= outfile_mode(hook->label_max);
     if (hook->zone && strcmp(hook->format->name, "rpz") != 0)
         return yaml_tree_refuse_key(tree, map, "zone: only rpz has a zone, %s has none", hook->format->name);
     if (hook->kinds && !hook->format->row && !hook->format->values)
@@ -222,7 +223,6 @@ static bool hook_read(struct yaml_tree *tree, const struct yaml_node *node, void
                                         .line = node->key_line,
                                         .batch = 1000,
                                         .wait_ms = SECOND_MS,
-                                        .mode = 0644,
                                         .interval_ms = SECOND_MS,
                                         .limit_ms = 60 * SECOND_MS};
     return yaml_table_read(tree, node, file ? file_table() : command_table(), row);

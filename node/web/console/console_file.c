@@ -122,7 +122,7 @@ static bool engine_ask(struct attaching *attaching, const struct link_question *
 }
 
 static bool frame_send(struct attaching *attaching) {
-    const struct ask_case_add added = {attaching->case_name, {attaching->frame_count, bytes_of_buf(&attaching->frame)}};
+    const struct ask_case_add added = {attaching->case_name, {attaching->frame_count, bytes_of_buf(&attaching->frame)}, false};
     const bool sent = attaching->case_name.size > 0
                           ? engine_ask(attaching, QUESTION_OF(CASE, ask_case_add, &added))
                           : engine_ask(attaching, &(struct link_question){.type = FRAME_ASK_ITEMS, .body = &attaching->frame});

@@ -11,6 +11,7 @@
 #include "node/control/requests_cases.h"
 #include "node/formats/intake.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/table/exported.h"
 #include "node/formats/table/survey.h"
 #include "node/web/console/console_offers.h"
 
@@ -21,6 +22,7 @@
 struct adding {
     struct buf items, item;
     uint32_t count;
+    bool exported;
     char problem[400];
 };
 
@@ -31,6 +33,8 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     if (!adding->problem[0])
         snprintf(adding->problem, sizeof adding->problem, "%s: %.250s; nothing was added", intake_line_text(line, place), reason);
 }
+
+static void on_layout(void *context, const struct table *table) { ((struct adding *)context)->exported = table_exported(table); }
 
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct adding *adding = context;
@@ -56,6 +60,7 @@ static const char *text_read(struct adding *adding, const struct console_ask *as
                                      .own_records = true,
                                      .context = adding,
                                      .accept = on_accept,
+                                     .layout = on_layout,
                                      .refuse = on_refuse};
     if (!tlp_parse(&options.tlp, console_text(ask, "tlp"))) return "the label is unknown";
     memcpy(options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
@@ -103,6 +108,7 @@ static void records_add(struct console_ask *ask, struct buf *out) {
     if (!console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), NULL, out)) return;
     const char *problem = text_read(&adding, ask, says_personal(ask));
     asked.items = (struct schema_list){adding.count, bytes_of_buf(&adding.items)};
+    asked.exported = adding.exported;
     if (problem) {
         text_refuse(ask, out, problem);
     } else if (console_engine(ask, QUESTION_OF(CASE, ask_case_add, &asked), &done, out)) {

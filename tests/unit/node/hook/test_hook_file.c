@@ -1,4 +1,5 @@
 /* DIR/hooks.yaml: what a good file says, the example that ships, and where a bad one is wrong. */
+#include "node/base/outfile.h"
 #include "node/hook/settings/hook_settings.h"
 
 #include <setjmp.h>
@@ -187,8 +188,26 @@ static void test_settings(void **state) {
     buf_free(&bytes);
 }
 
+static void test_mode_follows_label(void **state) {
+    (void)state;
+    assert_int_equal(parse("version: 1\nhooks:\n"
+                           "  green: {file: /srv/a, format: rpz, max-label: TLP:GREEN}\n"
+                           "  amber: {file: /srv/b, format: rpz, max-label: TLP:AMBER}\n"
+                           "  share: {file: /srv/c, format: rpz, max-label: TLP:AMBER, mode: any}\n"),
+                     OK);
+    assert_int_equal(file.hooks[0].mode, 0644);
+    assert_int_equal(file.hooks[1].mode, 0640);
+    assert_int_equal(file.hooks[2].mode, 0640 | OUTFILE_ANY_MODE);
+    hook_file_free(&file);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_good), cmocka_unit_test(test_pager), cmocka_unit_test(test_example),
-                                       cmocka_unit_test(test_bad),  cmocka_unit_test(test_many),  cmocka_unit_test(test_settings)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_good),
+                                       cmocka_unit_test(test_pager),
+                                       cmocka_unit_test(test_example),
+                                       cmocka_unit_test(test_bad),
+                                       cmocka_unit_test(test_many),
+                                       cmocka_unit_test(test_settings),
+                                       cmocka_unit_test(test_mode_follows_label)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }
