@@ -24,7 +24,8 @@ Q := $(if $(V),,@)
 # Debian packages: what the program links, and what building and testing need. tests/README.md says why each.
 PACKAGES_BUILD = gcc make pkg-config libc6-dev libzmq3-dev libczmq-dev libsodium-dev libmsgpack-dev librocksdb-dev libzstd-dev \
                  libyajl-dev libyaml-dev libidn2-dev libpsl-dev publicsuffix libgnutls28-dev libp11-kit-dev nettle-dev libmicrohttpd-dev zlib1g-dev libseccomp-dev libsystemd-dev libqrencode-dev libpcre2-dev libunistring-dev \
-                 liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev
+                 liblzma-dev libbz2-dev libxxhash-dev libminizip-dev libexpat1-dev libgmime-3.0-dev libssl-dev libcurl4-gnutls-dev \
+                 libxml2-dev libyara-dev uuid-dev
 # comity-sink links these as well; the node does not.
 PACKAGES_SINK  = libnats-dev
 # What single tests need beyond these stands in tests/tools/needs.py.
@@ -102,13 +103,19 @@ MLKEM_LIBS := $(shell pkg-config --libs libcrypto)
 %/crypto/mlkem_libcrypto.o: PKG_CFLAGS += -DMLKEM_LIBCRYPTO $(shell pkg-config --cflags libcrypto)
 endif
 
-# GMime is not among MODULES, and not linked: only the process that reads a mail loads it.
+# GMime, libxml2, libyara and libcurl are not among MODULES, and not linked: only the process that needs one loads it, by the name that the linker would record.
+soname = '"$(or $(shell objdump -p "$$(pkg-config --variable=libdir $(1))/lib$(2).so" | awk '$$1 == "SONAME" { print $$2 }'),$(error lib$(2).so is missing))"'
+%/node/base/library.o: PKG_CFLAGS += -DSONAME_CURL=$(call soname,libcurl,curl) -DSONAME_GMIME=$(call soname,gmime-3.0,gmime-3.0) \
+                                     -DSONAME_XML=$(call soname,libxml-2.0,xml2) -DSONAME_YARA=$(call soname,yara,yara)
+%/node/formats/text/html.o: PKG_CFLAGS += $(patsubst -I%,-isystem %,$(shell pkg-config --cflags libxml-2.0))
+PUBLIC_SUFFIXES ?= /usr/share/publicsuffix/public_suffix_list.dat
+%/node/neverblock/suffixes.o: PKG_CFLAGS += -DPUBLIC_SUFFIXES='"$(PUBLIC_SUFFIXES)"'
 %/node/formats/mail/mail.o %/node/formats/mail/gmime.o: PKG_CFLAGS += $(patsubst -I%,-isystem %,$(shell pkg-config --cflags gmime-3.0))
 
 LIBS_CRYPTO = -lsodium -lzstd $(MLKEM_LIBS)
 LIBS_GOSSIP = $(if $(filter msgpack-c,$(MSGPACK)),-lmsgpack-c,-lmsgpackc)
 LIBS_NODE   = -lczmq -lzmq -lrocksdb -lgnutls -lp11-kit -lmicrohttpd -lseccomp -lsystemd -lqrencode -lpcre2-8 \
-              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -lexpat -llzma -lbz2 -lxxhash -lz -lpthread -lm
+              -lyajl -lyaml -lidn2 -lunistring -lpsl -lnettle -lminizip -lexpat -luuid -llzma -lbz2 -lxxhash -lz -lpthread -lm
 
 CRYPTO_SOURCES = $(filter-out $(if $(MLKEM_LIBS),crypto/mlkem.c,crypto/mlkem_libcrypto.c),$(wildcard crypto/*.c))
 GOSSIP_SOURCES = $(wildcard gossip/*/*.c)
