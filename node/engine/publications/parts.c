@@ -209,7 +209,7 @@ static bool was_dropped(struct engine *engine, struct bytes id) {
 }
 
 bool parts_bar(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
-    if (memory_count(engine, FACT_PUBLICATION_RECALLED) == 0 || (flags & CONTROL_ITEM_AGAIN) || publication->lint) return false;
+    if (memory_count(engine, FACT_PUBLICATION_RECALLED) == 0 || (flags & CONTROL_ITEM_AGAIN)) return false;
     if (!was_dropped(engine, item->id) || register_open(engine) != OK) return false;
     const struct inclusions found = register_of_object(engine, item->id);
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
