@@ -92,10 +92,36 @@ const struct live_client *live_clients_of_name(const struct live_clients *client
     return NULL;
 }
 
+static bool is_all(struct bytes name) { return bytes_equal_text(name, "*") || bytes_equal_text(name, LIVE_ALL); }
+
 bool live_client_follows(const struct live_client *client, struct bytes subscription) {
-    struct bytes names = client->subscriptions;
-    if (bytes_equal_text(names, "*")) return true;
-    while (names.size > 0)
-        if (bytes_equal(fields_split(&names, ','), subscription)) return true;
+    for (struct bytes names = client->subscriptions; names.size > 0;) {
+        const struct bytes name = fields_split(&names, ',');
+        if (is_all(name) || bytes_equal(name, subscription)) return true;
+    }
     return false;
+}
+
+unsigned live_gets_named(struct bytes name) {
+    const size_t prefix = sizeof LIVE_GETS_PREFIX - 1;
+    if (name.size <= prefix || memcmp(name.data, LIVE_GETS_PREFIX, prefix) != 0) return 0;
+    return gets_named(bytes_of(name.data + prefix, name.size - prefix));
+}
+
+unsigned live_client_gets(const struct live_client *client) {
+    unsigned gets = 0;
+    for (struct bytes names = client->subscriptions; names.size > 0;) gets |= live_gets_named(fields_split(&names, ','));
+    return gets;
+}
+
+void live_subscriptions_put(struct buf *out, struct bytes subscriptions, unsigned gets) {
+    const size_t start = out->size;
+    while (subscriptions.size > 0) {
+        const struct bytes name = fields_split(&subscriptions, ',');
+        if (live_gets_named(name) != 0) continue;
+        if (out->size > start) buf_put_text(out, ",");
+        buf_put(out, is_all(name) ? bytes_of_text(gets != 0 ? LIVE_ALL : "*") : name);
+    }
+    if (gets != 0) buf_put_text(out, "," LIVE_GETS_PREFIX);
+    gets_put(out, gets, "," LIVE_GETS_PREFIX);
 }

@@ -1,5 +1,6 @@
 #include "node/access/rights.h"
 
+#include "node/access/clients.h"
 #include "node/access/users.h"
 
 #include <string.h>
@@ -22,7 +23,8 @@ enum order {
     /* a comma-separated list of the collections that may be read; it is compared like ORDER_NAMES, except that "all" includes the
        collection of each TLP label */
     ORDER_COLLECTIONS,
-    ORDER_NONE, /* the field grants nothing, and is never taken back */
+    ORDER_SUBSCRIPTIONS, /* of a live client: like ORDER_NAMES, but "all" includes nothing that is given by name (clients.h) */
+    ORDER_NONE,          /* the field grants nothing, and is never taken back */
 };
 
 struct column {
@@ -55,7 +57,7 @@ static const struct column columns[ACCESS_FILE_END][COLUMNS_MAX + 1] = {
                         {ORDER_IDENTITY, NULL},
                         {ORDER_LABEL, "up to"},
                         {ORDER_EXPIRY, NULL},
-                        {ORDER_NAMES, "subscriptions"}},
+                        {ORDER_SUBSCRIPTIONS, "subscriptions"}},
     [ACCESS_USERS] = {{ORDER_IDENTITY, NULL},
                       {ORDER_ROLE, "role"},
                       {ORDER_LABEL, "up to"},
@@ -110,11 +112,13 @@ static uint64_t rank(enum order order, struct bytes text) {
 }
 
 static bool includes(enum order order, struct bytes list, struct bytes name) {
-    if (bytes_equal_text(list, "*") || bytes_equal_text(name, "-")) return true;
+    const bool by_name = order == ORDER_SUBSCRIPTIONS && live_gets_named(name) != 0;
+    if ((bytes_equal_text(list, "*") && !by_name) || bytes_equal_text(name, "-")) return true;
     const bool of_label = order == ORDER_COLLECTIONS && name.size > 1 && !memchr(name.data, ':', name.size);
     while (list.size > 0) {
         const struct bytes one = fields_split(&list, ',');
         if (bytes_equal(one, name) || (of_label && bytes_equal_text(one, "all"))) return true;
+        if (order == ORDER_SUBSCRIPTIONS && !by_name && bytes_equal_text(one, LIVE_ALL)) return true;
     }
     return false;
 }
@@ -173,6 +177,7 @@ static bool field_take_back(struct buf *out, enum order order, const struct vers
         return true;
     case ORDER_NAMES:
     case ORDER_COLLECTIONS:
+    case ORDER_SUBSCRIPTIONS:
         if (includes_each(order, field->before, field->after) || includes_each(order, field->before, field->now)) break;
         names_common(out, order, field->now, field->before);
         if (out->size > start || !(field->line_stays || bytes_equal_text(field->before, "-"))) return out->size > start;

@@ -11,67 +11,81 @@
    the token's name, $T for the token, $S for whether the token may report sightings (true or false), and $! for a line that says so
    if it may not. */
 static const struct token_tool {
-    const char *name, *text;
+    const char *name;
+    unsigned routes; /* all by which the manual connects this tool */
+    const char *text;
 } tools[] = {
-    {"wazuh", "<!-- In /var/ossec/etc/ossec.conf, with the script of the MISP project's wazuh-integration: -->\n"
-              "<integration>\n"
-              "  <name>custom-misp_file_hashes.py</name>\n"
-              "  <hook_url>$U</hook_url>\n"
-              "  <api_key>$T</api_key>\n"
-              "  <group>syscheck</group>\n"
-              "  <rule_id>554</rule_id>\n"
-              "  <alert_format>json</alert_format>\n"
-              "  <options>{\"push_sightings\": $S}</options>\n"
-              "</integration>\n"},
-    {"graylog", "# A data adapter of the type HTTP JSONPath:\n"
-                "Lookup URL:            $U/attributes/restSearch?to_ids=1&limit=1&exactValue=${key}\n"
-                "Single value JSONPath: $.response.Attribute[0].category\n"
-                "HTTP headers:          Authorization: $T\n"
-                "# Graylog's URL allowlist has to permit that URL with any key.\n"},
-    {"splunk", "# A MISP instance in the app misp42:\n"
-               "MISP URL:     $U\n"
-               "MISP API key: $T\n$!"},
-    {"elastic", "# The integration MISP (ti_misp):\n"
-                "MISP URL:       $U\n"
-                "MISP API token: $T\n"
-                "# Its rules alert on every attribute, also on never-block values. So in the advanced options of each stream:\n"
-                "MISP API Filters: to_ids: 1\n" COPIES},
-    {"cortex", "# The analyzer MISP:\n"
-               "url: $U\n"
-               "key: $T\n"},
-    {"intelmq", "# The parameters of intelmq.bots.experts.misp.expert:\n"
-                "misp_url: $U\n"
-                "misp_key: $T\n"},
-    {"misp2sentinel", "# In config.py. The filter as shipped asks for a workflow tag, which no event here has.\n"
-                      "misp_domain = '$U'\n"
-                      "misp_key = '$T'\n"
-                      "misp_verifycert = 'web.crt'\n"
-                      "misp_event_filters = {'published': 1, 'publish_timestamp': '14d', 'includeEventTags': True}\n" COPIES},
-    {"zeek", "# In local.zeek, with the package zeekjs-misp:\n"
-             "redef MISP::url = \"$U\";\n"
-             "redef MISP::api_key = \"$T\";\n"
-             "# The default of 90 days goes by an event's own date, and so misses old events that have just arrived.\n"
-             "redef MISP::attributes_search_interval = 0secs;\n$!" COPIES},
-    {"pymisp", "from pymisp import PyMISP\n"
-               "misp = PyMISP('$U', '$T', ssl='web.crt')\n$!"},
-    {"misp", "# Sync Actions, Feeds, Add Feed:\n"
-             "Input source:  Network\n"
-             "Source format: MISP Feed\n"
-             "URL:           $U/misp\n"
-             "Headers:       Authorization: Bearer $T\n"
-             "Distribution:  Inherit from feed\n"},
-    {"opencti", "# Data, Ingestion, TAXII Feeds:\n"
-                "TAXII server URL:    $U/taxii2/api/\n"
-                "TAXII version:       TAXII 2.1\n"
-                "TAXII collection:    all\n"
-                "Authentication type: Bearer token\n"
-                "Token:               $T\n" COPIES},
-    {"crowdsec", "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
-                 "# crowdsec-firewall-bouncer 0.0.25 with nftables blocks only the first address of a network.\n"
-                 "# Traefik's plugin: crowdsecMode: stream. In live mode it turns visitors away above the token's --rate.\n"
-                 "api_url: $U/\n"
-                 "api_key: $T\n"},
-    {"firewall",
+    {"wazuh", TOKEN_MISP_API,
+     "<!-- In /var/ossec/etc/ossec.conf, with the script of the MISP project's wazuh-integration: -->\n"
+     "<integration>\n"
+     "  <name>custom-misp_file_hashes.py</name>\n"
+     "  <hook_url>$U</hook_url>\n"
+     "  <api_key>$T</api_key>\n"
+     "  <group>syscheck</group>\n"
+     "  <rule_id>554</rule_id>\n"
+     "  <alert_format>json</alert_format>\n"
+     "  <options>{\"push_sightings\": $S}</options>\n"
+     "</integration>\n"},
+    {"graylog", TOKEN_MISP_API,
+     "# A data adapter of the type HTTP JSONPath:\n"
+     "Lookup URL:            $U/attributes/restSearch?to_ids=1&limit=1&exactValue=${key}\n"
+     "Single value JSONPath: $.response.Attribute[0].category\n"
+     "HTTP headers:          Authorization: $T\n"
+     "# Graylog's URL allowlist has to permit that URL with any key.\n"},
+    {"splunk", TOKEN_MISP_API | TOKEN_TAXII,
+     "# A MISP instance in the app misp42:\n"
+     "MISP URL:     $U\n"
+     "MISP API key: $T\n$!"},
+    {"elastic", TOKEN_MISP_API | TOKEN_TAXII,
+     "# The integration MISP (ti_misp):\n"
+     "MISP URL:       $U\n"
+     "MISP API token: $T\n"
+     "# Its rules alert on every attribute, also on never-block values. So in the advanced options of each stream:\n"
+     "MISP API Filters: to_ids: 1\n" COPIES},
+    {"cortex", TOKEN_MISP_API,
+     "# The analyzer MISP:\n"
+     "url: $U\n"
+     "key: $T\n"},
+    {"intelmq", TOKEN_MISP_API,
+     "# The parameters of intelmq.bots.experts.misp.expert:\n"
+     "misp_url: $U\n"
+     "misp_key: $T\n"},
+    {"misp2sentinel", TOKEN_MISP_API,
+     "# In config.py. The filter as shipped asks for a workflow tag, which no event here has.\n"
+     "misp_domain = '$U'\n"
+     "misp_key = '$T'\n"
+     "misp_verifycert = 'web.crt'\n"
+     "misp_event_filters = {'published': 1, 'publish_timestamp': '14d', 'includeEventTags': True}\n" COPIES},
+    {"zeek", TOKEN_MISP_API,
+     "# In local.zeek, with the package zeekjs-misp:\n"
+     "redef MISP::url = \"$U\";\n"
+     "redef MISP::api_key = \"$T\";\n"
+     "# The default of 90 days goes by an event's own date, and so misses old events that have just arrived.\n"
+     "redef MISP::attributes_search_interval = 0secs;\n$!" COPIES},
+    {"pymisp", TOKEN_MISP_API,
+     "from pymisp import PyMISP\n"
+     "misp = PyMISP('$U', '$T', ssl='web.crt')\n$!"},
+    {"misp", TOKEN_MISP_FEED,
+     "# Sync Actions, Feeds, Add Feed:\n"
+     "Input source:  Network\n"
+     "Source format: MISP Feed\n"
+     "URL:           $U/misp\n"
+     "Headers:       Authorization: Bearer $T\n"
+     "Distribution:  Inherit from feed\n"},
+    {"opencti", TOKEN_TAXII | TOKEN_MISP_FEED | TOKEN_MISP_API,
+     "# Data, Ingestion, TAXII Feeds:\n"
+     "TAXII server URL:    $U/taxii2/api/\n"
+     "TAXII version:       TAXII 2.1\n"
+     "TAXII collection:    all\n"
+     "Authentication type: Bearer token\n"
+     "Token:               $T\n" COPIES},
+    {"crowdsec", TOKEN_CROWDSEC,
+     "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
+     "# crowdsec-firewall-bouncer 0.0.25 with nftables blocks only the first address of a network.\n"
+     "# Traefik's plugin: crowdsecMode: stream. In live mode it turns visitors away above the token's --rate.\n"
+     "api_url: $U/\n"
+     "api_key: $T\n"},
+    {"firewall", TOKEN_LISTS,
      "# Lists with one value a line, for pfSense, OPNsense, FortiGate, Palo Alto and others. HTTP Basic authentication:\n"
      "Addresses: $U/lists/ipv4.txt\n"
      "           $U/lists/ipv6.txt\n"
@@ -91,6 +105,8 @@ const struct token_tool *token_tool_find(struct bytes name) {
             return &tools[i];
     return NULL;
 }
+
+unsigned token_tool_routes(const struct token_tool *tool) { return tool ? tool->routes : 0; }
 
 unsigned token_tool_rate(const struct token_tool *tool) {
     const bool looks_up = tool && (strcmp(tool->name, "crowdsec") == 0 || strcmp(tool->name, "graylog") == 0);

@@ -1,4 +1,4 @@
-/* token_settings: what to enter in a tool so that it reads from this node with a new token (`comity token add --for`). */
+/* token_settings: the routes that a tool needs, and what to enter in it so that it reads from this node with a new token (`comity token add --for`). */
 #ifndef NODE_TOKEN_SETTINGS_H
 #define NODE_TOKEN_SETTINGS_H
 
@@ -10,6 +10,8 @@ struct token_tool;
 /* Finds the settings template for the tool with this name; null: the tool is unknown. */
 const struct token_tool *token_tool_find(struct bytes name);
 
+/* The routes that a token for this tool opens (struct token); 0, which is all, for null. */
+unsigned token_tool_routes(const struct token_tool *tool);
 /* The default rate of a token for this tool, which may be null. It is higher for those that ask once for each visitor or log
    line. */
 unsigned token_tool_rate(const struct token_tool *tool);

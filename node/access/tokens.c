@@ -25,6 +25,26 @@ static const struct {
 } letters[] = {{RIGHT_QUERY, 'Q'}, {RIGHT_SHARE, 'S'}, {RIGHT_REQUESTS, 'R'}, {RIGHT_DECIDE, 'D'}, {RIGHT_FINDINGS, 'F'}};
 #define LETTERS (sizeof letters / sizeof *letters)
 
+/* In the order of enum token_route and of enum gets. */
+static const char route_letters[] = "tlmacf", gets_letters[] = "OTAIPWH";
+
+static unsigned letters_read(struct bytes text, const char *known) {
+    unsigned bits = 0;
+    for (unsigned i = 0; known[i] && text.size > 0; i++)
+        if (memchr(text.data, known[i], text.size)) bits |= 1u << i;
+    return bits;
+}
+
+static void letters_write(struct buf *out, unsigned bits, const char *known) {
+    for (unsigned i = 0; known[i]; i++)
+        if (bits >> i & 1) buf_put_u8(out, (uint8_t)known[i]);
+}
+
+const char *token_route_name(unsigned index) {
+    static const char *const names[TOKEN_ROUTES_COUNT] = {"taxii", "lists", "misp-feed", "misp-api", "crowdsec", "feed"};
+    return names[index];
+}
+
 const char *token_right_name(const struct token *token, size_t index) {
     for (size_t i = 0; i < LETTERS; i++)
         if ((token->rights & letters[i].right) && index-- == 0) return user_right_name(letters[i].right);
@@ -88,6 +108,9 @@ static bool line_read(struct token *out, struct bytes line) {
     if (fields[FIELDS - 1].size == 0) return false;
     *out = (struct token){.name = fields[0], .recipients = fields[7]};
     out->read = fields[3].size > 0 && memchr(fields[3].data, 'r', fields[3].size);
+    if (!out->read) out->routes = letters_read(fields[3], route_letters);
+    out->read |= out->routes != 0;
+    out->gets = letters_read(fields[3], gets_letters);
     out->write = fields[3].size > 0 && memchr(fields[3].data, 'w', fields[3].size);
     out->misp_published = fields[3].size > 0 && memchr(fields[3].data, 'p', fields[3].size);
     out->sightings = fields[3].size > 0 && memchr(fields[3].data, 's', fields[3].size);
@@ -140,10 +163,13 @@ void token_write(struct buf *out, const struct token *token) {
     char hex[2 * HASH_BYTES + 1];
     hex_encode(hex, bytes_of(token->hash, sizeof token->hash));
     buf_put(out, token->name);
-    buf_put_format(out, "\t%s\t%s\t%s%s%s%s%s", hex, tlp_name(token->label_max), token->read ? "r" : "", token->write ? "w" : "",
-                   token->misp_published ? "p" : "", token->sightings ? "s" : "", token->plain_pages ? "n" : "");
+    buf_put_format(out, "\t%s\t%s\t%s%s%s%s%s", hex, tlp_name(token->label_max), token->read && token->routes == 0 ? "r" : "",
+                   token->write ? "w" : "", token->misp_published ? "p" : "", token->sightings ? "s" : "",
+                   token->plain_pages ? "n" : "");
     for (size_t i = 0; i < LETTERS; i++)
         if (token->rights & letters[i].right) buf_put_u8(out, (uint8_t)letters[i].letter);
+    letters_write(out, token->read ? token->routes : 0, route_letters);
+    letters_write(out, token->gets, gets_letters);
     if (token->about.size > 0) buf_put_u8(out, 'C');
     buf_put_format(out, "\t%" PRIu64 "\t%u\t", token->expires_ms, token->rate);
     buf_put(out, token->scope);

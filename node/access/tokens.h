@@ -1,9 +1,10 @@
 /* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure. A
    token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
-   name, hash, label, rights (letters: r read, w write, p --misp-published, s --sightings; capitals for --may), expiry (milliseconds, 0: none),
+   name, hash, label, rights (letters: r read, w write, p --misp-published, s --sightings; capitals for --may and --gets), expiry (milliseconds, 0: none),
    requests per second, collections ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for
    none) and, if the token is bound to a client certificate, the certificate's fingerprint (SHA-256, hexadecimal).
-   Every release passes over letters that it does not know.
+   Every release passes over letters that it does not know, so a letter only ever gives something. A token for one tool has the
+   letters of its routes in place of r, and reads nothing at a node that does not know them.
 
    A *constituent's* token gets the findings about some networks and domains, and nothing else. Its only letter is C, and those stand
    in the place of the recipients. Its line is in a file of its own, which nodes of earlier releases neither take nor read. */
@@ -12,6 +13,7 @@
 
 #include "crypto/hash.h"
 #include "gossip/records/label.h"
+#include "node/access/gets.h"
 #include "node/access/user_rights.h"
 #include "node/base/fields.h"
 
@@ -34,11 +36,24 @@
 #define COLLECTION_COUNT 5                         /* else the number of enum tlp */
 const char *collection_alias(unsigned collection); /* "all", "clear", "green", "amber", "amber-strict" */
 
+/* The ways by which a token reads. /api/v1 is none of them: `rights` open it. */
+enum token_route {
+    TOKEN_TAXII = 1,
+    TOKEN_LISTS = 2,
+    TOKEN_MISP_FEED = 4,
+    TOKEN_MISP_API = 8,
+    TOKEN_CROWDSEC = 16,
+    TOKEN_FEED = 32
+};
+#define TOKEN_ROUTES_COUNT 6
+
 struct token {
     struct bytes name; /* 1 to 64 of [A-Za-z0-9._-] */
     uint8_t hash[HASH_BYTES];
     enum tlp label_max; /* CLEAR to AMBER_STRICT */
     bool read, write;
+    unsigned routes;      /* the only ones by which it reads, as bits of enum token_route; 0: all */
+    unsigned gets;        /* bits of enum gets */
     bool misp_published;  /* its MISP feed marks events above TLP:CLEAR as published too */
     bool sightings;       /* it may report sightings */
     bool plain_pages;     /* its TAXII pages have no definitions; only in what the engine tells the web process, as the letter n */
@@ -98,6 +113,10 @@ bool token_recipients_good(struct bytes text);
 const char *token_right_name(const struct token *token, size_t index);
 /* Returns null, or why its rights make no sense together. */
 const char *token_rights_fault(const struct token *token);
+static inline bool token_reads_by(const struct token *token, enum token_route route) {
+    return token->read && (token->routes == 0 || (token->routes & route) != 0);
+}
+const char *token_route_name(unsigned index); /* of the route 1 << index */
 /* Can it send anything to a partner? Only such a token has recipients. */
 static inline bool token_sends(const struct token *token) {
     return token->write || (token->rights & (RIGHT_SHARE | RIGHT_REQUESTS));

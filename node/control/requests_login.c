@@ -20,7 +20,8 @@ SCHEMA(ask_sso_token, WORD("token"), UINT(number), BIN(token), BIN(keys), BIN(pr
 
 SCHEMA_SHORT(ask_token, 14, NULL, WORD("add"), STR(name), STR(label), STR(collections), STR(recipients), BOOL(read), BOOL(write),
              BOOL(misp_published), BOOL(sightings), UINT(expires_ms), UINT(rate, 0, TOKENS_RATE_MAX), BIN(certificate), STR(tool),
-             LINE(address, 0, 512), UINT(rights), STR(about));
+             LINE(address, 0, 512), UINT(rights), STR(about), UINT(routes, 0, (1u << TOKEN_ROUTES_COUNT) - 1),
+             UINT(gets, 0, GETS_ALL));
 SCHEMA(ask_token_reach, WORD("reach"), STR(name), UINT(after));
 SCHEMA(ask_ledger_part, UINT(end), UINT(since_ms), UINT(until_ms), UINT(next), UINT(rows));
 
@@ -35,6 +36,8 @@ struct ask_token ask_token_of(const struct token *token) {
                               .sightings = token->sightings,
                               .rights = token->rights,
                               .about = token->about,
+                              .routes = token->routes,
+                              .gets = token->gets,
                               .expires_ms = token->expires_ms,
                               .rate = token->rate,
                               .certificate = bytes_of(token->fingerprint, token->bound ? TOKENS_FINGERPRINT : 0)};
@@ -52,7 +55,8 @@ static bool place_good(struct bytes text) {
 
 const char *token_about_fault(const struct token *token) {
     size_t count = 0;
-    if (token->read || token->write || token->sightings || token->misp_published || token->rights != 0 || !token_groups_all(token))
+    if (token->read || token->write || token->sightings || token->misp_published || token->rights != 0 || token->gets != 0 ||
+        !token_groups_all(token))
         return "a constituent's token gets its findings, and has no other rights or collections";
     if (token->about.size > TOKENS_ABOUT_MAX * 64) return "the networks and domains are too long for one token";
     for (struct bytes rest = token->about; count == 0 || rest.size > 0; count++)
@@ -69,6 +73,8 @@ const char *ask_token_take(struct token *out, const struct ask_token *ask) {
                           .sightings = ask->sightings,
                           .rights = ask->rights,
                           .about = ask->about,
+                          .routes = ask->routes != 0 ? ask->routes : token_tool_routes(token_tool_find(ask->tool)),
+                          .gets = ask->gets,
                           .expires_ms = ask->expires_ms,
                           .rate = ask->rate != 0 ? ask->rate : token_tool_rate(token_tool_find(ask->tool)),
                           .recipients = ask->recipients.size > 0 ? ask->recipients : bytes_of_text("-"),
@@ -79,7 +85,7 @@ const char *ask_token_take(struct token *out, const struct ask_token *ask) {
         return "the collections are *, or some of all, clear, green, amber, amber-strict and group:NAME, with commas between";
     if (!token_recipients_good(out->recipients)) return "the recipients are *, or at most 64 names with commas between";
     if (!token_sends(out) && !bytes_equal_text(out->recipients, "-")) return "only a token that writes has recipients";
-    if (out->about.size == 0 && !out->read && (!out->write || out->sightings || out->misp_published))
+    if (out->about.size == 0 && !out->read && (!out->write || out->sightings || out->misp_published || out->gets != 0))
         return "such a token has to read";
     if (out->bound && ask->certificate.size != TOKENS_FINGERPRINT) return "a certificate's fingerprint has 32 bytes";
     if (out->bound) memcpy(out->fingerprint, ask->certificate.data, TOKENS_FINGERPRINT);

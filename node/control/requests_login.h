@@ -49,6 +49,8 @@ VERB(ASK_TOKEN, "list", "token list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEED
    Reply: a document {after: where the next request goes on, or 0; end; reasons: [{count, reason}...]; unseen}. */
 VERB(ASK_TOKEN, "reach", "token reach", TABLE(ask_token_reach), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(ACCOUNTS),
      tokens_ask_reach)
+/* The tokens, live clients and hooks that got more before the upgrade. Reply: a document {tools: [{kind, lost: [names], name, remedy}...]}. */
+VERB(ASK_TOKEN, "losses", "token losses", TABLE(ask_verb), BY_LOGIN, 0, tool_losses_ask)
 
 /* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,
    standing, suspended, taken_back, title, trust}. */
@@ -116,6 +118,7 @@ struct ask_token {
     struct bytes tool, address;
     unsigned rights;
     struct bytes about;
+    unsigned routes, gets; /* without `routes`, the token has those of `tool` */
 };
 SCHEMA_FOR(ask_token);
 /* The views of each result point into the argument. ask_token_take returns null, or what is wrong with the request. */

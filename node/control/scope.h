@@ -1,5 +1,5 @@
-/* scope: the groups whose objects a principal may see. This is independent of labels: a principal who may not see a group sees none
-   of its objects, through any exit. */
+/* scope: the groups whose objects a principal may see, and the kinds of data that are withheld from a tool. This is independent of
+   labels: a principal who may not see a group sees none of its objects, through any exit. */
 #ifndef NODE_SCOPE_H
 #define NODE_SCOPE_H
 
@@ -16,6 +16,9 @@ struct scope {
     bool only; /* objects without a group are excluded */
     uint8_t groups[TOKENS_GROUPS_MAX][HASH_BYTES];
     size_t count;
+    /* These two come from the principal, and are in no request. */
+    unsigned withheld; /* bits of enum gets; none for a person */
+    bool earlier;      /* the tool had access before anything was withheld (node/engine/policy/earlier_tools.h) */
 };
 
 /* Encodes the list of groups in a struct scope (the groups that a principal may see) as one field of a record. The scope's flag
@@ -28,6 +31,11 @@ static inline bool scope_takes(const struct scope *scope, struct bytes group) {
     for (size_t i = 0; i < scope->count; i++)
         if (bytes_equal(group, bytes_of(scope->groups[i], HASH_BYTES))) return true;
     return scope->any;
+}
+
+/* The kinds that a tool was given by name. A stored position depends on these and not on `withheld`, so that it outlasts an upgrade. */
+static inline unsigned scope_given(const struct scope *scope) {
+    return GETS_ALL & ~scope->withheld & ~(scope->any ? 0u : GETS_HIDDEN);
 }
 
 #endif

@@ -1,7 +1,9 @@
 /* The level "service" (modules.c): requests of local clients, the ledger, reading new entries, and the node's health. */
 #include "node/engine/modules.h"
 
+#include "node/engine/accounts/tool_losses.h"
 #include "node/engine/backups/backups.h"
+#include "node/engine/policy/earlier_tools.h"
 #include "node/engine/dossiers/shelves.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/erasure/erase.h"
@@ -92,6 +94,11 @@ const struct module modules_service[] = {
      .work = reader_work,
      .epoch_known = reader_released},
     {.name = "node", .matters = node_matters},
+    {.name = "earlier tools",
+     STATE(earlier_tools),
+     .load = earlier_tools_load,
+     .free = earlier_tools_free,
+     .matters = tool_losses_matters},
     {.name = "second person", .matters = second_person_matters},
     {.name = "partners' health", STATE(health_watch), .work = health_work, CLIENT(reach_asking)},
     {.name = "scrub",

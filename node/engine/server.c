@@ -226,6 +226,7 @@ static bool dispatch(struct engine *engine, struct client *client, struct frame 
     const struct request *request = request_find(requests, frame);
     if (request && route_holds(engine, client, request)) return false;
     engine->counters.questions++;
+    principal_begins(&client->principal, request && (request->flags & REQUEST_CORRECTS));
     enum err err = request ? rights_good(engine, client, request) : OK;
     if (err == OK) err = request_good(engine, client, frame, request);
     if (err == OK) err = addressees_check(engine, client, frame, request);

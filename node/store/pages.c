@@ -29,7 +29,8 @@ struct pages {
     struct buckets *buckets;
     struct block_codec *codec;
     struct rocks_walk walk;
-    struct slot slots[SLOTS];
+    struct slot slots[SLOTS + 1]; /* the last one takes the pages that are read aside */
+    bool aside;
     uint64_t uses;
     struct random random; /* for nonces: a system call for each page would cost more than its sealing */
     struct buf sealed;    /* scratch for sealing */
@@ -43,7 +44,7 @@ struct pages *pages_new(struct rocks *rocks, const struct keyring *vault) {
     pages->buckets = buckets_new(rocks, vault);
     pages->codec = block_codec_new();
     random_init_kernel(&pages->random);
-    for (size_t i = 0; i < SLOTS; i++) buf_init(&pages->slots[i].plain, BLOCK_PLAIN_BYTES_MAX);
+    for (size_t i = 0; i <= SLOTS; i++) buf_init(&pages->slots[i].plain, BLOCK_PLAIN_BYTES_MAX);
     buf_init(&pages->sealed, 0);
     buf_init(&pages->packed, 0);
     if (pages->buckets == NULL || pages->codec == NULL) {
@@ -63,7 +64,7 @@ void pages_free(struct pages *pages) {
     rocks_walk_drop(&pages->walk);
     buckets_free(pages->buckets);
     if (pages->codec != NULL) block_codec_free(pages->codec);
-    for (size_t i = 0; i < SLOTS; i++) wipe_and_free(&pages->slots[i].plain);
+    for (size_t i = 0; i <= SLOTS; i++) wipe_and_free(&pages->slots[i].plain);
     wipe_and_free(&pages->packed);
     buf_free(&pages->sealed);
     random_wipe(&pages->random);
@@ -125,8 +126,10 @@ void pages_bucket_end(struct pages *pages, uint32_t number) { buckets_forget(pag
 
 void pages_changed(struct pages *pages) { rocks_walk_drop(&pages->walk); }
 
+void pages_aside(struct pages *pages, bool aside) { pages->aside = aside; }
+
 void pages_forget(struct pages *pages) {
-    for (size_t i = 0; i < SLOTS; i++) {
+    for (size_t i = 0; i <= SLOTS; i++) {
         pages->slots[i].used = 0;
         wipe_and_free(&pages->slots[i].plain);
     }
@@ -160,14 +163,14 @@ static bool covers(const struct page_head *head, uint64_t cursor) {
 }
 
 static struct slot *slot_find(struct pages *pages, uint64_t cursor) {
-    for (size_t i = 0; i < SLOTS; i++)
+    for (size_t i = 0; i < (size_t)SLOTS + pages->aside; i++)
         if (pages->slots[i].used > 0 && covers(&pages->slots[i].head, cursor)) return &pages->slots[i];
     return NULL;
 }
 
 static struct slot *slot_oldest(struct pages *pages) {
-    struct slot *oldest = &pages->slots[0];
-    for (size_t i = 1; i < SLOTS; i++)
+    struct slot *oldest = &pages->slots[pages->aside ? SLOTS : 0];
+    for (size_t i = 1; i < SLOTS && !pages->aside; i++)
         if (pages->slots[i].used < oldest->used) oldest = &pages->slots[i];
     oldest->used = 0;
     if (SLOTS == 1 || oldest->plain.capacity > SLOT_BYTES_MAX) wipe_and_free(&oldest->plain);

@@ -36,6 +36,7 @@ void pages_bucket_end(struct pages *pages, uint32_t number);
 
 /* Call after a commit has completed, so that later reads see it. */
 void pages_changed(struct pages *pages);
+void pages_aside(struct pages *pages, bool aside); /* store_read_aside */
 /* Call after pages were changed: wipes the cache. */
 void pages_forget(struct pages *pages);
 void pages_random(struct pages *pages, uint8_t *out, size_t bytes);

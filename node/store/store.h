@@ -270,6 +270,8 @@ struct page {
     struct page_head head;
     struct bytes plain; /* items, as block_frame_next walks them */
 };
+/* While this is on, reading a page ends only the views of other pages that were read meanwhile. */
+void store_read_aside(struct store *store, bool aside);
 /* The page that holds `cursor`; ERR_NOT_FOUND when no page does. */
 enum err store_page_at(struct store *store, uint64_t cursor, struct page *out) MUST_USE;
 /* The first page whose last cursor is >= `cursor`; none at or past the first page of a batch that has not completed, so that who

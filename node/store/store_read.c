@@ -246,6 +246,8 @@ enum err store_meta_from(struct store *store, const char *prefix, const char *fr
     return store_read_note(store, error != OK ? error : read);
 }
 
+void store_read_aside(struct store *store, bool aside) { pages_aside(store->pages, aside); }
+
 enum err store_page_at(struct store *store, uint64_t cursor, struct page *out) {
     return store_read_note(store, pages_at(store->pages, cursor, out));
 }

@@ -2,6 +2,7 @@
 #include "crypto/secret.h"
 #include "gossip/codec/pack.h"
 #include "node/cmd/access/access_change.h"
+#include "node/cmd/access/gets_option.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
@@ -54,7 +55,11 @@ static enum outcome clients_save(const struct invocation *invocation, struct hel
     struct buf line = {0};
     const struct bytes name = added ? added->name : without;
     char act[FIELDS_NAME_BYTES_MAX + 16];
-    snprintf(act, sizeof act, "%s %.*s", added ? "add" : "remove", (int)name.size, (const char *)name.data);
+    snprintf(act, sizeof act, "%s %.*s",
+             !added                                            ? "remove"
+             : strcmp(invocation->arguments[0], "change") == 0 ? "change"
+                                                               : "add",
+             (int)name.size, (const char *)name.data);
     const struct link_question question = {ASK(CLIENTS, ask_name, bytes_of_text(act)), .timeout_ms = RELOAD_MS};
     if (added) live_client_write(&line, added);
     enum outcome outcome = line.failed ? command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY))
@@ -65,9 +70,26 @@ static enum outcome clients_save(const struct invocation *invocation, struct hel
 
 static void client_json(struct json_out *json, const struct live_client *client) {
     char key[CURVE_KEY_CHARS + 1];
+    struct buf subscriptions = {0};
     curve_key_text(key, client->key);
-    json_out_map(json, KEY("name", client->name), KEY("key", key), KEY("max_label", tlp_name(client->label_max)),
-                 KEY("subscriptions", client->subscriptions), KEY_TIME("expires", client->expires_ms));
+    live_subscriptions_put(&subscriptions, client->subscriptions, 0);
+    json_out_object(json);
+    json_out_keys(json, KEY("name", client->name), KEY("key", key), KEY("max_label", tlp_name(client->label_max)),
+                  KEY("subscriptions", bytes_of_buf(&subscriptions)), KEY_TIME("expires", client->expires_ms));
+    gets_member(json, live_client_gets(client));
+    json_out_object_end(json);
+    buf_free(&subscriptions);
+}
+
+/* Applies --gets. The client then points into `field`. */
+static enum outcome gets_read(const struct invocation *invocation, struct live_client *client, struct buf *field) {
+    unsigned gets = 0;
+    if (gets_option(invocation, &gets) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
+    live_subscriptions_put(field, client->subscriptions, gets);
+    client->subscriptions = bytes_of_buf(field);
+    if (field->failed) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (live_subscriptions_valid(client->subscriptions)) return OUTCOME_SUCCESS;
+    return command_usage(invocation, "a client has at most %d subscriptions and kinds of --gets together", LIVE_SUBSCRIPTIONS_MAX);
 }
 
 /* --- add --- */
@@ -117,11 +139,12 @@ static enum outcome client_free_place(const struct invocation *invocation, const
 static enum outcome add(const struct invocation *invocation) {
     struct live_client client = {0};
     struct held_clients held;
-    struct buf out = {0};
+    struct buf out = {0}, field = {0};
     bool again = false;
     enum outcome outcome = client_read(invocation, &client);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     outcome = clients_load(invocation, &held, true);
+    if (outcome == OUTCOME_SUCCESS) outcome = gets_read(invocation, &client, &field);
     if (outcome == OUTCOME_SUCCESS) outcome = client_free_place(invocation, &held, &client, &again);
     if (outcome == OUTCOME_SUCCESS) outcome = clients_save(invocation, &held, again ? client.name : bytes_of(NULL, 0), &client);
     if (outcome == OUTCOME_SUCCESS) {
@@ -136,11 +159,12 @@ static enum outcome add(const struct invocation *invocation) {
         command_print_buf(&out);
     }
     buf_free(&out);
+    buf_free(&field);
     clients_end(&held);
     return outcome;
 }
 
-/* --- list, remove --- */
+/* --- list, change, remove --- */
 
 static void client_line(struct buf *out, const struct live_client *client) {
     char moment[MOMENT_TEXT_BYTES] = "never", key[CURVE_KEY_CHARS + 1];
@@ -148,7 +172,8 @@ static void client_line(struct buf *out, const struct live_client *client) {
     curve_key_text(key, client->key);
     buf_put(out, client->name);
     buf_put_format(out, "\t%s\t%s\texpires %s\tsubscriptions ", key, tlp_name(client->label_max), moment);
-    buf_put(out, client->subscriptions);
+    live_subscriptions_put(out, client->subscriptions, 0);
+    gets_column(out, live_client_gets(client));
     buf_put_text(out, "\n");
 }
 
@@ -173,6 +198,30 @@ static enum outcome list(const struct invocation *invocation) {
         command_print_buf(&out);
     }
     buf_free(&out);
+    clients_end(&held);
+    return outcome;
+}
+
+static enum outcome change_one(const struct invocation *invocation) {
+    struct held_clients held;
+    struct buf out = {0}, field = {0};
+    struct json_out json = json_out_of(&out);
+    if (!command_has(invocation, "gets")) return command_usage(invocation, "say what changes, such as --gets tasks or --gets none");
+    enum outcome outcome = clients_load(invocation, &held, true);
+    const struct live_client *found = live_clients_of_name(&held.clients, bytes_of_text(invocation->arguments[1]));
+    struct live_client client = found ? *found : (struct live_client){0};
+    if (outcome == OUTCOME_SUCCESS && !found)
+        outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "there is no client %s; `comity client list` shows them",
+                               invocation->arguments[1]);
+    if (outcome == OUTCOME_SUCCESS) outcome = gets_read(invocation, &client, &field);
+    if (outcome == OUTCOME_SUCCESS) outcome = clients_save(invocation, &held, client.name, &client);
+    if (outcome == OUTCOME_SUCCESS) {
+        invocation->json ? client_json(&json, &client) : client_line(&out, &client);
+        if (invocation->json) json_out_line(&json);
+        command_print_buf(&out);
+    }
+    buf_free(&out);
+    buf_free(&field);
     clients_end(&held);
     return outcome;
 }
@@ -265,7 +314,8 @@ static enum outcome show(const struct invocation *invocation) {
 static enum outcome keygen_out(const struct invocation *invocation) { return out_as_argument(invocation, 1, true, keygen); }
 
 static const struct command_form forms[] = {
-    {"add", "NAME KEY", "[--tlp-max LABEL] [--subscription S,...] [--until TIME]", add},
+    {"add", "NAME KEY", "[--tlp-max LABEL] [--subscription S,...] [--gets KIND,...] [--until TIME]", add},
+    {"change", "NAME", "--gets KIND,...", change_one},
     {"list", "", "", list},
     {"remove", "NAME", "", remove_one, .means = "revoke"},
     {"show", "", "", show},
@@ -277,6 +327,7 @@ static const struct command_form forms[] = {
 static const struct command_option options[] = {
     {"tlp-max", "LABEL", "the most restrictive label that the client sees (default: TLP:AMBER); never TLP:RED", "add"},
     {"subscription", "S[,S...]", "the client may follow only these subscriptions", "add"},
+    GETS_OPTION,
     {"until", "TIME", "30d, 12h, or a date (default: the client has access until it is removed)", "add"},
     {"out", "FILE", "another way to name the FILE to write", "keygen"},
     {0},
@@ -285,7 +336,7 @@ static const struct command_option options[] = {
 const struct command cmd_client = {
     .name = "client",
     .forms = forms,
-    .summary = "add, list and remove the clients of the live feed (ZeroMQ)",
+    .summary = "add, change and remove the clients of the live feed (ZeroMQ)",
     .details =
         "A client creates its keys with `client keygen FILE`, which prints the public key: use that as KEY. The client needs\n"
         "this node's address and public key, which `client show` prints. A removed client is disconnected at once.",

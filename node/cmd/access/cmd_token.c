@@ -6,6 +6,7 @@
 #include "node/base/dir.h"
 #include "node/base/moment.h"
 #include "node/cmd/access/access_change.h"
+#include "node/cmd/access/gets_option.h"
 #include "node/cmd/access/token_options.h"
 #include "node/cmd/access/web_address.h"
 #include "node/cmd/cli/client.h"
@@ -132,6 +133,7 @@ static enum outcome add(const struct invocation *invocation) {
                           .label_max = TLP_AMBER,
                           .read = !command_has(invocation, "write") && !command_has(invocation, "about"),
                           .rate = token_tool_rate(token_tool_find(asked_text(command_value(invocation, "for")))),
+                          .routes = token_tool_routes(token_tool_find(asked_text(command_value(invocation, "for")))),
                           .scope = bytes_of_text("*"),
                           .recipients = bytes_of_text("-")};
     struct config config;
@@ -164,6 +166,12 @@ static void token_json(struct json_out *json, const struct token *token) {
     json_out_array(json);
     for (size_t i = 0; token_right_name(token, i); i++) json_out_text(json, token_right_name(token, i));
     json_out_array_end(json);
+    gets_member(json, token->gets);
+    json_out_key(json, "routes");
+    json_out_array(json);
+    for (unsigned i = 0; i < TOKEN_ROUTES_COUNT; i++)
+        if (token_reads_by(token, 1u << i)) json_out_text(json, token_route_name(i));
+    json_out_array_end(json);
     json_out_key(json, "collections");
     json_out_array(json);
     for (struct bytes rest = token->scope; rest.size > 0;) json_out_string(json, fields_split(&rest, ','));
@@ -191,6 +199,10 @@ static void token_line(struct buf *out, const struct token *token) {
     if (token->misp_published) buf_put_text(out, "\tMISP events published");
     for (size_t i = 0; token_right_name(token, i); i++)
         buf_put_format(out, "%s%s", i == 0 ? "\tAPI: " : ",", token_right_name(token, i));
+    for (unsigned i = 0; i < TOKEN_ROUTES_COUNT; i++)
+        if (token->routes >> i & 1)
+            buf_put_format(out, "%s%s", token->routes & ((1u << i) - 1) ? "," : "\tonly ", token_route_name(i));
+    gets_column(out, token->gets);
     buf_put_text(out, "\n");
 }
 
@@ -287,7 +299,7 @@ static enum outcome rights_change(const struct invocation *invocation) {
                                      &(struct link_question){.type = FRAME_ASK_TOKENS, .timeout_ms = RELOAD_MS});
     access_change_end(&change);
     if (!invocation->json && change.which == ACCESS_TOKENS &&
-        (command_has(invocation, "tlp-max") || command_has(invocation, "collections")))
+        (command_has(invocation, "tlp-max") || command_has(invocation, "collections") || command_has(invocation, "gets")))
         buf_put_text(&said, "Lists and feeds follow by themselves. A TAXII client that asks only for changes does not: let it read "
                             "everything again.\n");
     if (outcome == OUTCOME_SUCCESS) command_print_buf(&said);
@@ -327,14 +339,42 @@ static enum outcome change_one(const struct invocation *invocation) {
     return definitions_change(invocation, strcmp(definitions, "yes") == 0);
 }
 
+/* --- losses --- */
+
+static void loss_put(void *out, struct bytes row) {
+    buf_put(out, document_string(row, "kind"));
+    buf_put_text(out, " ");
+    buf_put(out, document_string(row, "name"));
+    buf_put_text(out, ": ");
+    buf_put(out, document_string(row, "remedy"));
+    buf_put_text(out, "\n");
+}
+
+static enum err losses_words(struct buf *out, struct bytes document) {
+    if (document_count(document, "tools") == 0) {
+        buf_put_text(out, "No token, live client or hook has lost anything by an upgrade.\n");
+        return OK;
+    }
+    buf_put_text(out, "These tools no longer get the kinds that their lines name. Give each only those that it needs:\n");
+    (void)document_each(document, "tools", loss_put, out);
+    buf_put_text(out, "If the others need none of them: comity matter acknowledge problem-tool-losses\n");
+    return OK;
+}
+
+static enum outcome losses(const struct invocation *invocation) {
+    return client_print(invocation, QUESTION(TOKEN, ask_verb, asked_text("losses")), losses_words);
+}
+
 static const struct command_form forms[] = {
     {"add", "NAME",
      "[--for TOOL] [--tlp-max LABEL] [--collections C,...] [--read] [--write --publish-to NAME,...] [--until TIME] [--may "
-     "RIGHT,...] [--about NETWORK,...] [--certificate FINGERPRINT]",
+     "RIGHT,...] [--gets KIND,...] [--about NETWORK,...] [--certificate FINGERPRINT]",
      add},
-    {"change", "NAME", "[--tlp-max LABEL] [--until TIME] [--without RIGHT,...] [--definitions yes|no]", change_one},
+    {"change", "NAME", "[--tlp-max LABEL] [--gets KIND,...] [--until TIME] [--without RIGHT,...] [--definitions yes|no]",
+     change_one},
     {"list", "", "", list},
     {"show", "NAME", "", list},
+    {"losses", "", "", losses},
     {"remove", "NAME", "", remove_one, .means = "revoke"},
     {0},
 };
@@ -349,6 +389,7 @@ static const struct command_option options[] = {
     {"write", NULL, "may post objects, which the node publishes", "add, change"},
     {"may", "RIGHT,...", "its rights at /api/v1: query, and with it share, requests, decide or findings; or none, the default",
      "add, change"},
+    GETS_OPTION,
     {"about", "NETWORK,...", "a constituent's token: it gets the findings about these networks and domains, and nothing else",
      "add, change"},
     {"publish-to", "NAME[,NAME...]", "the pinned agencies that may read what it posts or sends; * for all", "add, change"},
@@ -358,7 +399,7 @@ static const struct command_option options[] = {
      "add, change"},
     {"sightings", NULL, "may report sightings through MISP's API; they reach an author by the rule of `comity match --tell`",
      "add, change"},
-    {"for", "TOOL", "print the address and the settings to paste, for one of " TOKEN_SETTINGS_TOOLS, "add"},
+    {"for", "TOOL", "open only this tool's routes, and print the settings to paste; one of " TOKEN_SETTINGS_TOOLS, "add"},
     {"certificate", "FINGERPRINT",
      "valid only with this client certificate; the certificate alone also gives access (web.client_ca)", "add, change"},
     {"until", "TIME", "30d, 12h, or a date (default: the token is valid until it is removed)", "add, change"},
@@ -376,7 +417,8 @@ const struct command cmd_token = {
     .details =
         "The token is printed once; the node stores its hash. A tool sends the token as the password of user NAME (HTTP Basic),\n"
         "or as a Bearer token. A removed token is refused from then on. All nodes of this agency accept the same tokens.\n"
-        "`change` sets the rights that you name, and leaves the others. The tool keeps its token.",
+        "`change` sets the rights that you name, and leaves the others. The tool keeps its token.\n"
+        "`losses` lists the tokens, live clients and hooks that got more before an upgrade, and how to give it back.",
     .prints_json = true,
     .options = options,
 };

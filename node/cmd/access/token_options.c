@@ -1,5 +1,6 @@
 #include "node/cmd/access/token_options.h"
 
+#include "node/cmd/access/gets_option.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/control/requests_login.h"
 #include "node/identity/trust_files.h"
@@ -50,12 +51,15 @@ static enum outcome rights_read(const struct invocation *invocation, struct toke
     if (may && !user_rights_parse_token(&token->rights, bytes_of_text(may)))
         return command_usage(
             invocation, "--may %s: give some of query, share, requests, decide and findings, with commas between, or none", may);
+    if (gets_option(invocation, &token->gets) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (token->about.size > 0 || command_has(invocation, "about")) return about_read(invocation, token);
     if (token_rights_fault(token)) return command_usage(invocation, "--may: %s", token_rights_fault(token));
     if (to || !token_sends(token)) token->recipients = bytes_of_text(to ? to : "-");
     const bool group = !token_groups_all(token) && token_groups_some(token);
     if (!token->read && !token->write) return command_usage(invocation, "a token must read or write; to end it, remove it");
     if (token->misp_published && !token->read) return command_usage(invocation, "--misp-published needs --read");
+    if (command_has(invocation, "gets") && token->gets != 0 && !token->read)
+        return command_usage(invocation, "--gets needs --read");
     if (token->sightings && !token->read) return command_usage(invocation, "--sightings needs --read");
     if (to && !token_sends(token)) return command_usage(invocation, "--publish-to needs --write, or --may with share or requests");
     if (token_sends(token) && !to && bytes_equal_text(token->recipients, "-") && !group)

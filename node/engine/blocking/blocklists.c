@@ -312,7 +312,8 @@ enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct
 
 static bool same_rights(const struct principal *a, const struct principal *b) {
     return a->labels == b->labels && a->group_labels == b->group_labels && a->exits == b->exits && a->scope.any == b->scope.any &&
-           a->scope.only == b->scope.only && a->scope.count == b->scope.count &&
+           a->scope.only == b->scope.only && a->scope.withheld == b->scope.withheld && a->scope.earlier == b->scope.earlier &&
+           a->scope.count == b->scope.count &&
            memcmp(a->scope.groups, b->scope.groups, a->scope.count * sizeof *a->scope.groups) == 0;
 }
 

@@ -2,6 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/blocking/withheld.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/lifetime.h"
@@ -76,6 +77,8 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     const bool for_people = facts->reader.exit == POLICY_LOCAL || facts->reader.exit == POLICY_CONSOLE;
     if (!object.foreign && !for_people && comment_stays(leaving->item)) return refused(rule, "comment.internal");
     if (!for_people && !leaving->findings && finding_part_is(leaving->item)) return refused(rule, FINDING_RULE);
+    if (withheld_from(engine, leaving, &marks, leads_to_blocking(facts->reader.exit, leaving->item)))
+        return refused(rule, WITHHELD_RULE);
     object.author_removed = groups_shut_out(engine, marks.group, leaving->author, leaving->head->arrived_ms);
     if (object.marks) facts = reading_facts(engine, facts, &marks, leaving->author, leaving->grant);
     if (egress_decide(facts, &object)) return true;

@@ -1,5 +1,5 @@
-/* sight: the one judgement of which stored objects a reader may see: by its labels and groups, by the policy for its exit, and for
-   a blocking export by the quarantine.
+/* sight: the one judgement of which stored objects a reader may see: by its labels and groups, by the policy for its exit, for a tool by
+   what it was given by name (withheld.h), and for a blocking export by the quarantine.
 
    policy/facts.h gathers the facts for gossip/policy/policy.h. */
 #ifndef NODE_SIGHT_H

@@ -97,13 +97,24 @@ static bool sees_without_pap(struct verdict_reader *reader, struct object_view *
     return seen;
 }
 
+/* Nor is this agency's own word against blocking a value void for a tool that would not get the object. */
+static bool sees_cancel(struct verdict_reader *reader, struct object_view *view) {
+    const struct scope *given = reader->sight.scope;
+    struct scope whole = given ? *given : (struct scope){.any = true};
+    const char *rule;
+    whole.withheld = 0;
+    if (is_own(reader, view)) reader->sight.scope = &whole;
+    const bool seen = sees(reader, view, &rule) || sees_without_pap(reader, view);
+    reader->sight.scope = given;
+    return seen;
+}
+
 static bool cancel_stands(void *context, uint64_t cursor) {
     static struct buf copy;
     struct verdict_reader *reader = context;
     struct object_view view;
-    const char *rule;
-    return object_copy_at(reader->engine, &view, &copy, cursor) == OK &&
-           (sees(reader, &view, &rule) || sees_without_pap(reader, &view)) && !versions_superseded(reader->engine, &view);
+    return object_copy_at(reader->engine, &view, &copy, cursor) == OK && sees_cancel(reader, &view) &&
+           !versions_superseded(reader->engine, &view);
 }
 
 /* Has the author an indicator of this kind for the value, which the reader sees and which was modified at `since_ms` or later? */

@@ -136,6 +136,16 @@ bool matter_acknowledged(const struct engine *engine, const struct acknowledgeme
 
 /* --- collecting the matters --- */
 
+/* A pager has to ring for an urgent request, also if its hook was not given requests. An alert's matter has none of its words, and
+   those about own records need the policy's `own_records`. */
+static void words_withhold(const struct engine *engine, const struct principal *principal, struct matter *matter) {
+    const unsigned harmless = matter->subject == ABOUT_ALERT ? GETS_ALL : GETS_ALERTS | GETS_TASKS | GETS_DISCUSSIONS;
+    if (!principal || (matter->source.closed & SECRECY_OWN_RECORD)) return;
+    if ((secrecy_withheld(engine, principal, &matter->source) & ~harmless) == 0) return;
+    matter_cause(matter, "matter.withheld", "a matter of the kind %s waits for a person", matter_kind_name(matter->kind));
+    matter_command(matter, "comity matter show %s", matter->id);
+}
+
 static void take(void *context, const struct matter *matter) {
     struct collecting *collecting = context;
     const struct matters_question *question = collecting->question;
@@ -147,6 +157,7 @@ static void take(void *context, const struct matter *matter) {
     if (matter->subject == ABOUT_ACT && question->principal && question->principal->role == BY_API) return;
     const bool done = matter_acknowledged(collecting->engine, &collecting->acknowledgements, matter, &row.acknowledged);
     if (done && matter->once) return;
+    words_withhold(collecting->engine, question->principal, &row.matter);
     row.due = matter->deadline_ms != 0 && matter->deadline_ms <= collecting->now_ms + MATTERS_DUE_MS;
     row.place = place_of(&row);
     out->open++;

@@ -236,10 +236,11 @@ static void tombstones_take(struct turn *turn) {
 
 static uint64_t terms_of(struct engine *engine, const struct misp_view *view) {
     const struct tombstones *gone = tombstones_of(engine);
-    uint8_t hash[HASH_BYTES], numbers[3 * 8];
+    uint8_t hash[HASH_BYTES], numbers[4 * 8];
     put_be64(numbers, gone->fences[POLICY_LIST]);
     put_be64(numbers + 8, gone->fences[POLICY_BLOCKING]);
     put_be64(numbers + 16, view->filters);
+    put_be64(numbers + 24, view->scope.withheld);
     /* The name's number rises when a release offers attributes differently, so that stored catalogues are compared again. */
     hash_of(hash, "comity-misp-terms-3", bytes_of(numbers, sizeof numbers),
             bytes_of(view->scope.groups, view->scope.count * HASH_BYTES));

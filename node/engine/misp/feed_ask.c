@@ -32,6 +32,8 @@ static enum err view_name(struct misp_view *view, const struct engine *engine, c
     buf_put_u8(&name, (uint8_t)view->reads);
     buf_put_u8(&name, (uint8_t)(view->scope.any << 1 | view->scope.only));
     buf_put_u64(&name, !view->scope.any && principal->group_labels ? principal->group_names : 0);
+    /* Two tokens that get different kinds cannot share a catalogue. */
+    if (principal->role == BY_TOKEN && scope_given(&view->scope) != 0) buf_put_u32(&name, scope_given(&view->scope));
     enum err err = misp_choice_write(&name, choice);
     view->key = store_id_mark(engine->store, principal->role == BY_HOOK ? bytes_of_text(principal->name) : bytes_of_buf(&name));
     buf_put_u8(&name, (uint8_t)view->selection.labels);

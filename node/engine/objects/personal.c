@@ -1,6 +1,5 @@
 #include "node/engine/objects/personal.h"
 
-#include "gossip/records/marks.h"
 #include "node/engine/objects/walk.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/about.h"
@@ -20,13 +19,6 @@
 #define STEPS_MAX 3
 
 static bool is_a(const struct item *item, const char *type) { return bytes_equal_text(item->type, type); }
-
-bool personal_itself(const struct item *item) {
-    struct marks marks;
-    if (item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.personal || marks.police)) return true;
-    if (is_a(item, "identity") && jsonpick_has(item->text, "identity_class", "individual")) return true;
-    return about_person(item->type, item->text);
-}
 
 bool personal_may_belong(struct bytes type) {
     return comment_has_type(type) || bytes_equal_text(type, "file") || bytes_equal_text(type, "artifact") ||
@@ -86,6 +78,7 @@ struct search {
     enum personal_doubt doubt;
     unsigned steps; /* that may still be taken from one belonging to the next */
     bool found;
+    bool (*is)(const struct item *item); /* personal_itself or protected_itself */
 };
 
 static bool belongs(struct search search, const struct item *item);
@@ -98,7 +91,7 @@ static bool leads_to_person(struct search search, struct bytes id) {
     while (!found && walk_next(&walk, &view)) {
         if (!bytes_equal(view.item.id, id)) continue;
         stored = true;
-        found = personal_itself(&view.item) || belongs(search, &view.item);
+        found = search.is(&view.item) || belongs(search, &view.item);
     }
     if (walk_end(&walk) != OK) return true;
     return stored ? found : search.doubt == UNKNOWN_IS_PERSON && person_record_type(stixid_type(id));
@@ -120,7 +113,7 @@ static bool referrers_belong(struct search search, const struct item *item) {
         if (is_a(item, "file"))
             found = link_read(&link, &view.item) && bytes_equal(link.file, item->id) && link_belongs(search, &link);
         else if (is_a(&view.item, "file") && references_include(&view.item, item->id))
-            found = personal_itself(&view.item) || belongs(search, &view.item);
+            found = search.is(&view.item) || belongs(search, &view.item);
     return walk_end(&walk) != OK || found;
 }
 
@@ -133,7 +126,9 @@ static bool belongs(struct search search, const struct item *item) {
     struct link link;
     if (search.steps == 0) return false;
     search.steps--;
-    if (is_a(item, "file") && (jsonpick_exists(item->text, "x_comity_about") || was_unlinked(search.engine, item->id))) return true;
+    if (is_a(item, "file") && search.is == personal_itself &&
+        (jsonpick_exists(item->text, "x_comity_about") || was_unlinked(search.engine, item->id)))
+        return true;
     if (is_a(item, "file") || is_a(item, "artifact")) return referrers_belong(search, item);
     if (link_read(&link, item)) return link_belongs(search, &link);
     if (!comment_has_type(item->type)) return false;
@@ -143,7 +138,11 @@ static bool belongs(struct search search, const struct item *item) {
 }
 
 bool personal_belongs(struct engine *engine, const struct item *item, enum personal_doubt doubt) {
-    return belongs((struct search){engine, doubt, STEPS_MAX, false}, item);
+    return belongs((struct search){engine, doubt, STEPS_MAX, false, personal_itself}, item);
+}
+
+bool protected_belongs(struct engine *engine, const struct item *item) {
+    return belongs((struct search){engine, UNKNOWN_IS_NOBODY, STEPS_MAX, false, protected_itself}, item);
 }
 
 bool personal_part_alone(struct engine *engine, const struct item *item) {

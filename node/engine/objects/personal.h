@@ -9,16 +9,16 @@
 
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/module.h"
+#include "node/formats/stix/sensitive.h"
 
 struct policy_facts;
 
 /* A link may name a record that has ended or has yet to arrive, so nobody knows whether it is a person's or an organisation's. */
 enum personal_doubt { UNKNOWN_IS_PERSON, UNKNOWN_IS_NOBODY };
 
-/* By its marks, or evidently by its text. Reads no page. */
-bool personal_itself(const struct item *item);
 bool personal_may_belong(struct bytes type); /* false: no object of this type belongs to a person. Reads no page */
 bool personal_belongs(struct engine *engine, const struct item *item, enum personal_doubt doubt);
+bool protected_belongs(struct engine *engine, const struct item *item); /* to a witness, a victim or a minor */
 static inline bool personal_is(struct engine *engine, const struct item *item) {
     return personal_itself(item) || personal_belongs(engine, item, UNKNOWN_IS_PERSON);
 }

@@ -98,7 +98,7 @@ static void on_affected(void *context, const struct object_view *view) {
 /* A link that arrives late makes an earlier photograph personal data. */
 static enum err belongings_review(struct stock *stock, const struct gate *gate, const struct object_view *view) {
     struct reviewing reviewing = {stock, gate, view->cursor, OK};
-    if (!gate->hook->personal) personal_affected(gate->sight.engine, &view->item, on_affected, &reviewing);
+    if (gate_guards_files(gate)) personal_affected(gate->sight.engine, &view->item, on_affected, &reviewing);
     return reviewing.err;
 }
 

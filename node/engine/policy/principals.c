@@ -5,6 +5,7 @@
 #include "node/base/dir.h"
 #include "node/hook/settings/hook_settings.h"
 #include "node/engine/policy/accounts.h"
+#include "node/engine/policy/earlier_tools.h"
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/plain_pages.h"
 #include "node/engine/policy/token_uses.h"
@@ -108,7 +109,7 @@ void principal_of_process(struct engine *engine, struct client *client) {
        subscribers are unknown. */
     principal->labels = engine->settings.live_pub_max == TLP_NONE ? 0 : rights_labels(engine->settings.live_pub_max);
     principal->exits = 1u << POLICY_LIVE;
-    principal->scope.any = true;
+    principal->scope = (struct scope){.any = true, .withheld = GETS_ALL};
 }
 
 static void name_take(struct principal *out, struct bytes name) {
@@ -140,6 +141,11 @@ static const struct token *token_of(const struct engine *engine, struct bytes pr
     return token && (token->expires_ms == 0 || token->expires_ms > engine_wall_ms(engine)) ? token : NULL;
 }
 
+/* A token that lacks "*" sees only the groups that it names. */
+unsigned token_withheld(const struct token *token) {
+    return GETS_ALL & ~token->gets & (token_groups_all(token) ? ~0u : ~(unsigned)GETS_HIDDEN);
+}
+
 void principal_of_token(struct engine *engine, struct principal *out, const struct token *token) {
     bool groups = token_groups_some(token);
     *out = (struct principal){.role = BY_TOKEN,
@@ -150,7 +156,10 @@ void principal_of_token(struct engine *engine, struct principal *out, const stru
     name_take(out, token->name);
     if (token->read) out->labels = token_labels_any(token);
     if (token->read && groups) out->group_labels = token_labels_group(token);
-    out->scope = (struct scope){.any = token_groups_all(token), .only = token->collections == 0};
+    out->scope = (struct scope){.any = token_groups_all(token),
+                                .only = token->collections == 0,
+                                .withheld = token_withheld(token),
+                                .earlier = earlier_token(engine, token)};
     if (groups && !out->scope.any) groups_take(engine, &out->scope, token, out->group_names);
 }
 
@@ -169,6 +178,7 @@ void principal_of_user(struct engine *engine, struct principal *out, const struc
     principal_of_token(engine, out, &token);
     out->role = roles[user->role];
     out->exits = 1u << POLICY_CONSOLE;
+    out->scope.withheld = 0;
     /* A reader never acts, whatever rights are left from a higher role that an operator or the provider has taken away. */
     out->rights = out->role == BY_READER ? user->rights & RIGHT_RECORDS : user->rights;
     out->writes = (out->rights & RIGHT_SHARE) != 0;
@@ -180,6 +190,10 @@ static void api_take(struct principal *out, const struct token *token) {
     out->exits = 1u << POLICY_TAXII;
     out->rights = token_rights_fault(token) ? 0 : token->rights;
     out->writes = (out->rights & RIGHT_SHARE) != 0;
+    /* Each right opens operations that name these kinds. */
+    if (out->rights & RIGHT_QUERY) out->scope.withheld &= ~(unsigned)(GETS_DISCUSSIONS | GETS_TASKS | GETS_ALERTS);
+    if (out->rights & RIGHT_REQUESTS) out->scope.withheld &= ~(unsigned)GETS_REQUESTS;
+    out->withheld = out->scope.withheld;
     if (token->about.size == 0) return;
     /* Without the right query, a constituent can only ask for the rows of findings (server.c). */
     out->rights = RIGHT_FINDINGS;
@@ -207,9 +221,17 @@ const struct hook *principals_hook_at(const struct engine *engine, size_t index)
     return principals && index < principals->hooks.count ? &principals->hooks.hooks[index] : NULL;
 }
 
-static void reader_take(struct principal *out, enum principal_role role, struct bytes name, unsigned labels,
-                        enum policy_exit exit) {
-    *out = (struct principal){.role = role, .labels = labels, .group_labels = labels, .exits = 1u << exit, .scope.any = true};
+struct scope principals_hook_scope(const struct engine *engine, const struct hook *hook) {
+    return (struct scope){.any = true, .withheld = GETS_ALL & ~hook->gets, .earlier = earlier_hook(engine, hook)};
+}
+
+static struct scope client_scope(const struct engine *engine, const struct live_client *reader) {
+    return (struct scope){.any = true, .withheld = GETS_ALL & ~live_client_gets(reader), .earlier = earlier_client(engine, reader)};
+}
+
+static void reader_take(struct principal *out, enum principal_role role, struct bytes name, unsigned labels, enum policy_exit exit,
+                        struct scope scope) {
+    *out = (struct principal){.role = role, .labels = labels, .group_labels = labels, .exits = 1u << exit, .scope = scope};
     name_take(out, name);
 }
 
@@ -236,12 +258,15 @@ void principal_ask(struct engine *engine, struct client *client, const struct fr
         out->session = number;
     } else if (client->process == ROLE_LIVE) {
         const struct live_client *reader = client_of(engine, frame->body);
-        if (reader) reader_take(out, BY_CLIENT, reader->name, rights_labels(reader->label_max), POLICY_LIVE);
+        if (reader)
+            reader_take(out, BY_CLIENT, reader->name, rights_labels(reader->label_max), POLICY_LIVE, client_scope(engine, reader));
     } else if (client->process == ROLE_FETCH) {
         fetched_list_principal(engine, client, frame->body);
     } else if (client->process == ROLE_HOOK) {
         const struct hook *hook = hook_of(principals, frame->body);
-        if (hook) reader_take(out, BY_HOOK, bytes_of_text(hook->name), hook->labels, hook_exit(hook));
+        if (hook)
+            reader_take(out, BY_HOOK, bytes_of_text(hook->name), hook->labels, hook_exit(hook),
+                        principals_hook_scope(engine, hook));
     }
 }
 

@@ -25,8 +25,10 @@ void principals_hooks(struct engine *engine, struct bytes settings);
 /* The running hook of this name; null: none. */
 const struct hook *principals_hook(const struct engine *engine, struct bytes name);
 const struct hook *principals_hook_at(const struct engine *engine, size_t index); /* null: there are no more */
+struct scope principals_hook_scope(const struct engine *engine, const struct hook *hook);
 
 struct token;
+unsigned token_withheld(const struct token *token); /* bits of enum gets */
 void principal_of_token(struct engine *engine, struct principal *out, const struct token *token);
 /* The tokens and live clients that the web and live processes were last given. Null or empty without such a process. */
 const struct tokens *principals_token_list(const struct engine *engine);

@@ -1,11 +1,13 @@
 #include "node/engine/policy/secrecy_of.h"
 
+#include "node/engine/policy/groups.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/runtime/runtime.h"
 #include "gossip/statements/share.h"
 #include "gossip/statements/sighting.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/comment.h"
+#include "node/formats/stix/sensitive.h"
 
 #include <string.h>
 
@@ -36,20 +38,36 @@ struct secrecy secrecy_of_marks(struct engine *engine, const struct item *item, 
     return of_marks(engine, item, author, NULL);
 }
 
+/* Findings have a right of their own. */
+static struct secrecy with_kinds(struct secrecy secrecy, const struct item *item) {
+    if (!finding_part_is(item)) secrecy.closed |= sensitive_itself(item) << SECRECY_GETS_SHIFT;
+    return secrecy;
+}
+
 struct secrecy secrecy_of_item(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES],
                                const struct permit *grant) {
     struct share_facts share;
     struct item original;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&share, &original, item->text) != OK) return secrecy_unknown();
-        return of_marks(engine, &original, share.object.entry.agency_id, NULL);
+        return with_kinds(of_marks(engine, &original, share.object.entry.agency_id, NULL), &original);
     }
-    struct secrecy secrecy = of_marks(engine, item, author, grant);
+    struct secrecy secrecy = with_kinds(of_marks(engine, item, author, grant), item);
     if (finding_part_is(item)) secrecy.closed |= 1u << POLICY_TAXII | 1u << POLICY_HOOK;
     /* A sighting carries its object's markings but not its group, so it could belong to any group. */
     if (bytes_equal_text(item->type, SIGHTING_TYPE)) secrecy.any_group = true;
     if (memcmp(author, engine->agency_id, AGENCY_ID_BYTES) == 0 && comment_stays(item)) secrecy.closed |= 1u << POLICY_TAXII;
     return secrecy;
+}
+
+unsigned secrecy_group_kinds(const struct engine *engine, struct bytes group) {
+    const struct group_known *known = group.size == HASH_BYTES ? groups_find(engine, group.data) : NULL;
+    return known && group_hidden(known) ? GETS_HIDDEN : 0;
+}
+
+unsigned secrecy_withheld(const struct engine *engine, const struct principal *principal, const struct secrecy *source) {
+    if (principal->scope.withheld == 0) return 0;
+    return principal->scope.withheld & (source->closed >> SECRECY_GETS_SHIFT | secrecy_group_kinds(engine, secrecy_group(source)));
 }
 
 bool secrecy_shown(const struct engine *engine, const struct principal *principal, const struct secrecy *source) {
@@ -62,6 +80,8 @@ bool secrecy_shown(const struct engine *engine, const struct principal *principa
     if (exit == POLICY_TAXII && limits->world && secrecy.tlp != TLP_CLEAR) return false;
     const bool entitled = principal->role == BY_HOOK || (principal->rights & RIGHT_RECORDS) != 0;
     if ((secrecy.closed & SECRECY_OWN_RECORD) != 0 && (!limits->own_records || !entitled)) return false;
+    /* A hook hears that there is news or a matter, without the words (node/engine/matters/matters.c). */
+    if (principal->role != BY_HOOK && secrecy_withheld(engine, principal, &secrecy) != 0) return false;
     if (secrecy.any_group && !principal->scope.any) return false;
     const struct bytes group = secrecy_group(&secrecy);
     const unsigned labels = principal->labels | (group.size > 0 ? principal->group_labels : 0);

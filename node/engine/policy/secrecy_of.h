@@ -25,4 +25,9 @@ bool secrecy_shown(const struct engine *engine, const struct principal *principa
 /* Does the item have one of these labels (bits of enum tlp), and is its group in `scope`? */
 bool item_within(const struct item *item, unsigned labels, const struct scope *scope);
 
+/* GETS_HIDDEN if the group with this id hides its members, else 0. The id may be empty. */
+unsigned secrecy_group_kinds(const struct engine *engine, struct bytes group);
+/* The kinds of the source that the principal was not given, as bits of enum gets. */
+unsigned secrecy_withheld(const struct engine *engine, const struct principal *principal, const struct secrecy *source);
+
 #endif

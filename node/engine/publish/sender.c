@@ -49,7 +49,9 @@ enum err sender_of_client(struct sender *out, struct client *client, struct byte
 
 bool sender_reads(struct engine *engine, const struct sender *sender, const struct object_view *view) {
     struct sight sight;
-    sight_open(&sight, engine, sender->exit, sender->labels, sender->exit == POLICY_LOCAL ? NULL : &sender->scope);
+    struct scope scope = sender->scope;
+    scope.withheld = 0; /* a tool that gets less may not therefore send more */
+    sight_open(&sight, engine, sender->exit, sender->labels, sender->exit == POLICY_LOCAL ? NULL : &scope);
     sight.group_labels = sender->group_labels;
     return sight_allows(&sight, view);
 }

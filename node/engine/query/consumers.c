@@ -31,7 +31,7 @@ bool consumer_of(struct consumer_stand *out, const struct fetch_question *questi
     /* The order in which a token names its groups is irrelevant. */
     qsort(scope.groups, scope.count, HASH_BYTES, ids_compare);
     put_be32(facts, question->labels);
-    put_be32(facts + 4, (uint32_t)(scope.any | scope.only << 1));
+    put_be32(facts + 4, (uint32_t)(scope.any | scope.only << 1) | scope_given(&scope) << 2);
     hash_of(hash, "comity-consumer-scope", bytes_of(facts, sizeof facts),
             bytes_of(scope.groups, scope.any ? 0 : scope.count * HASH_BYTES));
     hash_of(hash, "comity-consumer-terms", bytes_of(hash, sizeof hash), question->terms);

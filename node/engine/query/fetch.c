@@ -183,7 +183,7 @@ static bool on_gone(void *context, const struct tombstone_row *row) {
     }
     take->looked++;
     bool seen = row->cursor <= take->seen && selection_label(&take->selection, row->tlp) && ((row->exits >> take->exit) & 1);
-    seen = seen && scope_takes(&take->scope, bytes_of(row->group, row->grouped ? HASH_BYTES : 0));
+    seen = seen && tombstone_within(walk->engine, row, &take->scope);
     if (seen && selection_may_match(walk->engine, &take->selection, row, walk->now_ms)) {
         bool held = is_replaced(walk->engine, take, row);
         if (!held || take->keeps) tombstone_put(walk->engine, walk->client, row, held ? CONTROL_VERSION_HELD : 0);

@@ -50,6 +50,7 @@ uint64_t fetch_terms(struct engine *engine, const struct fetch_state *take, cons
     buf_put_raw(&text, rest, HASH_BYTES);
     schema_write(&text, visibility_exit_schema(), &engine->policy.exits[take->exit]);
     buf_put_u32(&text, take->selection.labels);
+    buf_put_u32(&text, take->scope.withheld);
     for (int label = 0; label <= TLP_RED; label++) buf_put_u64(&text, engine->policy.labels[label].retention_max_ms);
     if (subscription) text_put(&text, subscription->filter);
     names_put(engine, &text);

@@ -1,6 +1,6 @@
 #include "node/engine/query/gate.h"
 
-#include "crypto/units.h"
+#include "node/engine/blocking/withheld.h"
 #include "node/engine/objects/personal.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/policy/principals.h"
@@ -8,12 +8,13 @@
 
 #include <stdio.h>
 
-#define PART_WAIT_MS HOUR_MS
-
 enum err gate_open(struct gate *out, struct engine *engine, const struct hook *hook) {
     const struct bytes filter = bytes_of_text(hook->filter ? hook->filter : "");
     struct filter_problem problem; /* reading hooks.yaml has reported it */
-    *out = (struct gate){.hook = hook, .scope.any = true, .selection.labels = selection_labels(hook->label_max)};
+    *out = (struct gate){
+        .hook = hook, .scope = principals_hook_scope(engine, hook), .selection.labels = selection_labels(hook->label_max)};
+    out->scope.withheld &= ~(unsigned)GETS_PERSONAL; /* gate_ask sees to that, and names the hook's setting */
+    if (!hook->personal) out->scope.withheld &= ~(unsigned)GETS_PROTECTED;
     const enum err err = filter.size > 0 ? filter_parse(&out->selection.asked, filter, &problem) : OK;
     if (err != OK) return err;
     if (out->selection.asked) {
@@ -26,14 +27,16 @@ enum err gate_open(struct gate *out, struct engine *engine, const struct hook *h
 
 void gate_close(struct gate *gate) { selection_free(&gate->selection); }
 
+bool gate_guards_files(const struct gate *gate) { return !gate->hook->personal || (gate->scope.withheld & WITHHELD_OF_FILES); }
+
 enum gate_answer gate_ask(const struct gate *gate, const struct object_view *view) {
-    if (!sight_allows(&gate->sight, view)) return selection_label(&gate->selection, view->item.tlp) ? GATE_POLICY : GATE_LABEL;
+    const bool fresh = view->head.arrived_ms + WITHHELD_PART_MS > gate->sight.facts.context.now_ms;
+    if (!selection_label(&gate->selection, view->item.tlp)) return GATE_LABEL;
+    if (fresh && gate_guards_files(gate) && personal_part_alone(gate->sight.engine, &view->item)) return GATE_EARLY;
+    if (!sight_allows(&gate->sight, view)) return GATE_POLICY;
     if (!selection_matches(&gate->selection, &gate->sight, view)) return GATE_FILTER;
     if (versions_superseded(gate->sight.engine, view)) return GATE_REPLACED;
-    if (gate->hook->personal) return GATE_OPEN;
-    if (personal_is(gate->sight.engine, &view->item)) return GATE_PERSONAL;
-    const bool fresh = view->head.arrived_ms + PART_WAIT_MS > gate->sight.facts.context.now_ms;
-    return fresh && personal_part_alone(gate->sight.engine, &view->item) ? GATE_EARLY : GATE_OPEN;
+    return !gate->hook->personal && personal_is(gate->sight.engine, &view->item) ? GATE_PERSONAL : GATE_OPEN;
 }
 
 static enum gate_answer hook_ask(struct engine *engine, const struct hook *hook, const struct object_view *view) {
@@ -48,7 +51,7 @@ void gate_explain(struct engine *engine, const struct object_view *view, struct 
     static const struct {
         const char *rule, *words;
     } limits[GATE_OPEN] = {[GATE_LABEL] = {"hook.label", "has a lower max-label"},
-                           [GATE_POLICY] = {"default", "is not shown it"},
+                           [GATE_POLICY] = {"default", "is not shown it, or lacks a kind in `gets`"},
                            [GATE_FILTER] = {"hook.filter", "has a filter that it does not match"},
                            [GATE_REPLACED] = {"default", "sends only the version that counts"},
                            [GATE_PERSONAL] = {"hook.personal", "lacks `personal-data: yes`"},

@@ -24,6 +24,7 @@ enum err query_groups(struct engine *engine, struct client *client, const struct
         bool member = group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER;
         if (!member || group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER) continue;
         if (!scope_takes(&principal->scope, bytes_of(known->id, HASH_BYTES))) continue;
+        if ((principal->scope.withheld & GETS_HIDDEN) && group_hidden(known) && !principal->writes) continue;
         pack_write_array(&rows, 2);
         pack_write_bin(&rows, bytes_of(known->id, HASH_BYTES));
         alias_write(engine, &rows, principal->group_names, known);

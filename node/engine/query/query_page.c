@@ -154,8 +154,7 @@ static bool on_tombstone(void *context, const struct tombstone_row *row) {
     if (walk->full) return false;
     bool shown = ((page->labels >> row->tlp) & 1) != 0 && ((row->exits >> page->exit) & 1) != 0;
     page->looked++;
-    if (shown && scope_takes(&page->scope, bytes_of(row->group, row->grouped ? HASH_BYTES : 0)))
-        tombstone_put(walk->engine, walk->client, row);
+    if (shown && tombstone_within(walk->engine, row, &page->scope)) tombstone_put(walk->engine, walk->client, row);
     page->after = row->number;
     return true;
 }
@@ -264,7 +263,8 @@ static bool page_narrow(struct page_state *page, const struct principal *princip
 
 /* A hash of a TAXII client's name and of all inputs that decide which objects it is shown; 0: the request needs no key. */
 static uint64_t shown_key(const struct page_state *page) {
-    const uint64_t facts[] = {page->labels, page->versions, page->scope.any, page->scope.only};
+    const uint64_t facts[] = {page->labels, page->versions, page->scope.any,
+                              page->scope.only | (uint64_t)scope_given(&page->scope) << 1};
     uint8_t hash[HASH_BYTES];
     if (page->exit != POLICY_TAXII || page->versions == CONTROL_VERSION_GONE) return 0;
     hash_of(hash, "comity-shown", bytes_of_text(page->who), bytes_of(facts, sizeof facts));

@@ -44,6 +44,8 @@ enum policy_exit principal_exit(const struct principal *principal) {
 /* Keeps only the groups that are in both scopes. */
 static void scope_narrow(struct scope *asked, const struct scope *allowed) {
     asked->only = asked->only || allowed->only;
+    asked->withheld = allowed->withheld;
+    asked->earlier = allowed->earlier;
     if (allowed->any) return;
     if (asked->any) {
         bool only = asked->only;

@@ -43,6 +43,7 @@ struct principal {
     unsigned group_labels;                /* TLP labels that the principal may see when it requests only group objects */
     unsigned exits;                       /* output channels that the principal may use, as bits of enum policy_exit */
     struct scope scope;                   /* groups whose objects the principal may see */
+    unsigned withheld;                    /* of BY_API: `scope.withheld`, apart from requests that correct (principal_begins) */
     /* for a token: key for looking up which group each of the token's group names means (policy/group_names.h) */
     uint64_t group_names;
     uint64_t session; /* a console user's session number (node/engine/policy/accounts.h) */
@@ -59,6 +60,11 @@ void principal_of_login(struct principal *out, uint32_t uid);
 /* The principal's name in the ledger and the log: "login 1000", "token soc", "user anna", "web". */
 void principal_text(char out[static PRINCIPAL_TEXT_BYTES], const struct principal *principal);
 const char *principal_role_name(enum principal_role role);
+
+/* Call before each request. The right `share` recalls and corrects what went to the token's recipients, also if it may not read that. */
+static inline void principal_begins(struct principal *principal, bool corrects) {
+    if (principal->withheld != 0) principal->scope.withheld = corrects ? 0 : principal->withheld;
+}
 
 /* The exit whose limits bind what the principal is shown in answers, as opposed to feeds and lists. */
 enum policy_exit principal_exit(const struct principal *principal);

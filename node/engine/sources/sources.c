@@ -234,7 +234,8 @@ static void object_hear(struct engine *engine, struct sources *sources, const st
         misreports_hear(engine, sources->misreports, view, agency_number(sources, view->author), sighted);
     if (!report && !bytes_equal_text(item->type, "opinion") && !bytes_equal_text(item->type, "sighting")) return;
     const struct secrecy source = object_secrecy(engine, view);
-    const bool closed = (source.closed & ~(1u << POLICY_TAXII)) != 0; /* the levels are those of the console and hooks */
+    const bool closed =
+        (source.closed & SECRECY_EXITS & ~(1u << POLICY_TAXII)) != 0; /* the levels are those of the console and hooks */
     level_set(sources, source.tlp, source.any_group || closed || secrecy_group(&source).size > 0);
     if (!report) {
         reactions_hear(engine, &sources->next.reactions, view, sources->level);

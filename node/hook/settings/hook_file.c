@@ -1,5 +1,6 @@
 #include "node/hook/settings/hook_file.h"
 
+#include "node/access/gets.h"
 #include "node/base/outfile.h"
 #include "crypto/units.h"
 #include "node/formats/filter/filter.h"
@@ -74,6 +75,12 @@ static bool kind_read(struct yaml_tree *tree, const struct yaml_node *node, void
     return yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: %s", node->text, known);
 }
 
+static bool gets_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
+    const unsigned kind = gets_named(bytes_of_text(node->text));
+    *(unsigned *)member |= kind;
+    return kind != 0 || yaml_tree_refuse(tree, node, "\"%s\" is unknown; valid values: " GETS_WORDS, node->text);
+}
+
 static bool mode_read(struct yaml_tree *tree, const struct yaml_node *node, void *member) {
     char *end = NULL;
     if (strcmp(node->text, "any") == 0) {
@@ -137,12 +144,13 @@ static bool hook_whole(struct yaml_tree *tree, const struct yaml_node *map, void
                                 "leave them out");
 }
 
+#define GETS OWN("gets", gets, .read = gets_read, .each = YAML_LIST)
 #define OF_EVERY_HOOK                                                                                                              \
     LABEL("max-label", label_max, .most = TLP_AMBER_STRICT, .needed = "TLP:GREEN"),                                                \
         OWNS_ENDED("runs", runs.words, runs.count, .read = path_word_read, .least_rows = 1),                                       \
         OWNS_ENDED("reads", reads.words, reads.count, .read = path_word_read, .least_rows = 1),                                    \
         OWNS_ENDED("writes", writes.words, writes.count, .read = path_word_read, .least_rows = 1),                                 \
-        FLAG("network", network, "no", "yes"), DURATION("time-limit", limit_ms, SECOND_MS, DAY_MS),                                \
+        FLAG("network", network, "no", "yes"), DURATION("time-limit", limit_ms, SECOND_MS, DAY_MS), GETS,                          \
         TEXT("subscription", subscription), TEXT("filter", filter, .read = filter_read)
 
 static YAML_TABLE(command_table, hook, "line in a hook that calls a command", hook_whole,
@@ -169,7 +177,8 @@ static YAML_TABLE(file_table, hook, "line in a hook that writes a file", hook_wh
                   });
 
 static bool parcels_whole(struct yaml_tree *tree, const struct yaml_node *map, void *record) {
-    const struct hook *hook = record;
+    struct hook *hook = record;
+    hook->personal |= (hook->gets & GETS_PERSONAL) != 0;
     return hook->keep_ms >= hook->heartbeat_ms ||
            yaml_tree_refuse_key(tree, map, "keep: the folder would be empty between two heartbeats; keep parcels longer");
 }
@@ -179,6 +188,7 @@ static YAML_TABLE(outward_table, hook, "line in a hook that writes parcels", par
                       TEXT("parcels-to", parcels, .read = path_read),
                       LABEL("max-label", label_max, .needed = "TLP:GREEN"),
                       TEXT("filter", filter, .read = filter_read),
+                      GETS,
                       FLAG("personal-data", personal, "no", "yes"),
                       FLAG("encrypt", clear, "yes", "no"),
                       OWN("mode", mode, .read = mode_read),

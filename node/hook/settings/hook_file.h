@@ -30,6 +30,7 @@ struct hook {
     const char *filter;       /* node/formats/filter/filter.h; null: none */
     enum tlp label_max;       /* the most restrictive label that it may see; never TLP:RED */
     unsigned labels;          /* a bit for each enum tlp that it may see; never TLP:RED */
+    unsigned gets;            /* what it is given by name, as bits of enum gets */
     /* A command gets objects on its standard input; a file is written, and what loads it is called. */
     const char *file;          /* null: a command */
     struct hook_words command; /* of a file: its reload, which may be empty */

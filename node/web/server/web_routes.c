@@ -128,10 +128,26 @@ static bool misp_client_astray(const struct web_request *request) {
     return key && !strchr(key, ' ') && !exists;
 }
 
+/* Does a token for one tool ask by another tool's route? If it may write, it still posts by TAXII, and reads no object there. */
+static bool route_closed(struct web_request *request) {
+    struct token *token = &request->user.token;
+    const char *url = request->url;
+    const enum token_route route = is_taxii(url)                     ? TOKEN_TAXII
+                                   : request->foreign_api            ? (web_crowdsec_takes(url) ? TOKEN_CROWDSEC : TOKEN_MISP_API)
+                                   : strncmp(url, "/misp/", 6) == 0  ? TOKEN_MISP_FEED
+                                   : strncmp(url, "/lists/", 7) == 0 ? TOKEN_LISTS
+                                                                     : TOKEN_FEED;
+    if (token->routes == 0 || token_reads_by(token, route)) return false;
+    token->read = false;
+    return route != TOKEN_TAXII || !token->write;
+}
+
 static enum MHD_Result route(struct web_request *request) {
     const char *url = request->url;
     if (request->api) return api_handle(request);
     if (request->user.token.about.size > 0) return web_error(request, MHD_HTTP_FORBIDDEN, "This token only gets /findings.csv");
+    if (route_closed(request))
+        return web_error(request, MHD_HTTP_FORBIDDEN, "This token was made for another tool, and does not open %.200s", url);
     if (is_taxii(url)) return taxii_handle(request);
     if (request->foreign_api && !request->user.token.read) return web_error(request, MHD_HTTP_FORBIDDEN, "This token may not read");
     if (request->foreign_api) return web_crowdsec_takes(url) ? web_crowdsec(request) : web_misp_api(request);

@@ -5,6 +5,8 @@
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/policy/secrecy_of.h"
+#include "node/formats/stix/sensitive.h"
 #include "node/engine/recall/withdrawals/asserted.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/recall/withdrawals/visibility.h"
@@ -174,6 +176,14 @@ static void group_put(struct tombstone_row *row, const struct item *item) {
     if (row->grouped) memcpy(row->group, marks.group.data, HASH_BYTES);
 }
 
+bool tombstone_within(const struct engine *engine, const struct tombstone_row *row, const struct scope *scope) {
+    const struct bytes group = bytes_of(row->group, row->grouped ? HASH_BYTES : 0);
+    const unsigned kinds = sensitive_type(bytes_of_text(row->type)) | secrecy_group_kinds(engine, group) |
+                           (row->exits & TOMBSTONE_DISCUSSION ? GETS_DISCUSSIONS : 0u) |
+                           (row->exits & TOMBSTONE_PERSONAL ? GETS_PERSONAL : 0u);
+    return scope_takes(scope, group) && (scope->earlier || (scope->withheld & kinds) == 0);
+}
+
 static void row_add(struct engine *engine, struct store_batch *batch, const struct withdrawn *object, const struct permit *grant,
                     enum tombstone_cause cause) {
     const struct item *item = object->item;
@@ -181,6 +191,8 @@ static void row_add(struct engine *engine, struct store_batch *batch, const stru
     struct buf *rows = &tombstones_of(engine)->rows;
     row.exits = tombstones_exits(engine, object->head, item, object->author, grant);
     if (row.exits == 0) return; /* no exit showed it */
+    const unsigned kinds = sensitive_itself(item);
+    row.exits |= (kinds & GETS_DISCUSSIONS ? TOMBSTONE_DISCUSSION : 0) | (kinds & GETS_PERSONAL ? TOMBSTONE_PERSONAL : 0);
     row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, object->cursor, item, object->author);
     group_put(&row, item);
     uint8_t event[UUID_CHARS];

@@ -55,6 +55,9 @@ const char *tombstone_cause_name(enum tombstone_cause cause);
 /* flag that is set in tombstone_row.asserted once it has been checked whether another agency still reports the withdrawn object's
    values; the field's other bits stand for exits (enum policy_exit), and none uses this bit */
 #define TOMBSTONE_ASSERTED (1u << 15)
+/* Two bits of tombstone_row.exits that are no exit's. */
+#define TOMBSTONE_DISCUSSION 1u
+#define TOMBSTONE_PERSONAL   (1u << 15)
 struct tombstone_row {
     uint64_t number;
     uint64_t cursor; /* the item's store position: a consumer that never reached it did not see the item */
@@ -171,6 +174,9 @@ enum err revocation_load(struct engine *engine) MUST_USE;
 /* Visits the withdrawal records on disk after number `after`, in order, until `visit` returns false. ERR_CORRUPT, ERR_IO. */
 typedef bool tombstone_visit(void *context, const struct tombstone_row *row);
 enum err tombstones_each(struct engine *engine, uint64_t after, tombstone_visit *visit, void *context) MUST_USE;
+
+/* May a reader with this scope have had the object? An id can give a value away. */
+bool tombstone_within(const struct engine *engine, const struct tombstone_row *row, const struct scope *scope);
 
 /* Serializes a withdrawal record. No side effects; exported for tests. */
 void tombstone_row_write(struct buf *out, const struct tombstone_row *row);
