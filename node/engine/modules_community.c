@@ -17,6 +17,7 @@
 #include "node/engine/nodes/ledger_look.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/notify/finding_rows.h"
+#include "node/engine/notify/host_index.h"
 #include "node/engine/notify/notifications.h"
 #include "node/engine/notify/notified.h"
 #include "node/engine/notify/notify_run.h"
@@ -84,6 +85,12 @@ const struct module modules_community[] = {
      CLIENT(notifying),
      .left = notify_left,
      .matters = notifications_matters},
+    {.name = "notified hosts",
+     STATE(notified_hosts),
+     .load = host_index_load,
+     .free = host_index_free,
+     .work = host_index_work,
+     .arrived = host_index_arrived},
     {.name = "findings", STATE(notified_sweeping), .work = notified_sweep, CLIENT(finding_marking), .left = finding_rows_left},
     {.name = "retention of requests", STATE(inquiry_keeping), .work = inquiry_keep_work},
     {.name = "unsent messages about requests", STATE(unsent), .free = unsent_free, .work = unsent_work},

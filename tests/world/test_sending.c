@@ -13,9 +13,9 @@
 
 #include <cmocka.h>
 
-#define SETTLE  (4 * SECOND)
-#define SECRET  "quiet-relay.example.org"
-#define WARNING "is held here only as TLP:AMBER of b"
+#define SETTLE   (4 * SECOND)
+#define SECRET   "quiet-relay.example.org"
+#define CONFINED "is held here only as TLP:AMBER of b"
 
 /* b has sent SECRET to a under this label. c has sent an indicator and a request, and is in a's group "ops". */
 static struct world *scene(uint64_t seed, const char *label, char request[static 40]) {
@@ -136,31 +136,87 @@ static void what_the_recipient_has_sent_goes_back_to_it(void **state) {
     world_close(world);
 }
 
-static void a_partners_amber_value_goes_to_others_with_a_warning(void **state) {
+static void a_partners_amber_value_stays_with_its_audience(void **state) {
     char request[40];
     struct world *world = scene(4, "amber", request);
     (void)state;
-    for (size_t i = 0; i < DOORS; i++) {
-        world_must(world, A, "%s", line_of(i, request));
-        if (!told(world, WARNING)) fail_msg("%s: %s", doors[i], world_said(world));
-        world_run(world, SETTLE);
-        assert_int_equal(ledger_rows(world, "sent to others"), i + 1);
-    }
+    for (size_t i = 0; i < DOORS; i++) world_refused(world, A, CONFINED, "%s", line_of(i, request));
     world_must(world, A, "request send --to b --kind context --about " SECRET);
-    assert_false(told(world, WARNING));
-    world_must(world, A, "request send --to c --kind context --about " SECRET " --own-source tap");
-    assert_false(told(world, WARNING));
-    world_must(world, A, "lint %s --tlp amber --to c", world_file(world, "list", SECRET "\n"));
-    assert_true(told(world, WARNING));
-    assert_int_equal(ledger_rows(world, "sent to others"), DOORS);
-    world_must(world, A, "publish %s --tlp amber --to c", world_file(world, "list", "ours.example\n" SECRET "\n"));
-    assert_true(told(world, WARNING));
+    /* Sending it back to its author does not make it this agency's own. */
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "back", SECRET "\nhttps://" SECRET "/a\n"));
+    world_run(world, SETTLE);
+    world_refused(world, A, CONFINED, "publish %s --tlp amber --to c", world_file(world, "link", "https://" SECRET "/a\n"));
+    world_refused(world, A, CONFINED, "publish %s --tlp red --to c", world_file(world, "list", "ours.example\n" SECRET "\n"));
+    world_run(world, SETTLE);
+    assert_true(world_finds(world, C, "ours.example"));
+    assert_false(world_holds(world, C, "quiet-relay"));
+    world_must(world, A, "publish %s --tlp amber --to c --own-source tap", world_file(world, "list", SECRET "\n"));
     world_run(world, SETTLE);
     assert_true(world_finds(world, C, SECRET));
-    assert_int_equal(ledger_rows(world, "sent to others"), DOORS + 1);
     /* Now it is no longer only a partner's. */
     world_must(world, A, "request send --to c --kind context --about " SECRET);
-    assert_false(told(world, WARNING));
+    world_close(world);
+}
+
+static void a_permission_lets_the_value_go(void **state) {
+    char request[40];
+    struct world *world = scene(12, "amber", request);
+    (void)state;
+    world_must(world, B, "permission grant %s --for a --to c", said_id(1));
+    world_run(world, SETTLE);
+    world_must(world, A, "request send --to c --kind context --about " SECRET);
+    world_refused(world, A, "stored here under TLP:AMBER", "request send --to c --kind context --tlp green --about " SECRET);
+    world_close(world);
+}
+
+static void every_field_of_an_object_is_judged(void **state) {
+    static const char *const members[] = {
+        "\"description\":\"Beacons to QUIET-RELAY.example.org, daily\"",
+        "\"description\":\"first line\\nquiet-relay\\u002eexample.org\"",
+        "\"description\":\"quiet-relay [dot] example [dot] org\"",
+        "\"labels\":[\"mail.quiet-relay(.)example(.)org\"]",
+        "\"external_references\":[{\"source_name\":\"s\",\"url\":\"https://go.example/?u=quiet-relay%2Eexample%2Eorg\"}]",
+        "\"x_hosts\":{\"" SECRET "\":1}",
+        "\"x_file\":{\"payload_bin\":\"c2VlIHF1aWV0LXJlbGF5LmV4YW1wbGUub3JnCg==\"}",
+        "\"description\":\"Beacons to other-quiet-relay.example.org\"", /* another name */
+    };
+    const size_t count = sizeof members / sizeof *members;
+    char request[40], text[700];
+    struct world *world = scene(13, "red", request);
+    (void)state;
+    for (size_t i = 0; i < count; i++) {
+        snprintf(text, sizeof text,
+                 "{\"type\":\"malware\",\"spec_version\":\"2.1\",\"id\":\"malware--0c7d1e52-3b9a-4f60-8a14-%012zu\","
+                 "\"created\":\"2024-01-01T00:00:00.000Z\",\"modified\":\"2024-01-01T00:00:00.000Z\",\"name\":\"Loader\","
+                 "\"is_family\":true,%s}",
+                 i, members[i]);
+        const int code = world_ask(world, A, "publish %s --tlp red --to c", world_file(world, "object.json", text));
+        if ((code != 0) != (i + 1 < count) || told(world, "derived.held") != (code != 0))
+            fail_msg("%s: exit %d: %s", members[i], code, world_blamed(world));
+    }
+    world_refused(world, A, "derived.held", "publish %s --tlp green --to c --title 'Around " SECRET "'",
+                  world_file(world, "list", "ours.example\n"));
+    world_close(world);
+}
+
+static void no_partner_silences_the_others(void **state) {
+    struct world *world = world_open(3, 14);
+    (void)state;
+    world_publish(world, A, "first-ours.example", "amber", "b");
+    world_run(world, SETTLE);
+    world_must(world, B, "publish %s --tlp red --to a",
+               world_file(world, "list", "google.com\n1.1.1.1\nfirst-ours.example\nwell-known.example\nolder.example\n"));
+    world_publish(world, C, "well-known.example", "green", "a");
+    world_run(world, SETTLE);
+    world_must(world, A, "trust suspend b");
+    world_run(world, SETTLE);
+    world_publish(world, B, "newer.example", "red", "a");
+    world_run(world, SETTLE);
+    assert_true(world_finds(world, A, "newer.example") && world_finds(world, A, "google.com"));
+    world_must(world, A,
+               "request send --to c --kind context --text 'mail.google.com, 1.1.1.1, first-ours.example, well-known.example, "
+               "newer.example'");
+    world_refused(world, A, "derived.held", "request send --to c --kind context --text 'And older.example?'");
     world_close(world);
 }
 
@@ -175,7 +231,7 @@ static const char *correction_file(struct world *world, unsigned number) {
     return world_file(world, "right.json", text);
 }
 
-static void a_correction_warns_and_keeps_its_source_as_a_publication_does(void **state) {
+static void a_correction_needs_and_keeps_its_source_as_a_publication_does(void **state) {
     char request[40];
     struct world *world = scene(8, "amber", request);
     (void)state;
@@ -183,23 +239,19 @@ static void a_correction_warns_and_keeps_its_source_as_a_publication_does(void *
     said_publish(world, A, (struct said){4, "misread.example", .how = "--tlp amber --to c"});
     world_run(world, SETTLE);
     world_must(world, A, "correct %s %s --reason typo --own-source 'our tap'", said_id(3), correction_file(world, 3));
-    assert_false(told(world, WARNING));
     assert_int_equal(ledger_rows(world, "\"about\":\"our tap\""), 1);
     world_must(world, A, "recall %s --reason again", said_id(3));
     world_run(world, SETTLE);
-    world_must(world, A, "correct %s %s --reason typo", said_id(4), correction_file(world, 4));
-    assert_true(told(world, WARNING));
-    assert_int_equal(ledger_rows(world, "sent to others"), 1);
+    world_refused(world, A, CONFINED, "correct %s %s --reason typo", said_id(4), correction_file(world, 4));
     world_close(world);
 }
 
-static void a_value_stays_within_its_group_without_a_warning(void **state) {
+static void a_value_moves_within_its_group(void **state) {
     struct world *world = members_founded(3, C, 5);
     (void)state;
     world_publish(world, B, SECRET, "amber", "group:net");
     world_run(world, SETTLE);
     world_must(world, A, "publish %s --tlp amber --to group:net", world_file(world, "list", SECRET "\n"));
-    assert_false(told(world, "is held here only"));
     world_close(world);
 }
 
@@ -226,14 +278,11 @@ static void a_user_hears_only_of_what_that_user_may_read(void **state) {
     asker_of_user(&user, world, A, "ida");
     assert_int_equal(user_asks(&user, SECRET, 2, ""), ERR_DENIED);
     assert_int_equal(user_asks(&user, SECRET, 2, "our tap"), OK);
-    assert_int_equal(user_asks(&user, SECRET, 3, ""), OK);
-    assert_non_null(strstr(asker_said(), WARNING));
+    assert_int_equal(user_asks(&user, SECRET, 3, ""), ERR_DENIED);
     assert_int_equal(user_asks(&user, "hidden.example", 2, ""), OK);
     assert_int_equal(user_asks(&user, "hidden.example", 3, ""), OK);
-    assert_null(strstr(asker_said(), "warning"));
     asker_close(&user);
-    world_must(world, A, "request send --to c --kind context --about hidden.example");
-    assert_true(told(world, WARNING));
+    world_refused(world, A, CONFINED, "request send --to c --kind context --about hidden.example");
     world_close(world);
 }
 
@@ -289,9 +338,12 @@ int main(void) {
                                        world_test(a_message_names_no_stricter_object_of_another_partner),
                                        world_test(the_reason_of_a_correction_is_checked),
                                        world_test(what_the_recipient_has_sent_goes_back_to_it),
-                                       world_test(a_partners_amber_value_goes_to_others_with_a_warning),
-                                       world_test(a_correction_warns_and_keeps_its_source_as_a_publication_does),
-                                       world_test(a_value_stays_within_its_group_without_a_warning),
+                                       world_test(a_partners_amber_value_stays_with_its_audience),
+                                       world_test(a_permission_lets_the_value_go),
+                                       world_test(every_field_of_an_object_is_judged),
+                                       world_test(no_partner_silences_the_others),
+                                       world_test(a_correction_needs_and_keeps_its_source_as_a_publication_does),
+                                       world_test(a_value_moves_within_its_group),
                                        world_test(a_user_hears_only_of_what_that_user_may_read),
                                        world_test(a_published_sighting_counts_at_its_author)};
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -59,7 +59,10 @@ bool roll_call(struct engine *engine, uint64_t stretch) {
     const bool usable = store_stretch(engine->store, (struct stretch_part){stretch, ROLL_PART}, &roll) == OK &&
                         roll.size >= MARKS_AT && get_be32(roll.data) == version();
     if (usable) {
-        value_labels_of(engine)->labels |= roll.data[LABELS_AT];
+        struct value_labels *held = value_labels_of(engine);
+        held->labels |= roll.data[LABELS_AT];
+        held->valued |= roll.data[LABELS_AT];
+        held->foreign |= roll.data[LABELS_AT]; /* a roll does not say whose they are */
         for (uint64_t span = 0; span < SPANS; span++)
             for (enum tlp tlp = TLP_NONE; tlp <= TLP_RED; tlp++)
                 if (roll.data[SPANS_AT + span] >> tlp & 1) labelmap_note(&engine->labels, first + span * LABELMAP_SPAN, tlp);

@@ -50,8 +50,10 @@ void value_labels_set(struct value_labels *held, enum tlp tlp, uint32_t hash) {
     __builtin_prefetch(ahead->word, 1);
 }
 
-void value_labels_note(struct value_labels *held, const struct item *item) {
+void value_labels_note(struct value_labels *held, const struct item *item, bool foreign) {
     held->labels |= 1u << item->tlp;
+    if (item->observable_count > 0) held->valued |= 1u << item->tlp;
+    if (item->observable_count > 0 && foreign) held->foreign |= 1u << item->tlp;
     for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
         value_labels_set(held, item->tlp, value_labels_hash(held, item->observables[i]));
 }

@@ -20,7 +20,8 @@ struct value_labels {
     /* for each label, a bitmap in which the hash of every value stored under that label sets a bit; null: nothing with that label
        is stored */
     uint64_t *places[TLP_RED + 1];
-    unsigned labels; /* the labels that occur on stored items, as bits of enum tlp */
+    unsigned labels;          /* the labels that occur on stored items, as bits of enum tlp */
+    unsigned valued, foreign; /* those that may occur on items with values, and on such items of other agencies */
     /* labels (bits of enum tlp) for which the filter of stored values could not allocate a bitmap; for these, the filter reports
        every value as possibly stored */
     unsigned blind;
@@ -37,7 +38,7 @@ struct value_labels {
 MODULE_STATE(value_labels);
 
 void value_labels_free(struct value_labels *held);
-void value_labels_note(struct value_labels *held, const struct item *item);
+void value_labels_note(struct value_labels *held, const struct item *item, bool foreign);
 /* The two halves of value_labels_note, for who keeps hashes: only the bits below VALUE_LABELS_PLACES count, and only values of
    TLP:GREEN and above are set. */
 uint32_t value_labels_hash(const struct value_labels *held, struct observable observable);

@@ -19,11 +19,12 @@
 #define EARLY_ITEMS 100000 /* with more items, the first query would wait noticeably */
 
 /* A re-shared object is indexed under the id of the object inside. */
-static void versions_note(struct engine *engine, const struct item *item) {
+static void versions_note(struct engine *engine, const struct page_head *head, const struct item *item) {
     struct item original;
     struct share_facts facts;
     bool passed_on = bytes_equal_text(item->type, SHARE_TYPE) && share_read(&facts, &original, item->text) == OK;
-    value_labels_note(value_labels_of(engine), passed_on ? &original : item);
+    const bool foreign = passed_on || memcmp(head->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    value_labels_note(value_labels_of(engine), passed_on ? &original : item, foreign);
     if (!engine->ids.once) return;
     if (passed_on) idset_note(&engine->ids, store_id_mark(engine->store, original.id));
     idset_note(&engine->ids, store_id_mark(engine->store, item->id));
@@ -31,7 +32,7 @@ static void versions_note(struct engine *engine, const struct item *item) {
 
 void versions_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     (void)batch;
-    versions_note(engine, object->item);
+    versions_note(engine, object->head, object->item);
 }
 
 void versions_begin(struct engine *engine) {
@@ -76,7 +77,7 @@ void versions_go_on(struct engine *engine) {
     struct object_view view;
     while (walk_next(&walk, &view)) {
         labelmap_note(&engine->labels, view.cursor, view.item.tlp);
-        versions_note(engine, &view.item);
+        versions_note(engine, &view.head, &view.item);
     }
     const enum err err = walk_end(&walk);
     /* All earlier labels are known, except for the span that this turn continues. */

@@ -124,7 +124,8 @@ struct sender {
     /* The strictest label, and the groups, of stored objects that the user may replace with a newer version. */
     enum tlp replace_max;
     struct scope replace_scope;
-    bool fetches; /* it is a fetch process, which replaces only objects of its own list */
+    bool fetches;  /* it is a fetch process, which replaces only objects of its own list */
+    bool notifies; /* it sends findings by `notify`, which has had each of their rows judged */
     /* A value that this node holds under a stricter label may still be published under a weaker one if the user or the policy file
        names an independent origin of the value, such as the agency's own sinkhole. This is the origin that last justified such a
        value; null: none */

@@ -13,7 +13,8 @@
 #define STANDING_PINNED_BY_THIEF 0x80u /* in this list only, beside the bits of enum policy_standing */
 
 struct suspended_partners {
-    struct buf rows; /* each an agency's id and one byte of bits; an agency may have several */
+    struct buf rows;  /* each an agency's id and one byte of bits; an agency may have several */
+    struct buf since; /* each a suspended agency's id and the time of its suspension (8 bytes) */
 };
 MODULE_STATE(suspended_partners);
 
@@ -37,6 +38,16 @@ static inline bool partner_pinned_by_thief(const struct engine *engine, const ui
 static inline bool partner_suspended(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     return (partner_bits(engine, agency_id) & (STANDING_SUSPENDED | STANDING_PINNED_BY_THIEF)) != 0 ||
            follows_tie(engine, agency_id).unlisted;
+}
+
+/* Is it suspended by an operator or as a thief's pin, and was it so at this time already? */
+static inline bool partner_suspended_at(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES],
+                                        uint64_t time_ms) {
+    const struct buf *since = &suspended_partners_of(engine)->since;
+    for (size_t at = 0; at < since->size; at += AGENCY_ID_BYTES + 8)
+        if (memcmp(since->data + at, agency_id, AGENCY_ID_BYTES) == 0 && get_be64(since->data + at + AGENCY_ID_BYTES) < time_ms)
+            return true;
+    return false;
 }
 
 /* "expelled" or "suspended": how the agency's alerts and requests are shown. Null: it is in good standing. */

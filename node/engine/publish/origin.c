@@ -168,19 +168,23 @@ static void texts_of_row(struct engine *engine, const struct publication *public
 
 /* --- the rule against publishing another agency's object as our own --- */
 
+bool origin_permits(const struct engine *engine, const uint8_t *author, struct bytes id, const uint8_t *reader) {
+    static struct policy_permission permissions[PERMISSIONS_MAX];
+    for (size_t i = permission_facts(engine, permissions, PERMISSIONS_MAX, NULL, author, reader); i-- > 0;)
+        if (bytes_equal(permissions[i].object_id, id) &&
+            (permissions[i].until_ms == 0 || permissions[i].until_ms >= engine_wall_ms(engine)))
+            return true;
+    return false;
+}
+
 /* Has the object's author permitted passing the object on to every recipient of the publication? Sending it to the author needs no
    permission. */
 static bool permitted(const struct engine *engine, const struct publication *publication, const struct texts *texts) {
-    static struct policy_permission permissions[PERMISSIONS_MAX];
     for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *reader = publication->agencies.data + at;
         if (memcmp(reader, engine->agency_id, AGENCY_ID_BYTES) == 0 || memcmp(reader, texts->author, AGENCY_ID_BYTES) == 0)
             continue;
-        size_t count = permission_facts(engine, permissions, PERMISSIONS_MAX, NULL, texts->author, reader), i = 0;
-        while (i < count && (!bytes_equal_text(permissions[i].object_id, texts->id) ||
-                             (permissions[i].until_ms != 0 && permissions[i].until_ms < engine_wall_ms(engine))))
-            i++;
-        if (i == count) return false;
+        if (!origin_permits(engine, texts->author, bytes_of_text(texts->id), reader)) return false;
     }
     return true;
 }

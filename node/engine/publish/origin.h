@@ -24,6 +24,9 @@ struct publication;
 bool origin_refuses(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     const uint64_t *cursors, size_t count, char reason[static ORIGIN_REASON_BYTES]);
 
+/* Does a permission of the author for passing this object on to `reader` hold now? */
+bool origin_permits(const struct engine *engine, const uint8_t *author, struct bytes id, const uint8_t *reader);
+
 /* Is the item part of a catalogue, a collection of objects that the policy file declares to belong to no agency? */
 bool origin_catalogue(const struct engine *engine, const struct item *item);
 

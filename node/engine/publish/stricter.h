@@ -1,13 +1,15 @@
-/* stricter: the one check of all that a person or a tool sends to partners: publications, requests, answers, alerts, comments,
-   tasks and sightings. Does it reveal, by a value or a reference, something that is stored here under a stricter label?
+/* stricter: the one judge of all that a person or a tool sends to partners. Does it give away, by a value or a reference, something
+   that is stored here under a stricter label, or that a partner did not mean for these readers? The judge reads the whole item
+   itself: every field, and a file's text (node/formats/stix/named.h). holding.h says which stored objects stand against a value.
 
-   Say B has sent evil.example under TLP:RED. An indicator, a request or an alert that names it under TLP:GREEN is refused, unless
-   the user names an own source. A message to B alone passes, for B knows it. An indicator to B alone does not: this agency's own
-   tools and lists would get it under the weaker label. Had B sent it under TLP:AMBER, it could go to C under TLP:AMBER, with a
-   warning, because that label is meant for B's recipients.
+   Say B has sent evil.example under TLP:RED. An indicator, a title or a request that names it is refused for C, under any label,
+   unless B has permitted that or the user names an own source. A message to B alone passes under any label, for B knows it. A
+   TLP:GREEN indicator to B alone does not: this agency's own tools and lists would get it under the weaker label.
 
    Objects that the user may not read are ignored (sender.h): the result is the same as if they were not stored, and the user cannot
-   have derived anything from them. */
+   have derived anything from them.
+
+   Objects come here through items_look.c, and statements and the reasons of recalls through outgoing.h. */
 #ifndef NODE_STRICTER_H
 #define NODE_STRICTER_H
 
@@ -30,6 +32,9 @@ struct stricter_question {
     bool more_readers;       /* others may get it later, as new members of a group do */
     unsigned flags;          /* CONTROL_ITEM_ bits */
     struct bytes references; /* the data after the item in ASK_ITEMS, or empty */
+    struct bytes words;      /* judged with the item, although they are not in it: the text of its file */
+    /* It is for a constituent, whom a partner's TLP:AMBER may reach. The item's values are the affected hosts, and need no source. */
+    bool affected;
 };
 
 struct stricter_answer {
@@ -37,9 +42,9 @@ struct stricter_answer {
        error: the question is open, so nothing may be sent. */
     enum err err;
     const char *rule;
-    bool relies;                        /* it passes only by the user's own source, which sender.relied then names */
-    bool warns;                         /* it passes, but takes a partner's value to others than the partner named */
-    char reason[STRICTER_REASON_BYTES]; /* of the refusal or the warning */
+    bool relies; /* it passes only by the user's own source, which sender.relied then names */
+    bool warns;
+    char reason[STRICTER_REASON_BYTES]; /* of the refusal */
 };
 
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out);

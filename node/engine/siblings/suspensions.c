@@ -51,21 +51,26 @@ bool suspension_next(const struct engine *engine, size_t *at, struct access_line
     return false;
 }
 
-static void partner_put(struct buf *rows, struct bytes agency_id, unsigned bits) {
+static void partner_put(struct buf *rows, struct buf *since, struct bytes agency_id, unsigned bits, uint64_t since_ms) {
     if (bits == 0 || agency_id.size != AGENCY_ID_BYTES) return;
     buf_put(rows, agency_id);
     buf_put_u8(rows, (uint8_t)bits);
+    if (!(bits & (STANDING_SUSPENDED | STANDING_PINNED_BY_THIEF))) return;
+    buf_put(since, agency_id);
+    buf_put_u64(since, since_ms);
 }
 
 void suspensions_partners_list(struct engine *engine) {
-    struct buf *known = &suspended_partners_of(engine)->rows;
+    struct buf *known = &suspended_partners_of(engine)->rows, *since = &suspended_partners_of(engine)->since;
     struct buf rows = {0}, followed = {0};
     struct access_line line;
     struct suspension suspension;
+    buf_clear(since);
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
-        if (suspension.kind == ACCESS_PIN) partner_put(&rows, suspension.key, STANDING_PINNED_BY_THIEF);
-    for (size_t i = 0; access_each(engine, ACCESS_STANDING, &i, &line); i++) partner_put(&rows, line.key, standing_bits(line.text));
-    if (rows.failed) engine_fail(engine, "out of memory for suspended partners");
+        if (suspension.kind == ACCESS_PIN) partner_put(&rows, since, suspension.key, STANDING_PINNED_BY_THIEF, suspension.at_ms);
+    for (size_t i = 0; access_each(engine, ACCESS_STANDING, &i, &line); i++)
+        partner_put(&rows, since, line.key, standing_bits(line.text), line.changed_ms);
+    if (rows.failed || since->failed) engine_fail(engine, "out of memory for suspended partners");
     for (size_t i = 0; access_each(engine, ACCESS_FOLLOW, &i, &line); i++) follows_row_put(&followed, line.key, line.text);
     if (follows_set(engine, &followed) || !bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
         engine->facts_changes++;
@@ -82,7 +87,10 @@ enum err suspensions_load(struct engine *engine) {
     return OK;
 }
 
-void suspensions_free(struct engine *engine) { buf_free(&suspended_partners_of(engine)->rows); }
+void suspensions_free(struct engine *engine) {
+    buf_free(&suspended_partners_of(engine)->rows);
+    buf_free(&suspended_partners_of(engine)->since);
+}
 
 static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);

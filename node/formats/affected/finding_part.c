@@ -18,6 +18,10 @@ bool finding_head_pick(struct finding_head *out, const struct item *item) {
                                               jsonpick_string(item->text, "recipient", room[1], sizeof room[1]));
 }
 
+struct bytes finding_words_pick(const struct item *item, uint8_t room[static FINDING_TEXT_BYTES_MAX]) {
+    return jsonpick_string(item->text, "description", room, FINDING_TEXT_BYTES_MAX);
+}
+
 /* --- writing --- */
 
 void finding_draft_free(struct finding_draft *draft) {

@@ -25,6 +25,9 @@ static inline bool finding_part_is(const struct item *item) { return bytes_equal
 /* Reads all but `text`, and no rows. False: it is not well formed. */
 bool finding_head_pick(struct finding_head *out, const struct item *item) MUST_USE;
 
+/* The sender's words, which lie in the item or in `room`. */
+struct bytes finding_words_pick(const struct item *item, uint8_t room[static FINDING_TEXT_BYTES_MAX]);
+
 /* --- writing --- */
 
 /* The rows of a part that is being made. Zero-initialise. */

@@ -27,7 +27,7 @@ static void every_label_is_known(void **state) {
     for (unsigned i = 0; i < VALUES; i++) {
         item.tlp = (enum tlp)(TLP_CLEAR + i % 5);
         item.observables[0] = value(text, i);
-        value_labels_note(&held, &item);
+        value_labels_note(&held, &item, true);
     }
     assert_int_equal(held.labels, 1u << TLP_CLEAR | 1u << TLP_GREEN | 1u << TLP_AMBER | 1u << TLP_AMBER_STRICT | 1u << TLP_RED);
     for (unsigned i = 0; i < VALUES; i++) {

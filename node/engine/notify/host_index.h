@@ -1,0 +1,19 @@
+/* host_index: fills the table of notified hosts (publish/notified_hosts.h) from this agency's parts: from those that arrive, and
+   in turns after a start from those that are stored. */
+#ifndef NODE_HOST_INDEX_H
+#define NODE_HOST_INDEX_H
+
+#include "node/engine/publish/notified_hosts.h"
+#include "node/engine/runtime/module.h"
+#include "node/formats/affected/finding.h"
+
+#define FINDING_VALUES_MAX 3
+/* Gives the row's address, name and account as values, and returns how many it has. */
+size_t finding_values(struct observable out[static FINDING_VALUES_MAX], const struct finding *row);
+
+enum err host_index_load(struct engine *engine) MUST_USE;
+void host_index_free(struct engine *engine);
+void host_index_work(struct engine *engine);
+void host_index_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+
+#endif

@@ -1,0 +1,243 @@
+#include "node/engine/publish/holding.h"
+
+#include "node/control/items_body.h"
+#include "node/engine/blocking/neverblock.h"
+#include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/objects/value_labels.h"
+#include "node/engine/objects/versions.h"
+#include "node/engine/policy/groups.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/publish/notified_hosts.h"
+#include "node/engine/publish/origin.h"
+#include "node/engine/publish/sender.h"
+#include "node/engine/runtime/commonplace.h"
+#include "node/engine/runtime/list_rows.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/affected/finding_part.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/strictest.h"
+#include "node/formats/values/search_key.h"
+
+#include <stdio.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/param.h>
+
+#define HITS_MAX 256
+
+bool holding_known(const struct engine *engine) {
+    return value_labels_of(engine)->before <= 1 || (engine->ids.once && engine->ids_at >= engine->ids_end);
+}
+
+void holding_ask_open(struct holding_ask *out, struct engine *engine, const struct stricter_question *question) {
+    const struct value_labels *held = value_labels_of(engine);
+    const unsigned unknown = holding_known(engine) ? 0 : ~0u, hosts = notified_hosts_of(engine)->labels;
+    const unsigned readable = (question->user->labels | question->user->group_labels) & (held->labels | unknown);
+    const unsigned up_to = (2u << question->item->tlp) - 1;
+    *out = (struct holding_ask){.engine = engine, .question = question, .above = readable & ~up_to};
+    for (size_t at = 0; at < question->readers.size && out->partners < 2; at += AGENCY_ID_BYTES)
+        if (!agency_is_own(engine, question->readers.data + at))
+            out->reader = out->partners++ == 0 ? question->readers.data + at : NULL;
+    if (question->more_readers) out->reader = NULL;
+    out->confining = out->partners > 0 ? readable & up_to & ~((1u << TLP_AMBER) - 1) : 0;
+    out->valued = (out->above & (held->valued | hosts | unknown)) | (out->confining & (held->foreign | hosts | unknown));
+}
+
+/* --- one stored object --- */
+
+/* What the objects with a value say. Only current versions are counted, but for the cursors. */
+struct tally {
+    const struct holding_ask *ask;
+    struct holding *out;
+    bool freed; /* by a partner's object */
+    struct holder restricting[HOLDING_MAX];
+    size_t restricting_count;
+    uint64_t foreign_first, own_first; /* cursors: of the first that restricts, and the first own one */
+    struct holder own_stricter;
+    bool own_weaker;
+    bool sourced;                      /* an own one is of a fetched list */
+    uint64_t own_cursors[HOLDING_MAX]; /* of the latest ones */
+    size_t own_count;
+};
+
+static struct holder holder_of(const struct engine *engine, const struct object_view *view) {
+    struct holder holder = {.tlp = view->item.tlp, .own = agency_is_own(engine, view->author) || list_is_author(view->author)};
+    struct finding_head head;
+    struct marks marks;
+    holder.notified = holder.own && finding_head_pick(&head, &view->item);
+    snprintf(holder.id, sizeof holder.id, "%.*s", (int)view->item.id.size, (const char *)view->item.id.data);
+    memcpy(holder.author, holder.notified ? head.to : view->author, AGENCY_ID_BYTES);
+    memcpy(holder.via, view->via ? view->via : holder.author, AGENCY_ID_BYTES);
+    if (!holder.notified && marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES)
+        memcpy(holder.group_id, marks.group.data, HASH_BYTES);
+    return holder;
+}
+
+static bool is_from(const struct holder *holder, const uint8_t *agency_id) {
+    return memcmp(holder->author, agency_id, AGENCY_ID_BYTES) == 0 || memcmp(holder->via, agency_id, AGENCY_ID_BYTES) == 0;
+}
+
+static bool in_audience(const struct engine *engine, const struct holder *holder, const uint8_t *agency_id) {
+    const struct group_known *group = groups_find(engine, holder->group_id);
+    return agency_is_own(engine, agency_id) || is_from(holder, agency_id) ||
+           (group && group_standing(engine, group, agency_id) == ROSTER_MEMBER) ||
+           (!holder->notified && origin_permits(engine, holder->author, bytes_of_text(holder->id), agency_id));
+}
+
+static bool restricts(const struct holding_ask *ask, const struct holder *holder) {
+    const struct stricter_question *question = ask->question;
+    if (holder->tlp > question->item->tlp) return true;
+    if (holder->tlp < TLP_AMBER || (question->affected && holder->tlp == TLP_AMBER && !holder->notified)) return false;
+    for (size_t at = 0; at < question->readers.size; at += AGENCY_ID_BYTES)
+        if (!in_audience(ask->engine, holder, question->readers.data + at)) return true;
+    return false;
+}
+
+/* An author may change the label of its object. The versions of a value from a list have no labels of their own. */
+static bool is_itself(const struct holding_ask *ask, const struct object_view *view) {
+    return !(ask->question->flags & CONTROL_ITEM_GENERATED) && agency_is_own(ask->engine, view->author) &&
+           bytes_equal(view->item.id, ask->question->item->id);
+}
+
+static bool is_fetched(struct engine *engine, const struct object_view *view) {
+    const struct list_row *row = list_row_find(engine, list_of_block(engine, view->head.node_id, view->head.seq));
+    return row && row->fetched;
+}
+
+static bool counts(const struct holding_ask *ask, const struct object_view *view) {
+    return sender_reads(ask->engine, ask->question->user, view) && !origin_catalogue(ask->engine, &view->item) &&
+           !partner_suspended_at(ask->engine, view->head.agency_id, view->head.arrived_ms);
+}
+
+static void own_note(struct tally *tally, const struct object_view *view, const struct holder *holder, bool part) {
+    struct engine *engine = tally->ask->engine;
+    /* An own alert about the value does not show that this agency has found it. */
+    const bool found = !about_is_notice(view->item.type), itself = is_itself(tally->ask, view);
+    const bool stricter = holder->tlp > tally->ask->question->item->tlp;
+    tally->out->own = true;
+    tally->sourced |= is_fetched(engine, view);
+    if (found) tally->own_first = MIN(tally->own_first, view->cursor);
+    if (versions_superseded(engine, view)) return;
+    if (stricter && !itself && !part && tally->own_stricter.tlp == TLP_NONE) tally->own_stricter = *holder;
+    tally->own_weaker |= found && !stricter;
+    if (found && tally->own_count < HOLDING_MAX) tally->own_cursors[tally->own_count++] = view->cursor;
+}
+
+/* `part`: the object has the whole value of which the judged one is a part, so it can only free that. */
+static void object_note(struct tally *tally, const struct object_view *view, bool part) {
+    const struct holding_ask *ask = tally->ask;
+    if (!counts(ask, view)) return;
+    const struct holder holder = holder_of(ask->engine, view);
+    if (holder.own && !holder.notified) {
+        own_note(tally, view, &holder, part);
+        return;
+    }
+    const bool restricting = restricts(ask, &holder);
+    tally->out->readers_own |= ask->reader && is_from(&holder, ask->reader);
+    if (restricting) tally->foreign_first = MIN(tally->foreign_first, view->cursor);
+    if ((restricting && (part || tally->restricting_count == HOLDING_MAX)) || versions_superseded(ask->engine, view)) return;
+    if (restricting) tally->restricting[tally->restricting_count++] = holder;
+    tally->freed |= !restricting;
+}
+
+/* --- all objects with a value --- */
+
+static void spelling_note(struct tally *tally, struct observable value, bool part) {
+    static uint64_t cursors[HITS_MAX];
+    struct object_view view;
+    size_t count = store_find_value(tally->ask->engine->store, value, cursors, HITS_MAX);
+    while (count-- > 0 && !tally->freed)
+        if (object_view_at(tally->ask->engine, &view, cursors[count]) == OK && ledger_asked_tells(&view.item, value))
+            object_note(tally, &view, part);
+}
+
+static void value_note(struct tally *tally, struct observable value, bool part) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct observable same = search_key_for_identity(value, room);
+    spelling_note(tally, value, part);
+    if (!bytes_equal(same.value, value.value)) spelling_note(tally, same, part);
+}
+
+static void host_note(struct tally *tally, const struct notified_host *host) {
+    struct object_view view;
+    if (object_view_at(tally->ask->engine, &view, host->cursor) == OK ||
+        (host->earlier != 0 && object_view_at(tally->ask->engine, &view, host->earlier) == OK))
+        object_note(tally, &view, false);
+}
+
+/* Could the own object go where it has gone only with a source of its own? */
+static bool needed_source(const struct tally *tally, uint64_t cursor) {
+    struct engine *engine = tally->ask->engine;
+    struct object_view view;
+    struct holders holders = {0};
+    if (object_view_at(engine, &view, cursor) != OK) return false;
+    const struct holder own = holder_of(engine, &view);
+    const uint64_t modified_ms = view.item.modified_ms;
+    holders_of(engine, stored_versions(engine, bytes_of_text(own.id)), modified_ms, NULL, &holders);
+    bool beyond = true;
+    for (const struct holder *each = tally->restricting; beyond && each < tally->restricting + tally->restricting_count; each++) {
+        beyond = own.tlp < each->tlp;
+        for (size_t i = 0; !beyond && i < engine->name_count; i++)
+            beyond = holders_agency(&holders, engine->names[i].agency_id) && !in_audience(engine, each, engine->names[i].agency_id);
+    }
+    holders_free(&holders);
+    return beyond;
+}
+
+static struct holder tally_against(const struct tally *tally) {
+    if (tally->freed) return (struct holder){0};
+    bool sourced = tally->restricting_count == 0 || tally->sourced || tally->own_first < tally->foreign_first;
+    for (size_t i = 0; !sourced && i < tally->own_count; i++) sourced = needed_source(tally, tally->own_cursors[i]);
+    if (!sourced) return tally->restricting[0];
+    return tally->own_weaker ? (struct holder){0} : tally->own_stricter;
+}
+
+/* Whoever marks one of these could stop all that mentions it. */
+static bool is_everybodys(const struct engine *engine, struct observable value) {
+    if (value.kind == OBSERVABLE_TEXT) {
+        size_t at = 4;
+        while (at < value.value.size && value.value.data[at] && strchr("0123456789-", value.value.data[at])) at++;
+        return at == value.value.size && strncasecmp((const char *)value.value.data, "CVE-", 4) == 0;
+    }
+    for (size_t i = 0; value.kind == OBSERVABLE_DOMAIN && i < engine->name_count; i++)
+        if (bytes_equal_text(value.value, engine_agency_name(engine, engine->names[i].agency_id))) return true;
+    return neverblock_explain(engine, value).word == LISTS_STOPPED;
+}
+
+enum err holding_of_value(struct holding *out, const struct holding_ask *ask, struct observable value,
+                          const struct observable *whole) {
+    struct engine *engine = ask->engine;
+    const struct notified_hosts *hosts = notified_hosts_of(engine);
+    out->against.tlp = TLP_NONE;
+    out->own = out->readers_own = false;
+    if (ask->valued == 0 || !strictest_distinctive(value)) return OK;
+    if ((hosts->labels & ask->valued) && hosts->unread != 0) return ERR_BUSY;
+    const struct notified_host *host = hosts->labels & ask->valued ? hashtable_find(&hosts->table, notified_host_key(value)) : NULL;
+    const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;
+    const bool stored = (labels & ask->valued) != 0 && !is_everybodys(engine, value);
+    if (!stored && !host) return OK;
+    struct tally tally = {.ask = ask, .out = out, .foreign_first = UINT64_MAX, .own_first = UINT64_MAX};
+    if (host) host_note(&tally, host);
+    if (stored || tally.restricting_count > 0) value_note(&tally, value, false);
+    if (whole && (tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)) value_note(&tally, *whole, true);
+    out->against = tally_against(&tally);
+    return OK;
+}
+
+void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id) {
+    static uint64_t cursors[HITS_MAX];
+    struct object_view view;
+    *out = (struct holding){0};
+    for (size_t count = store_find_id(ask->engine->store, id, cursors, HITS_MAX); count-- > 0;) {
+        if (out->against.tlp != TLP_NONE && !ask->reader) return;
+        if (object_view_at(ask->engine, &view, cursors[count]) != OK || !bytes_equal(view.item.id, id) || !counts(ask, &view))
+            continue;
+        const struct holder holder = holder_of(ask->engine, &view);
+        out->own |= holder.own;
+        out->readers_own |= ask->reader && is_from(&holder, ask->reader);
+        if (out->against.tlp == TLP_NONE && (ask->above >> holder.tlp & 1) && !is_itself(ask, &view) &&
+            !versions_superseded(ask->engine, &view))
+            out->against = holder;
+    }
+}
