@@ -289,17 +289,13 @@ $(B)/tests/e2e/comity_late_answer: $(B)/node/main.o $(B)/tests/e2e/faulty/late_a
 $(B)/tests/e2e/comity_late_key: $(B)/node/main.o $(B)/tests/e2e/faulty/late_key.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) -Wl,--wrap=epoch_open $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
-# A node that has a form of objects which released versions cannot open.
-$(B)/tests/e2e/comity_new_form: $(B)/node/main.o $(B)/tests/e2e/faulty/new_form.o $(ARCHIVES)
-	$(Q)$(CC) $(ALL_LDFLAGS) -Wl,--wrap=forms_needed $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
-
 # A node whose passphrases take no time to check.
 $(B)/tests/e2e/comity_quick_passphrase: $(B)/node/main.o $(B)/tests/e2e/faulty/quick_passphrase.o $(ARCHIVES)
 	$(Q)$(CC) $(ALL_LDFLAGS) -Wl,--wrap=crypto_pwhash $^ $(LIBS_NODE) $(LIBS_GOSSIP) $(LIBS_CRYPTO) -o $@
 
 SIM_TESTS = $(B)/tests/sim/sim $(B)/tests/sim/simfast $(B)/tests/sim/scale
 E2E_TOOLS = $(patsubst %.c,$(B)/%,$(wildcard tests/e2e/*.c)) $(B)/tests/e2e/hostile/hostile \
-            $(B)/tests/e2e/comity_half_recall $(B)/tests/e2e/comity_late_answer $(B)/tests/e2e/comity_late_key $(B)/tests/e2e/comity_new_form \
+            $(B)/tests/e2e/comity_half_recall $(B)/tests/e2e/comity_late_answer $(B)/tests/e2e/comity_late_key \
             $(B)/tests/e2e/comity_quick_passphrase
 TESTS     = $(UNIT_TESTS) $(WORLD_TESTS) $(SIM_TESTS) $(E2E_TOOLS)
 

@@ -130,7 +130,7 @@ struct action {
             uint64_t number;
             const uint8_t *node_id; /* of the peer */
             uint64_t missing;       /* payloads that the peer lacks */
-            bool all_told;          /* it counts all of them; a released node only those that it still asks for */
+            bool all_told;          /* it counts all of them; a basic node perhaps only those that it still asks for */
             bool looking;           /* it does not know yet */
             int64_t clock_ahead_ms; /* of ours; 0 also when it does not tell */
             const struct verified_row *rows;

@@ -15,8 +15,8 @@ struct agencies;
 struct gossip_options {
     struct bytes own_chain;         /* this agency's chain */
     uint8_t node_id[NODE_ID_BYTES]; /* this node, named in it */
-    uint32_t features; /* announced to peers (gossip/records/features.h); 0: as the released version, which announced none */
-    uint64_t payload_quota_bytes; /* held for each foreign agency at most; 0: no bound */
+    uint32_t features;              /* announced to peers (gossip/records/features.h); 0: none, as a small node may */
+    uint64_t payload_quota_bytes;   /* held for each foreign agency at most; 0: no bound */
     struct allowance_limits limits;
     bool confirmed_only;  /* nothing is sealed to a partner's node that no card of an operator names */
     uint64_t own_reached; /* the own log is known to have had so many entries: nothing is signed while it has fewer */
@@ -131,6 +131,7 @@ struct gossip_link_view {
     bool eager_in, eager_out, probe;
     uint32_t rtt_ms;
 };
+uint32_t gossip_features(const struct gossip *gossip); /* that this node announces */
 size_t gossip_link_count(const struct gossip *gossip);
 void gossip_link_view(const struct gossip *gossip, size_t index, struct gossip_link_view *out);
 /* Does the peer of this link carry that node's log too? */

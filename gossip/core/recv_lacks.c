@@ -131,7 +131,7 @@ uint64_t lacks_tell(struct gossip *gossip, struct link *link, bool asked) {
         if (link->logs[i].common && (author || asked)) lacking += log_pairs(gossip, link, i, author, pairs, &count);
     }
     if (pairs && asked) looking_pair(gossip, link, pairs, &count);
-    struct buf *message = pairs && features_read(link->instance_peer) & FEATURE_LACKS ? emit_buf(gossip) : NULL;
+    struct buf *message = pairs && features_full(features_read(link->instance_peer)) ? emit_buf(gossip) : NULL;
     if (message) wire_lacks(message, pairs, count);
     if (message && news(link, message, count, asked)) emit_send(gossip, link, message);
     if (!pairs) gossip->actions->failed = true;

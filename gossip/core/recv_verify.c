@@ -166,7 +166,7 @@ enum err recv_verified(struct gossip *gossip, struct link *link, struct message 
     action->verified.number = link->verify_number;
     action->verified.node_id = peer->node->id;
     action->verified.missing = message->verified.missing;
-    action->verified.all_told = (features_read(link->instance_peer) & FEATURE_LACKS) != 0;
+    action->verified.all_told = features_full(features_read(link->instance_peer));
     action->verified.looking = lacks_heard(gossip, link, 0, sums);
     action->verified.clock_ahead_ms = clock_ahead_ms(gossip, link);
     action->verified.rows = (const struct verified_row *)(const void *)out->data;

@@ -116,7 +116,7 @@ static bool gives_direct(const struct gossip *gossip, const struct link *link, c
     const struct peer *peer = peers_find(&gossip->peers, link->node_id);
     if (!peer || peer->member == author->member) return peer != NULL;
     return author->member == gossip->self->member && author->slot < 0 && !log_spare(&author->log, body) &&
-           (features_read(link->instance_peer) & FEATURE_GIVES_BACK) != 0;
+           features_full(features_read(link->instance_peer));
 }
 
 /* Answers come in order. So a link is asked for no more than it carries soon, and a small payload never waits behind much. */

@@ -114,8 +114,7 @@ bool tell_chain(struct gossip *gossip, struct link *link, const uint8_t agency_i
     if (!tell_charters(gossip, link)) {
         bool readable = agency_released_accepts(&released, chain);
         chain = bytes_of_buf(&released);
-        if (!readable && buf_result(&released) == OK)
-            return true; /* there is nothing that it could follow: status tells of such partners */
+        if (!readable && buf_result(&released) == OK) return true; /* there is nothing that it could follow */
     }
     message = buf_result(&released) == OK ? emit_buf(gossip) : NULL;
     if (message) {

@@ -56,6 +56,8 @@ static const struct link *link_at(const struct gossip *gossip, size_t index) {
     return NULL;
 }
 
+uint32_t gossip_features(const struct gossip *gossip) { return features_read(gossip->instance); }
+
 size_t gossip_link_count(const struct gossip *gossip) {
     size_t count = 0;
     for (size_t i = 0; i < gossip->links.end; i++) count += gossip->links.list[i].number != 0;

@@ -14,6 +14,7 @@ enum entry_type {
     ENTRY_STATEMENT = 6,
     ENTRY_KEM_KEY = 7,   /* of a prekey: PROTOCOL.md 5.15. Released versions keep it, pass it on and do not read it, */
     ENTRY_KEM_TEXTS = 8, /* nor this: what an author made of such keys */
+    ENTRY_LEVEL = 9,     /* the features of its node: PROTOCOL.md 6.8 */
     ENTRY_TYPE_LAST = 63
 };
 

@@ -60,7 +60,6 @@ struct inquiry {
     struct bytes purpose;
     struct bytes text;
     uint8_t asked[AGENCY_ID_BYTES];
-    /* These go only to nodes that announced FEATURE_PRESERVATION. */
     bool movable;                /* nobody chose its retention, so the asker moves that with the deadline */
     uint64_t period_ms;          /* for how long data are to be preserved */
     struct bytes follows;        /* the id of an earlier request, such as the one that preserved the data; may be empty */

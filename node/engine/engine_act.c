@@ -1,5 +1,6 @@
 #include "node/engine/engine.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/rows.h"
@@ -10,7 +11,6 @@
 #include "node/engine/ingest/logs.h"
 #include "node/engine/trust/own_chain.h"
 #include "node/engine/ingest/reader.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/recall/recalls.h"
@@ -179,7 +179,7 @@ static void notice(struct engine *engine, const struct action *action) {
     switch (action->notice.kind) {
     case NOTICE_LINK_OPEN:
         if (link_opened(engine, action)) engine_tell(engine, LOG_LINK_UP, fields, "linked with %s", who);
-        announced_heard(engine, action->notice.node_id);
+        node_levels_linked(engine, action->notice.node_id);
         say_linked(engine, action->notice.node_id);
         break;
     case NOTICE_LINK_REFUSED:

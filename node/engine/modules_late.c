@@ -7,8 +7,8 @@
 #include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/valueids.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/epochs.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/token_uses.h"
@@ -41,7 +41,7 @@ const struct module modules_late[] = {
     {.name = "history", STATE(history), .arrived = history_arrived},
     {.name = "ids of values", STATE(valueids)},
     {.name = "publisher", STATE(publisher), .prepare = publisher_init, .free = publisher_free},
-    {.name = "announced", STATE(announced), .free = announced_free},
+    {.name = "levels of nodes", STATE(node_levels), .free = node_levels_free},
     {.name = "epochs", STATE(epochs), .prepare = epochs_init, .free = epochs_free},
     {0},
 };

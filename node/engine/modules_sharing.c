@@ -10,6 +10,7 @@
 #include "node/engine/health/node_matters.h"
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/matters/matters.h"
+#include "node/engine/memory/siblings.h"
 #include "node/engine/objects/old_copies.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
@@ -32,7 +33,6 @@
 #include "node/engine/runtime/carried.h"
 #include "node/engine/siblings/common_records.h"
 #include "node/engine/siblings/origins.h"
-#include "node/engine/siblings/standings.h"
 #include "node/engine/siblings/suspensions.h"
 #include "node/engine/siblings/two_persons.h"
 #include "node/engine/tools/post_store.h"
@@ -117,7 +117,7 @@ const struct module modules_sharing[] = {
      .due_ms = suspensions_due_ms,
      .matters = suspensions_matters},
     {.name = "nodes that could be readers", STATE(slots_all)},
-    {.name = "standings of partners", .matters = standings_matters},
+    {.name = "releases of own nodes", .matters = siblings_matters},
     {.name = "the running request", STATE(acting), CLIENT(acting_client)},
     {.name = "undeclared effects", STATE(undeclared_effects)},
     {.name = "two persons", STATE(two_persons), .load = two_persons_load, .matters = two_persons_matters},

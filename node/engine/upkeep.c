@@ -1,5 +1,6 @@
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/repair/conversion.h"
 #include "node/engine/evidence/evidence.h"
 #include "node/engine/policy/accounts.h"
@@ -294,7 +295,8 @@ void upkeep_tick(struct engine *engine) {
         minute(engine, now_ms, monotonic_ms);
     }
     /* At start-up this node's log opens a little after the node. A prekey that is due must not wait for the next minute. */
-    bool done = prekey_look(engine, now_ms) && pairs_look(engine), certified = own_renew_tick(engine, now_ms);
+    bool done = prekey_look(engine, now_ms) && pairs_look(engine) && node_levels_state(engine);
+    bool certified = own_renew_tick(engine, now_ms);
     recovery_tick(engine, monotonic_ms);
     common_records_begin(engine);
     /* A sibling's change goes into a file only when its record is on disk. After a crash it would count as this node's own. */

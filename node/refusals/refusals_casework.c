@@ -54,8 +54,6 @@ const struct refusal_row refusals_of_casework[] = {
     {"listing.case-closed", "the case is closed: only an open case can be listed", NULL},
     {"listing.no-partner", "name the partners", NULL},
     {"listing.policy", "the case is {label}, so nothing was changed: {rule}: {reason}", NULL},
-    {"listing.earlier-node", "the node that would answer for this agency runs a release without hit/no-hit: upgrade it",
-     ", or run `comity hit answer-here`"},
     {"listing.too-many",
      "cases are listed for too many different sets of partners ({most} for one partner, {all_most} in all): name a set that "
      "another case has",

@@ -176,7 +176,7 @@ void world_start(struct world *world, size_t node) {
                                      .payload_quota_bytes = world->payload_quota_bytes,
                                      .agencies = &world->agencies};
     memcpy(options.node_id, self->identity.node_id, NODE_ID_BYTES);
-    options.features = node % 2 == 0 ? FEATURES_HERE : 0; /* a mesh of several versions */
+    options.features = node % 8 == 1 ? 0 : FEATURES_HERE; /* a few small nodes among full ones */
     random_bytes(&world->random, options.seed, sizeof options.seed);
     self->life_write = self->disk.writes;
     self->dials = 0;

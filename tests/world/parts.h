@@ -32,6 +32,7 @@ struct world_node {
     uint64_t writes, crash_at;   /* number of commits so far, and of the commit at which the node crashes (0: never) */
     uint64_t thread_ns, work_ns; /* the node's simulated processor time, and how much it grows each time it is read */
     bool crashed, stops;
+    enum world_level level;
     bool may_refuse; /* an engine that fails to start, or halts, does not fail the test: `refusal` says why */
     char refusal[256];
     int log_fd;            /* where the engine's log goes */

@@ -249,21 +249,6 @@ static void stale_editions(void **state) {
     world_close(world);
 }
 
-/* 0.3.0 takes a policy whose count of earlier versions, without the highest bit, is at most 16. */
-static void stale_policy_is_kept_from_0_3_0(void **state) {
-    (void)state;
-    struct access_line line;
-    struct world *world = world_open(1, 5);
-    stale_policy(world, "version: 1\nstale_after: {url: 9 days}\n");
-    assert_true(access_said(world->nodes[A].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
-    assert_true((line.text.data[0] & 0x7f) > 16);
-    assert_true(bytes_equal_text(policy_entry_file(line.text), "version: 1\nstale_after: {url: 9 days}\n"));
-    stale_policy(world, "version: 1\ntrust_rules: []\n");
-    assert_true(access_said(world->nodes[A].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
-    assert_true((line.text.data[0] & 0x7f) > 16 && bytes_equal_text(policy_entry_file(line.text), "version: 1\ntrust_rules: []\n"));
-    world_close(world);
-}
-
 /* --- from one run to the next --- */
 
 #define HANDOVER_PATH DIR_STORE "/" HANDOVER_FILE
@@ -422,12 +407,17 @@ static void random_stories(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),      world_test(only_changes),
-                                       world_test(benign_network),          world_test(random_stories),
-                                       world_test(left_stays_out),          world_test(stale_reports),
-                                       world_test(stale_editions),          world_test(stale_policy_is_kept_from_0_3_0),
-                                       world_test(summaries_of_both_forms), world_test(list_is_handed_over),
-                                       world_test(other_circumstances),     world_test(handover_is_damaged_or_old)};
+    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),
+                                       world_test(only_changes),
+                                       world_test(benign_network),
+                                       world_test(random_stories),
+                                       world_test(left_stays_out),
+                                       world_test(stale_reports),
+                                       world_test(stale_editions),
+                                       world_test(summaries_of_both_forms),
+                                       world_test(list_is_handed_over),
+                                       world_test(other_circumstances),
+                                       world_test(handover_is_damaged_or_old)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -358,21 +358,6 @@ static void milder_label_frees_no_comment(void **state) {
     world_close(world);
 }
 
-/* Release 0.4.0 exports an internal comment like any note. */
-static void internal_comment_needs_current_nodes(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 21);
-    const struct id report = report_publish(world, "--tlp amber --to b");
-    const size_t second = world_join(world, "--from %s", world_dir(world, B));
-    world_run(world, MINUTE);
-    world_refused(world, B, "earlier release", "comment add %s --internal --text source", report.text);
-    say(world, B, "add", report, "--text 'To the author'");
-    world_start(world, second);
-    world_run(world, MINUTE);
-    say(world, B, "add", report, "--internal --text source");
-    world_close(world);
-}
-
 /* A second node knows what was read at the first, and recalls the comment when the first is gone. */
 static void sibling_takes_over(void **state) {
     (void)state;
@@ -554,7 +539,6 @@ int main(void) {
         world_test(shared_part_keeps_comments),
         world_test(comment_is_no_publication),
         world_test(milder_label_frees_no_comment),
-        world_test(internal_comment_needs_current_nodes),
         world_test(sibling_takes_over),
         world_test(news_is_personal),
         world_test(whole_permission_is_one),

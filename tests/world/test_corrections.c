@@ -1,6 +1,4 @@
 /* A correction reaches everybody whom a recall reaches: each gets it, or loses the wrong version. */
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -109,7 +107,7 @@ static void test_new_version(void **state) {
     world_close(world);
 }
 
-/* A reader of an older release would not pass the correction on, and the policy may forbid another one to get it. */
+/* A basic reader would not pass the correction on, and the policy may forbid another one to get it. */
 static void test_recalled_instead(void **state) {
     (void)state;
     struct world *world = story_begin(4, 4, "");
@@ -124,8 +122,7 @@ static void test_recalled_instead(void **state) {
 
     world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", ""));
     world_run(world, 5 * SECOND);
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_CORRECTIONS;
+    world_announce(world, B, WORLD_BASIC);
     assert_true(police_says(world, A, "correct " PERSON_ID(2) " --set name=Berta --reason name --json", "\"recalled\":true"));
     world_run(world, MINUTE);
     assert_true(world_holds(world, B, "Berta") && !world_holds(world, B, "Bert Beispiel"));

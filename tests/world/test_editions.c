@@ -4,8 +4,6 @@
 #include "node/engine/memory/list_facts.h"
 #include "tests/world/parts.h"
 
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/store/keys.h"
@@ -42,14 +40,6 @@ static size_t sibling_add(struct world *world, size_t of) {
     world_start(world, node);
     world_run(world, 2 * MINUTE);
     return node;
-}
-
-/* From now on `node` takes `other` for a node of an earlier release. */
-static void older_make(struct world *world, size_t node, size_t other) {
-    struct announced *announced = announced_of(world->nodes[node].engine);
-    for (size_t i = 0; i < announced->count; i++)
-        if (memcmp(announced->nodes[i].node_id, world->nodes[other].engine->node_id, NODE_ID_BYTES) == 0)
-            announced->nodes[i].features &= ~FEATURE_LISTS;
 }
 
 static uint64_t log_end(struct world *world, size_t node) { return publisher_of(world->nodes[node].engine)->durable; }
@@ -180,19 +170,6 @@ static void test_kept_is_no_vote(void **state) {
     world_run(world, MINUTE);
     assert_false(blocks(world, A, "lonely.example"));
     assert_true(blocks(world, A, "seconded.example"));
-    world_close(world);
-}
-
-static void test_kept_from_an_older_sibling(void **state) {
-    (void)state;
-    struct world *world = world_open(1, 5);
-    const size_t second = sibling_add(world, A);
-    older_make(world, A, second);
-    edition(world, A, "drop", "--tlp clear --to self", "kept.example\n");
-    assert_non_null(strstr(edition(world, A, "drop", "--tlp clear --to self", "kept.example\n"), "0 accepted, 1 known"));
-    world_run(world, 30 * MINUTE);
-    assert_false(world_holds(world, second, "kept.example"));
-    assert_true(has_matter(world, A, "gets nothing that is stored with --to self"));
     world_close(world);
 }
 
@@ -375,10 +352,10 @@ static void test_a_small_change_costs_little(void **state) {
     }
 }
 
-static void test_older_readers_get_a_recall(void **state) {
+static void test_basic_readers_get_a_recall(void **state) {
     (void)state;
     struct world *world = world_open(3, 13);
-    older_make(world, A, B);
+    world_announce(world, B, WORLD_BASIC);
     edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nleaves.example\nthird.example\n");
     world_stop(world, C);
     edition(world, A, "daily", "--tlp green --to b,c", "stays.example\nthird.example\n");
@@ -569,7 +546,6 @@ int main(int argc, char **argv) {
         world_test(test_kept_leaves_published_alone),
         world_test(test_kept_waits_in_the_quarantine),
         world_test(test_kept_is_no_vote),
-        world_test(test_kept_from_an_older_sibling),
         world_test(test_values_leave_and_return),
         world_test(test_a_value_ends_for_its_list_only),
         world_test(test_an_object_ends_for_its_list_only),
@@ -577,7 +553,7 @@ int main(int argc, char **argv) {
         world_test(test_what_has_left_can_be_erased),
         world_test(test_rows_that_are_taken_back),
         world_test(test_a_small_change_costs_little),
-        world_test(test_older_readers_get_a_recall),
+        world_test(test_basic_readers_get_a_recall),
         world_test(test_recalled_in_the_end),
         world_test(test_left_while_its_node_is_off),
         world_test(test_bad_editions_change_nothing),

@@ -6,7 +6,6 @@
 #include "crypto/keyfile.h"
 #include "crypto/pair.h"
 #include "node/base/dir.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/owed/owed.h"
@@ -396,19 +395,15 @@ static void test_secrets_over_the_link(void **state) {
     world_close(world);
 }
 
-/* The previous release opens no session with a pre-shared key: it gets the secrets through the log, in an epoch with that key. */
+/* A basic node opens no session: it gets the secrets through the log, in an epoch with that key. */
 static void test_secrets_through_the_log(void **state) {
     struct world *world = *state = world_open(2, 307);
     world_run(world, MINUTE);
     key_share(world, "ab.key");
     const size_t heir = succeeded(world);
     const uint64_t head = head_of(world, A);
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    world_start(world, heir);
-    for (int i = 0; i < 180; i++) {
-        for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_STRENGTH;
-        world_run(world, SECOND);
-    }
+    world_announce(world, heir, WORLD_BASIC);
+    world_run(world, 2 * MINUTE);
     assert_true(world_finds(world, heir, "late.example"));
     assert_true(head_of(world, A) > head);
     assert_int_equal(last_strength(world), STRENGTH_ALL);

@@ -556,34 +556,20 @@ static void test_large_round_and_repair(void **unused) {
     world_close(world);
 }
 
-/* 0.4.0 takes a policy whose count of earlier versions, without the two highest bits, is at most 16. */
-static void test_policy_is_kept_from_0_4_0(void **unused) {
-    struct diode diode;
-    struct access_line line;
-    (void)unused;
-    diode_open(&diode, 21, AMBER);
-    for (int named = 1; named >= 0; named--) {
-        diode_policy(&diode, B, named ? "exits:\n  oneway: closed\n" : "exits:\n  taxii: closed\n");
-        world_run(diode.world, 5 * SECOND);
-        assert_true(access_said(diode.world->nodes[B].engine, ACCESS_POLICY, bytes_of_text("policy.yaml"), &line));
-        assert_int_equal((line.text.data[0] & 0x3f) > 16, named);
-    }
-    world_close(diode.world);
-}
-
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_any_carriage),
-                                       world_test(test_same_answers),
-                                       world_test(test_erasure_crosses),
-                                       world_test(test_gaps_are_named),
-                                       world_test(test_new_series_keeps_lists),
-                                       world_test(test_changed_bytes_and_keys),
-                                       world_test(test_four_hundred_days),
-                                       world_test(test_what_leaves),
-                                       world_test(test_why_agrees),
-                                       world_test(test_times_are_the_outer_ones),
-                                       world_test(test_alerts),
-                                       world_test(test_large_round_and_repair),
-                                       world_test(test_policy_is_kept_from_0_4_0)};
+    const struct CMUnitTest tests[] = {
+        world_test(test_any_carriage),
+        world_test(test_same_answers),
+        world_test(test_erasure_crosses),
+        world_test(test_gaps_are_named),
+        world_test(test_new_series_keeps_lists),
+        world_test(test_changed_bytes_and_keys),
+        world_test(test_four_hundred_days),
+        world_test(test_what_leaves),
+        world_test(test_why_agrees),
+        world_test(test_times_are_the_outer_ones),
+        world_test(test_alerts),
+        world_test(test_large_round_and_repair),
+    };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,8 +1,6 @@
 /* ML-KEM ciphertexts in payloads that expire (PROTOCOL.md 5.15): who gets them, and what a reader does when one is late or lost. */
 #include "tests/world/parts.h"
 
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/policy/sealing.h"
@@ -71,13 +69,9 @@ static void test_ciphertexts_expire(void **state) {
     world_close(world);
 }
 
-static void test_older_reader_gets_an_entry(void **state) {
+static void test_basic_reader_gets_an_entry(void **state) {
     struct world *world = *state = world_open(3, 72);
-    world_run(world, MINUTE);
-    const struct announced *announced = announced_of(author(world));
-    for (size_t i = 0; i < announced->count; i++)
-        if (memcmp(announced->nodes[i].node_id, world->nodes[C].engine->node_id, NODE_ID_BYTES) == 0)
-            announced->nodes[i].features &= ~FEATURE_TEXTS_PAYLOAD;
+    world_announce(world, C, WORLD_BASIC);
     world_publish(world, A, "first.example", "amber", "b,c");
     world_run(world, 2 * SECOND);
     assert_int_equal(texts_of(world).in_entries, 1);
@@ -184,7 +178,7 @@ static void test_no_fallback_at_a_new_prekey(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_ciphertexts_expire),
-                                       world_test(test_older_reader_gets_an_entry),
+                                       world_test(test_basic_reader_gets_an_entry),
                                        world_test(test_late_payload),
                                        world_test(test_lost_payload),
                                        world_test(test_reader_away_past_expiry),

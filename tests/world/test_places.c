@@ -1,7 +1,5 @@
 /* The limits on groups and agreements: what is over takes no place, and a refusal is known on both sides until it is mended. */
-#include "gossip/records/features.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/places.h"
 #include "node/engine/runtime/rows.h"
@@ -175,28 +173,11 @@ static void test_pace(void **state) {
     world_close(world);
 }
 
-static void test_sender_counts_for_an_older_partner(void **state) {
-    (void)state;
-    struct world *world = world_open(3, 7);
-    operations(world, "past", 47, true);
-    const struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
-    assert_false(has_matter(world, A, "delivery-older-group"));
-    operations(world, "heron", 1, true);
-    assert_true(has_matter(world, A, "b has a node that has not announced release 0.6.0 or later. It has got 48 groups"));
-    assert_false(has_matter(world, A, "c has a node"));
-    restart(world, B); /* it announces this release */
-    assert_false(has_matter(world, A, "delivery-older-group"));
-    world_close(world);
-}
-
 /* b has no trace of the last group, as after a release that dropped it. */
 static void test_upgraded_partner_is_told_again(void **state) {
     (void)state;
     struct world *world = world_open(2, 9);
-    const struct announced *announced = announced_of(world->nodes[A].engine);
-    world_run(world, 20 * SECOND);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
+    world_announce(world, B, WORLD_BASIC);
     operations(world, "past", PLACES_OF_ONE_MAX, true);
     operations(world, "heron", 1, false);
     struct engine *engine = world->nodes[B].engine;
@@ -205,7 +186,7 @@ static void test_upgraded_partner_is_told_again(void **state) {
     struct store_batch *batch = store_batch_new(engine->store);
     rows_drop(batch, ROW_KEY(ROW_GROUP, known->id));
     store_commit(engine->store, batch, 0);
-    restart(world, B); /* it announces this release */
+    world_announce(world, B, WORLD_CURRENT);
     world_run(world, 2 * MINUTE);
     world_publish(world, A, "quay.example", "amber", "group:heron0");
     world_run(world, 5 * SECOND);
@@ -213,30 +194,12 @@ static void test_upgraded_partner_is_told_again(void **state) {
     world_close(world);
 }
 
-static void test_older_sibling(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 8);
-    world_start(world, world_join(world, "--from %s", world_dir(world, B)));
-    for (unsigned i = 0; i < 48; i++) world_must(world, A, "agreement terminate %s --yes", propose(world, "Past", ""));
-    world_run(world, MINUTE);
-    assert_false(has_matter(world, B, "delivery-older-agreement"));
-    const struct announced *announced = announced_of(world->nodes[B].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
-    assert_true(has_matter(world, B, "It has got 48 agreements, ended ones included"));
-    world_close(world);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(test_closed_groups_take_no_place),
-        world_test(test_replays_stay_over),
-        world_test(test_refused_group_comes_later),
-        world_test(test_agreements),
-        world_test(test_own_limit_says_what_to_do),
-        world_test(test_pace),
-        world_test(test_older_sibling),
+        world_test(test_closed_groups_take_no_place),    world_test(test_replays_stay_over),
+        world_test(test_refused_group_comes_later),      world_test(test_agreements),
+        world_test(test_own_limit_says_what_to_do),      world_test(test_pace),
         world_test(test_upgraded_partner_is_told_again),
-        world_test(test_sender_counts_for_an_older_partner),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -4,7 +4,6 @@
 #include "crypto/keyfile.h"
 #include "crypto/secret.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/prekeys.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/store/keys.h"
@@ -133,31 +132,11 @@ static void test_recalled_stays_closed(void **state) {
     world_close(world);
 }
 
-/* A partner on the first release cannot resend secrets, so prekeys are kept as long as it may use them. */
-static void test_first_release(void **state) {
-    (void)state;
-    struct world *world = world_open(2, 74);
-    days(world, 12);
-    struct engine *engine = world->nodes[B].engine;
-    const struct prekey *newest = gossip_prekey(engine->gossip, engine->node_id);
-    uint64_t tomorrow_ms = newest->created_ms + 2 * DAY;
-    assert_null(prekeys_kept_for(engine));
-    assert_true(prekeys_of(engine)->over > 0);
-    prekeys_of(engine)->over = newest->id; /* the older prekeys are deleted */
-    assert_true(prekeys_due(engine, newest, tomorrow_ms));
-    announced_of(engine)->nodes[0].features = 0;
-    assert_string_equal(prekeys_kept_for(engine), "a");
-    assert_false(prekeys_due(engine, newest, tomorrow_ms));
-    assert_int_equal(prekeys_minute(engine, prekeys_of(engine)->counted_ms, true), 0);
-    world_close(world);
-}
-
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_nothing_is_lost),
         world_test(test_pinned_late),
         world_test(test_recalled_stays_closed),
-        world_test(test_first_release),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

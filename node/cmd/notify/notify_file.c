@@ -118,10 +118,7 @@ static void on_skip(void *context, const struct intake_place *place, const char 
 
 static void note_cell(struct buf *out, struct bytes row, struct bytes document) {
     (void)document;
-    if (document_string(row, "why").size > 0)
-        buf_put(out, document_string(row, "why"));
-    else if (document_flag(row, "earlier_release"))
-        buf_put_text(out, "earlier or unknown release: it cannot answer, and its tools may see the rows");
+    buf_put(out, document_string(row, "why"));
 }
 
 static void unsent_words(struct buf *out, struct bytes document) {

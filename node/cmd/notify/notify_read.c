@@ -29,7 +29,7 @@ enum outcome notify_list(const struct invocation *invocation) {
 
 static void note_cell(struct buf *out, struct bytes row, struct bytes document) {
     (void)document;
-    if (document_flag(row, "earlier_release")) buf_put_text(out, "earlier or unknown release: it cannot answer");
+    if (document_flag(row, "earlier_release")) buf_put_text(out, "a basic node: it gets no rows, and cannot answer");
 }
 
 static enum err status_words(struct buf *out, struct bytes document) {

@@ -314,16 +314,13 @@ static void waiting_show(struct page *page) {
 }
 
 static void own_show(struct page *page) {
-    char taken[HUMAN_BYTES], room[HUMAN_BYTES], released[SAFE_BYTES];
+    char taken[HUMAN_BYTES], room[HUMAN_BYTES];
     human_size(taken, number(page, "disk_bytes"));
     human_size(room, number(page, "disk_free_bytes"));
     buf_put_format(page->out, "%-12s the store takes %s, and %s are free\n", "disk", taken, room);
     if (!document_flag(page->document, "chartered"))
         buf_put_format(page->out, "%-12s anyone who copies ops.key can add nodes to this agency, until `comity root charter`\n",
                        "keys");
-    else if (document_string(page->document, "partners_released").size > 0)
-        buf_put_format(page->out, "%-12s partners of an earlier version would trust anyone who copied ops.key: %s\n", "keys",
-                       safe(released, document_string(page->document, "partners_released")));
 }
 
 static void copy_show(struct page *page) {

@@ -491,9 +491,6 @@ static enum err standing_words(struct buf *out, struct bytes document) {
         buf_put_text(out, " is a third country. It gets personal data only under an agreement, or with --exception.\n");
     else
         buf_put_text(out, " is a member.\n");
-    if (!bytes_equal_text(standing, "member") && document_number(document, "earlier_nodes") > 0)
-        buf_put_text(out,
-                     "NOT AT ALL NODES: this agency has nodes of an earlier release, which ignore that. See `comity matter`.\n");
     return buf_result(out);
 }
 

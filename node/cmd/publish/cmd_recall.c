@@ -301,9 +301,7 @@ static enum err unfinished_words(struct buf *out, struct bytes document) {
 static enum err status_words(struct buf *out, struct bytes document) {
     struct buf brief = {0};
     if (document_count(document, "recalls") > 0) return unfinished_words(out, document);
-    if (document_count(document, "receipts") > 0 || !document_flag(document, "complete") ||
-        document_number(document, "nodes_not_asked") > 0)
-        return terminal_document(out, document);
+    if (document_count(document, "receipts") > 0 || !document_flag(document, "complete")) return terminal_document(out, document);
     document_map(&brief, KEY("complete", (bool)true));
     const enum err err = terminal_document(out, bytes_of_buf(&brief));
     buf_put_text(out, "The node waits for no recipient's receipt.\n");

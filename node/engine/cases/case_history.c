@@ -1,10 +1,8 @@
 #include "node/engine/cases/case_history.h"
 
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
 #include "node/engine/cases/case_notes.h"
 #include "node/engine/cases/case_show.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/amendment.h"
@@ -75,7 +73,6 @@ static enum err change_put(struct engine *engine, struct store_batch *batch, con
     principal_text(who, &client->principal);
     random_bytes(&engine->random, seed, sizeof seed);
     const struct case_change change = {bytes_of_text(first[0] ? first : who), bytes_of_text(first[0] ? who : ""), at_ms};
-    if (!announced_agency(engine, gossip_agency(engine->gossip, 0), FEATURE_0_6_0)) earlier = bytes_of(NULL, 0);
     enum err err = case_change_write(&body, &change);
     if (err == OK) err = pair_put(engine, batch, record, bytes_of(seed, sizeof seed), bytes_of_buf(&body), earlier);
     buf_free(&body);

@@ -2,8 +2,7 @@
    case then has two more rows about the record: one says that Doris changed it and when, and the other is Lena's *earlier text*.
 
    An earlier text is no record, so nothing matches, lists or sends it. Only a subject's search and an erasure look at it, and it is
-   removed with its record. A node of an earlier release would store it, and miss it in a subject's search. So while the agency has
-   such a node, a change keeps only its person and time. gossip/AGENCY.md 5 */
+   removed with its record. gossip/AGENCY.md 5 */
 #ifndef NODE_CASE_HISTORY_H
 #define NODE_CASE_HISTORY_H
 

@@ -1,8 +1,8 @@
 #include "node/engine/cases/case_sync.h"
 
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
 #include "node/engine/memory/siblings.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -89,7 +89,7 @@ static void sibling_work(struct engine *engine, struct case_sibling *sibling, si
     sibling->linked = linked;
     if (sibling->equal_at != cases_changes(engine) + 1 && sibling->behind_ms == 0) sibling->behind_ms = now_ms + 1;
     if (!linked && sibling->behind_ms != 0) sibling_dial(engine, node_id, &sibling->dial_ms);
-    if (!linked || sibling_lacks(engine, node_id, FEATURE_CASES)) return;
+    if (!linked) return;
     rows_send(engine, sibling, index, node_id);
     if (sibling->repairing && now_ms < sibling->repair_ms) engine_wake_at(engine, sibling->repair_ms);
     if (!sibling->compares || sibling->repairing || is_sending(engine, sibling)) return;
@@ -192,15 +192,13 @@ void case_sync_matters(struct engine *engine, const struct matter_visitor *visit
         const uint8_t *node_id = sibling_at(engine, i);
         struct matter matter = {.source = secrecy_of_agency()};
         char hex[9];
-        if (!node_id || behind_ms == 0) continue;
-        const bool older = sibling_lacks(engine, node_id, FEATURE_CASES);
-        if (!older && engine_monotonic_ms(engine) < behind_ms + BEHIND_MS) continue;
+        if (!node_id || node_is_basic(engine, node_id)) continue;
+        if (behind_ms == 0 || engine_monotonic_ms(engine) < behind_ms + BEHIND_MS) continue;
         matter.source.closed |= SECRECY_OWN_RECORD;
         hex_encode(hex, bytes_of(node_id, 4));
         matter_id(&matter, MATTER_DELIVERY, "cases-%s", hex);
-        matter_cause(&matter, older ? "sibling.cases.older" : "sibling.cases.unlinked", "this agency's node %s %s", hex,
-                     older ? "runs an older release, and gets no cases and own records until it is upgraded"
-                           : "may lack changes to cases and own records: they need a direct link to it");
+        matter_cause(&matter, "sibling.cases.unlinked",
+                     "this agency's node %s may lack changes to cases and own records: they need a direct link to it", hex);
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);
     }

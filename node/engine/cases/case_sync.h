@@ -1,5 +1,5 @@
-/* case_sync: keeps the rows of cases equal at all nodes of the agency. Rows travel over the link only, never through a log, and
-   only to nodes that announce FEATURE_CASES. Changes are sent at once. Afterwards, and when a link opens, two nodes compare
+/* case_sync: keeps the rows of cases equal at all nodes of the agency. Rows travel over the link only, never through a log.
+   Changes are sent at once. Afterwards, and when a link opens, two nodes compare
    checksums and send each other the buckets that differ, which also repairs whatever a crash or a restore has lost.
    gossip/AGENCY.md 5 */
 #ifndef NODE_CASE_SYNC_H

@@ -1,5 +1,4 @@
 /* "comment plan" and "comment add". A comment goes to its object's author, for only that knows the other readers (hearers.h). */
-#include "gossip/records/features.h"
 #include "node/control/requests_comments.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
@@ -85,9 +84,6 @@ static enum err publication_open(struct engine *engine, struct client *client, s
     if (comment->addressed && known && group_hidden(known)) return server_refuse_as(client, ERR_DENIED, "comment.hidden-group");
     if (!comment->addressed && client->principal.role == BY_API)
         return server_refuse_as(client, ERR_DENIED, "api.comment-internal");
-    char hex[9];
-    if (!comment->addressed && sibling_unproven(engine, FEATURE_0_5_0, hex))
-        return server_refuse_as(client, ERR_DENIED, "comment.earlier-node", WITH(node, hex));
     const bool by_author = comment->readers.size > 0 && agency_is_own(engine, comment->author);
     const struct bytes to =
         by_author ? bytes_of_buf(&sending->hearers.agencies) : bytes_of(comment->to, comment->addressed ? AGENCY_ID_BYTES : 0);
@@ -159,10 +155,6 @@ static enum err comment_make(struct engine *engine, struct client *client, const
     if (err == OK && ask->value.size > 0) err = value_take(engine, client, ask->value, sending);
     if (err == OK && sending->for_readers) err = readers_take(engine, client, sending);
     if (err == OK) err = publication_open(engine, client, sending);
-    /* An earlier release would show the comment without such a value. */
-    const bool as_text = ask->value.size > 0 && sending->said->value.kind == OBSERVABLE_TEXT && sending->comment.addressed;
-    if (err == OK && as_text && onward_runs_earlier(engine, sending->comment.to))
-        return server_refuse_as(client, ERR_DENIED, "proposal.earlier", WITH(agency, AGENCY(engine, sending->comment.to)));
     return err == OK ? item_make(engine, client, sending) : err;
 }
 

@@ -1,25 +1,21 @@
 #include "node/engine/comments/onward.h"
 
-#include "gossip/records/features.h"
 #include "node/base/ids.h"
 #include "node/control/requests_comments.h"
-#include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/objects/stored.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/passing/reshare.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
-#include "node/formats/values/stixid.h"
 
-#include <stdio.h>
+#include <string.h>
 
 #define AGAIN_MS   10000
 #define HURRY_MS   HOUR_MS           /* for so long a comment that has to wait is tried again that soon */
@@ -74,70 +70,25 @@ enum err onward_ask_close(struct engine *engine, struct client *client, const st
     return err;
 }
 
-/* --- readers of an earlier release --- */
-
-/* Two members that only dial out never announce anything to each other. An earlier release keeps a share that it cannot show. */
-bool onward_runs_earlier(const struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    uint32_t features;
-    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
-        if (!node->revoked && announced_find(announced_of(engine), node->id, &features) && !(features & FEATURE_0_6_0)) return true;
-    return false;
-}
-
-/* All nodes of the agency write the same text. */
-static void quote_write(struct buf *out, const struct engine *engine, const struct said *said) {
-    const struct comment *comment = &said->comment;
-    uint8_t hash[HASH_BYTES];
-    char uuid[UUID_CHARS + 1], id[sizeof "note--" + UUID_CHARS];
-    struct buf words = {0};
-    hash_of(hash, "comity-quote", bytes_of(said->agency_id, AGENCY_ID_BYTES), said->item.id);
-    request_object_uuid(uuid, hash);
-    snprintf(id, sizeof id, "note--%s", uuid);
-    buf_put_format(&words, "%s %s", AGENCY(engine, said->agency_id), comment->disputes ? "disputes this" : "writes");
-    if (said->value_text.size > 0) buf_put_text(&words, ", and proposes ");
-    buf_put(&words, bytes_of_buf(&said->value_text));
-    buf_put_text(&words, ": ");
-    buf_put(&words, said_cut(comment->text, COMMENT_TEXT_BYTES_MAX));
-    struct comment quote = {.about = comment->about, .addressed = true, .text = bytes_of_buf(&words), .quotes = said->item.id};
-    memcpy(quote.author, engine->agency_id, AGENCY_ID_BYTES);
-    memcpy(quote.to, engine->agency_id, AGENCY_ID_BYTES);
-    memcpy(quote.quoted, said->agency_id, AGENCY_ID_BYTES);
-    comment_write(out, &quote, id, said->item.modified_ms);
-    out->failed |= words.failed;
-    buf_free(&words);
-}
-
-static enum err quote_send(struct engine *engine, const struct said *said, const struct sharing *sharing, struct bytes readers) {
-    const struct draft_terms terms = {.tlp = said->item.tlp, .marks = sharing->marks};
-    struct buf text = {0};
-    quote_write(&text, engine, said);
-    const enum err err = text.failed ? ERR_MEMORY : draft_publish(engine, bytes_of_buf(&text), &terms, readers);
-    buf_free(&text);
-    return err;
-}
-
 /* --- passing on --- */
 
 /* Sends the comment to those of the readers that its writer has named and the policy allows. ERR_DENIED: there is none. */
 static enum err comment_pass(struct engine *engine, struct store_batch *batch, const struct said *said, struct bytes readers) {
     struct sharing sharing = {0};
     struct object_view view;
-    struct buf current = {0}, earlier = {0};
+    struct buf passed = {0};
     enum err err = object_view_newest(engine, &view, said->item.id, said->agency_id);
     if (err == OK) err = sharing_open(&sharing, engine, &view);
     sharing.leaving.for_group = true;
     for (const uint8_t *id = readers.data; err == OK && id < readers.data + readers.size; id += AGENCY_ID_BYTES)
         if (memcmp(id, said->agency_id, AGENCY_ID_BYTES) != 0 && comment_is_for(&said->comment, id) &&
             leaving_allowed(engine, &sharing.leaving, id, &sharing.verdict, &sharing.cause))
-            buf_put_raw(onward_runs_earlier(engine, id) ? &earlier : &current, id, AGENCY_ID_BYTES);
-    if (current.failed || earlier.failed) err = ERR_MEMORY;
-    if (err == OK) err = earlier.size > 0 ? quote_send(engine, said, &sharing, bytes_of_buf(&earlier)) : ERR_DENIED;
-    if ((err == OK || err == ERR_DENIED) && current.size > 0)
-        err = sharing_say(&sharing, engine, batch, bytes_of(NULL, 0), current.data, current.size / AGENCY_ID_BYTES,
+            buf_put_raw(&passed, id, AGENCY_ID_BYTES);
+    if (err == OK) err = passed.failed ? ERR_MEMORY : passed.size == 0 ? ERR_DENIED : OK;
+    if (err == OK)
+        err = sharing_say(&sharing, engine, batch, bytes_of(NULL, 0), passed.data, passed.size / AGENCY_ID_BYTES,
                           policy_carriage(said->item.tlp));
-    buf_free(&current);
-    buf_free(&earlier);
+    buf_free(&passed);
     sharing_free(&sharing);
     return err;
 }

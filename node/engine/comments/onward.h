@@ -1,9 +1,6 @@
 /* onward: the author's node passes a comment on to the object's other readers, for only it knows them. Say A has published a report
    to its group without D, and B comments for all members (hearers.h). A's node sends C the comment as a share, so C checks B's own
-   signature, and B's recall ends it there. D gets nothing. Then A tells B what became of it. PROTOCOL.md 5.11
-
-   A reader of an earlier release would not show such a share, so it gets a *quote*: a comment by A with B's words, which A's node
-   recalls when B's comment ends (following.h). */
+   signature, and B's recall ends it there. D gets nothing. Then A tells B what became of it. PROTOCOL.md 5.11 */
 #ifndef NODE_ONWARD_H
 #define NODE_ONWARD_H
 
@@ -16,8 +13,6 @@ bool onward_look(struct engine *engine, struct store_batch *batch, const struct 
 enum fate_of_comment onward_setting(struct engine *engine, const struct comment_subject *subject);
 /* "waits", "passed", "closed", "earlier" or "held". */
 const char *onward_fate_name(enum fate_of_comment fate);
-/* Is a node of this pinned agency known to run an earlier release? */
-bool onward_runs_earlier(const struct engine *engine, const uint8_t *agency_id);
 statement_handler onward_fate_take;
 
 #endif

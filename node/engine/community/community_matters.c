@@ -208,7 +208,6 @@ static void admins_tell(struct engine *engine, const struct matter_visitor *visi
 static void followed_tell(struct engine *engine, const struct matter_visitor *visitor, const struct group_known *known,
                           const struct follow_terms *terms) {
     struct matter matter = matter_about(known, "following", NULL);
-    char hex[9];
     waiters_tell(engine, visitor, known);
     removed_tell(engine, visitor, known, terms);
     returned_tell(engine, visitor, known);
@@ -219,14 +218,6 @@ static void followed_tell(struct engine *engine, const struct matter_visitor *vi
                      "removal is heard of. Accept the partners that you keep, then unfollow",
                      group_name(known));
         matter_command(&matter, "comity group unfollow %s", GROUP_WORD(engine, known));
-        tell(visitor, &matter);
-    } else if (following_awaits_sibling(engine, hex)) {
-        matter_cause(
-            &matter, "follow.sibling",
-            "the group %s pins nobody until this agency's node %s is linked and runs this release. An earlier one does not "
-            "suspend expelled members",
-            group_name(known), hex);
-        matter_command(&matter, "comity node list");
         tell(visitor, &matter);
     }
 }

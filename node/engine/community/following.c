@@ -1,13 +1,11 @@
 #include "node/engine/community/following.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/community/handovers.h"
 #include "node/engine/community/profiles.h"
 #include "node/engine/community/told.h"
 #include "node/engine/groups/group_change.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/origins.h"
@@ -39,16 +37,6 @@ void following_free(struct engine *engine) {
 
 bool following_governs(const struct engine *engine, const struct group_known *known) {
     return !group_hidden(known) && group_has_us(engine, known);
-}
-
-bool following_awaits_sibling(const struct engine *engine, char hex[static 9]) {
-    /* The node that this one was restored from will never link. If its backup follows a group, it ran a release that can. */
-    bool only_lost = follows_of(engine)->rows.size > 0;
-    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
-        const uint8_t *node_id = sibling_at(engine, i);
-        if (node_id && !restored_in_place_of(engine, node_id)) only_lost = false;
-    }
-    return !only_lost && sibling_unproven(engine, FEATURE_0_5_0, hex);
 }
 
 void following_decide(struct engine *engine, const struct group_known *known, enum tlp label_max, uint64_t decided_ms) {
@@ -236,9 +224,8 @@ static int waiters_order(const void *one, const void *other) {
 /* True: there may be more to pin. */
 static bool groups_look(struct engine *engine) {
     struct follow_terms terms;
-    char hex[9];
     buf_clear(&following_of(engine)->waiters);
-    if (follows_of(engine)->rows.size == 0 || following_awaits_sibling(engine, hex)) return false;
+    if (follows_of(engine)->rows.size == 0) return false;
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
         if (follows_group(engine, known->id, &terms) && following_governs(engine, known) && members_pin(engine, known, &terms) > 0)
@@ -253,7 +240,7 @@ static bool groups_look(struct engine *engine) {
 void following_work(struct engine *engine) {
     struct following *following = following_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    const uint64_t changes = follows_changes(engine) + introductions_of(engine)->taken + announced_of(engine)->changes;
+    const uint64_t changes = follows_changes(engine) + introductions_of(engine)->taken + engine->facts_changes;
     blocking_reset(engine);
     /* A restored node does not know yet what was decided since its backup. */
     if (groups_of(engine)->count == 0 || engine->unbriefed || engine->replaying) return;

@@ -43,8 +43,6 @@ void following_work(struct engine *engine);
 
 /* Does the roster still pin: the group runs, and this agency is a member? */
 bool following_governs(const struct engine *engine, const struct group_known *known);
-/* Has a sibling yet to show that it suspends expelled members? `hex` then names it. */
-bool following_awaits_sibling(const struct engine *engine, char hex[static 9]);
 /* Stores the decision, for all nodes of the agency. It covers the roster's rows of now, if this agency has one. */
 void following_decide(struct engine *engine, const struct group_known *known, enum tlp label_max, uint64_t decided_ms);
 /* Pins the card as the group's roster does. `client` is null if the node acts by itself. */

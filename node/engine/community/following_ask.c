@@ -138,15 +138,9 @@ static enum err file_take(struct engine *engine, struct client *client, const st
 
 enum err following_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_group_follow *ask = frame->record;
-    char problem[TRUST_PROBLEM_MAX] = "", hex[9];
+    char problem[TRUST_PROBLEM_MAX] = "";
     struct follow_terms terms;
     struct group_known *known;
-    if (following_awaits_sibling(engine, hex))
-        return server_refuse(
-            client, ERR_DENIED,
-            "this agency's node %s runs an earlier release, or has not been linked since its upgrade. It would go on "
-            "sending to expelled members: upgrade or revoke it first",
-            hex);
     group_fits *fits = ask->label_max == TLP_NONE ? is_followed : following_governs;
     enum err err = ask->file.size == 0 ? open_group(engine, client, ask->name, fits, &known) : OK;
     const bool followed = err == OK && ask->file.size == 0 && follows_group(engine, known->id, &terms);

@@ -2,8 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "gossip/core/audience.h"
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/health.h"
 #include "node/engine/runtime/runtime.h"
@@ -19,27 +18,12 @@ enum err told_load(struct engine *engine) {
 
 void told_free(struct engine *engine) { records_free(told_rows_of(engine)); }
 
-/* PROTOCOL.md 5.20: a profile or hand-over goes to an agency of which a node has announced its release, or which never can. */
-static bool reads(const struct engine *engine, const struct agency *agency, uint32_t feature, uint64_t *mark) {
-    size_t readers = 0, announced = 0;
-    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        uint32_t features;
-        if (node->revoked || !announced_find(announced_of(engine), node->id, &features)) continue;
-        announced++;
-        readers += (features & feature) != 0;
-    }
-    *mark += readers; /* a node that was upgraded has ignored the last one */
-    return agency == gossip_agency(engine->gossip, 0) || readers > 0 || (announced == 0 && !health_of(engine, agency->id).direct);
-}
-
 /* 0: the agency cannot be told now. */
-static uint64_t mark_of(const struct engine *engine, size_t index, enum told_kind kind, uint64_t version) {
+static uint64_t mark_of(const struct engine *engine, size_t index, uint64_t version) {
     const struct agency *agency = gossip_agency(engine->gossip, index);
     struct audience audience = {0};
-    uint64_t mark = version;
-    const uint32_t feature = kind == TOLD_PROFILE ? FEATURE_0_5_0 : FEATURE_0_6_0;
-    bool told = !partner_suspended(engine, agency->id) && (kind == TOLD_CARDS || reads(engine, agency, feature, &mark));
-    told = told && audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) == OK;
+    uint64_t mark = version + agency_is_basic(engine, agency->id); /* so it is told again after its upgrade */
+    const bool told = !partner_suspended(engine, agency->id) && level_readers_add(engine, &audience, index) == OK;
     for (size_t i = 0; i < audience.count; i++) mark += get_be64(audience.readers[i].node_id);
     audience_free(&audience);
     return told ? mark : 0;
@@ -67,7 +51,7 @@ bool told_begin(struct engine *engine, struct told_round *out, const struct grou
     }
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        const uint64_t mark = group_place(known->group, id) == ROSTER_MEMBER ? mark_of(engine, i, kind, version) : 0;
+        const uint64_t mark = group_place(known->group, id) == ROSTER_MEMBER ? mark_of(engine, i, version) : 0;
         if (mark == 0) continue;
         put_be64(out->marks + size, mark);
         size += 8;

@@ -2,9 +2,9 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/owed/owed.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/policy/groups.h"
-#include "node/engine/policy/places.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/recall/inherited.h"
 #include "node/engine/recall/lost_recall.h"
@@ -16,7 +16,6 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/identity/newnode.h"
 #include "node/engine/memory/sent.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/identity/trust_admission.h"
 
 #include <stdlib.h>
@@ -72,13 +71,6 @@ static uint64_t unknown_since(const struct engine *engine, const struct agency_n
     return was_there && running_ms < HEARING_MS ? now_ms - running_ms : now_ms;
 }
 
-/* An earlier release drops, without a word, the groups and agreements for which it has no place. Once all of an agency's nodes have
-   a later one, the agency is told them again, if there are enough for that to have happened. */
-static bool has_room_now(const struct engine *engine, const struct agency *agency) {
-    const bool many = groups_of(engine)->count > PLACES_OF_ONE_MAX || agreements_of(engine)->count > PLACES_OF_ONE_MAX;
-    return many && announced_agency(engine, agency, FEATURE_0_6_0);
-}
-
 /* Gets the state of a pinned agency, or of this one. This agency's revoked nodes count too: whatever one of them still had to
    tell a reader is left to the others. */
 static struct makeup_reader reader_now(struct engine *engine, size_t index,
@@ -87,13 +79,11 @@ static struct makeup_reader reader_now(struct engine *engine, size_t index,
     struct makeup_reader reader = {.lapsed = {lapsed, 0}, .nodes = agency->node_count};
     struct audience audience = {0};
     memcpy(reader.agency_id, agency->id, AGENCY_ID_BYTES);
-    if (audience_add(&audience, engine->gossip, index, engine_wall_ms(engine)) != OK) audience.count = 0;
+    if (level_readers_add(engine, &audience, index) != OK) audience.count = 0;
     for (size_t i = 0; i < audience.count; i++) reader.terms += get_be64(audience.readers[i].node_id);
-    uint64_t retired = 0;
-    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) retired += own->nodes[i].revoked;
-    /* A recall in a lost node's name goes to an agency only once all its nodes have said that they understand it. */
-    reader.terms += announced_agency(engine, agency, FEATURE_GIVES_BACK) ? retired : retired << 32;
-    if (audience.count > 0 && has_room_now(engine, agency)) reader.terms += UINT64_C(1) << 48;
+    for (size_t i = 0; audience.count > 0 && i < own->node_count; i++) reader.terms += own->nodes[i].revoked;
+    /* After its upgrade, a basic partner is told again what it may have passed over. */
+    if (audience.count > 0 && agency_is_basic(engine, agency->id)) reader.terms += UINT64_C(1) << 48;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
         if (node->revoked || is_sealed_to(&audience, node->id) || gossip_node_waits(engine->gossip, node->id)) continue;
         const struct prekey *prekey = gossip_prekey(engine->gossip, node->id); /* null: its log has not come yet */

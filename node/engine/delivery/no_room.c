@@ -1,10 +1,8 @@
 #include "node/engine/delivery/no_room.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/groups/group_change.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/agreements.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/group_word.h"
 
@@ -36,14 +34,6 @@ void no_room_hear(struct engine *engine, struct store_batch *batch, const struct
 
 /* --- telling --- */
 
-static bool listens(const struct engine *engine, const struct agency *agency) {
-    for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        uint32_t features;
-        if (!node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_0_6_0)) return true;
-    }
-    return false;
-}
-
 static bool say(struct engine *engine, struct store_batch *batch, const struct place_refusal *refusal, bool room) {
     struct room_said said = {.kind = refusal->kind, .room = room};
     memcpy(said.id, refusal->id, HASH_BYTES);
@@ -55,7 +45,6 @@ static bool own_step(struct engine *engine, struct store_batch *batch, size_t in
     const bool came =
         refusal->kind == ROOM_GROUP ? groups_find(engine, refusal->id) != NULL : agreements_find(engine, refusal->id) != NULL;
     if (came) return refusal->state == REFUSAL_UNTOLD || say(engine, batch, refusal, true);
-    if (!listens(engine, engine_agency(engine, refusal->agency_id))) return false;
     if (places_allow(engine, refusal->kind, refusal->agency_id, true)) return say(engine, batch, refusal, true);
     if (refusal->state == REFUSAL_TOLD || !say(engine, batch, refusal, false)) return false;
     refusal->state = REFUSAL_TOLD;
@@ -77,7 +66,7 @@ void no_room_work(struct engine *engine) {
     struct no_room *refusals = no_room_of(engine);
     if (refusals->rows.count == 0 || engine->replaying || publisher_barred(engine)) return;
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    const uint64_t seen = refusals->changes + engine->facts_changes + announced_of(engine)->changes;
+    const uint64_t seen = refusals->changes + engine->facts_changes;
     const bool due = seen != refusals->seen || now_ms >= refusals->look_due_ms;
     if (due) refusals->look_due_ms = now_ms + LOOK_EVERY_MS;
     engine_wake_at(engine, refusals->look_due_ms);
@@ -120,13 +109,13 @@ static void own_tell(const struct engine *engine, const struct matter_visitor *v
     matter.since_ms = refusal->since_ms;
     if (refusal->kind == ROOM_GROUP)
         matter_cause(&matter, "room.here.group",
-                     "a group of %s was refused for a limit, and its objects stay hidden: close or leave groups that are done. A "
-                     "partner with release 0.6.0 or later then sends it again",
+                     "a group of %s was refused for a limit, and its objects stay hidden: close or leave groups that are done. The "
+                     "partner then sends it again",
                      partner);
     else
         matter_cause(&matter, "room.here.agreement",
-                     "an agreement with %s was refused for a limit: terminate agreements that are done. A partner with release "
-                     "0.6.0 or later then sends it again",
+                     "an agreement with %s was refused for a limit: terminate agreements that are done. The partner "
+                     "then sends it again",
                      partner);
     matter_command(&matter, "comity %s list", kind_word(refusal->kind));
     visitor->visit(visitor->context, &matter);
@@ -169,58 +158,6 @@ static bool repeats(const struct records *rows, size_t index, const struct place
     return false;
 }
 
-/* How many groups or agreements the introducer has ever made known to the reader. Null stands for any agency. */
-static size_t ever(const struct engine *engine, enum room_kind kind, const uint8_t *introducer, const uint8_t *reader) {
-    size_t count = 0;
-    for (size_t i = 0; kind == ROOM_GROUP && i < groups_of(engine)->count; i++) {
-        const struct group_known *known = groups_of(engine)->list[i];
-        if (known->carried || (introducer && memcmp(known->introducer, introducer, AGENCY_ID_BYTES) != 0)) continue;
-        count += !reader || group_standing(engine, known, reader) != ROSTER_NEVER;
-    }
-    for (size_t i = 0; kind == ROOM_AGREEMENT && i < agreements_of(engine)->count; i++) {
-        const struct agreement_known *known = agreements_of(engine)->list[i];
-        if (introducer && memcmp(known->introducer, introducer, AGENCY_ID_BYTES) != 0) continue;
-        count += !reader || agreement_party(&known->agreement, reader) >= 0;
-    }
-    return count;
-}
-
-static void older_tell(const struct engine *engine, const struct matter_visitor *visitor, enum room_kind kind,
-                       const struct agency *agency, size_t count, size_t max) {
-    struct matter matter = matter_about(agency->id, "older", kind, NULL);
-    matter.source = secrecy_unknown(); /* it counts hidden groups too */
-    matter.urgent = count >= max;
-    matter_cause(&matter, kind == ROOM_GROUP ? "room.older.group" : "room.older.agreement",
-                 kind == ROOM_GROUP
-                     ? "%s has a node that has not announced release 0.6.0 or later. It has got %zu groups, closed ones included. "
-                       "After %zu it drops the next one, and then does not start again until it is upgraded: have it upgraded first"
-                     : "%s has a node that has not announced release 0.6.0 or later. It has got %zu agreements, ended ones "
-                       "included, and drops all after %zu without a word: have it upgraded",
-                 engine_agency_name(engine, agency->id), count, max);
-    matter_command(&matter, "comity peers");
-    visitor->visit(visitor->context, &matter);
-}
-
-/* An earlier release counts all that it has ever known. At a partner, this node knows only its own agency's share of that. */
-static void older_count(const struct engine *engine, const struct matter_visitor *visitor, enum room_kind kind) {
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    const size_t all = ever(engine, kind, NULL, NULL);
-    size_t most = 0;
-    if (all < WARNING_AT(PLACES_OF_ONE_MAX)) return;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        const size_t sent = ever(engine, kind, engine->agency_id, agency->id), got = ever(engine, kind, agency->id, NULL);
-        if (got > most) most = got;
-        if (sent >= WARNING_AT(PLACES_OF_ONE_MAX) && !announced_agency(engine, agency, FEATURE_0_6_0))
-            older_tell(engine, visitor, kind, agency, sent, PLACES_OF_ONE_MAX);
-    }
-    if (announced_agency(engine, own, FEATURE_0_6_0)) return;
-    if (most >= WARNING_AT(PLACES_OF_ONE_MAX))
-        older_tell(engine, visitor, kind, own, most, PLACES_OF_ONE_MAX);
-    else if (all >= WARNING_AT(PLACES_MAX))
-        older_tell(engine, visitor, kind, own, all, PLACES_MAX);
-}
-
 void no_room_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct records *rows = &no_room_of(engine)->rows;
     struct place_refusal refusal;
@@ -229,6 +166,4 @@ void no_room_matters(struct engine *engine, const struct matter_visitor *visitor
         if (refusal.state < REFUSAL_HEARD) own_tell(engine, visitor, &refusal);
         if (refusal.state == REFUSAL_HEARD) partner_tell(engine, visitor, &refusal);
     }
-    older_count(engine, visitor, ROOM_GROUP);
-    older_count(engine, visitor, ROOM_AGREEMENT);
 }

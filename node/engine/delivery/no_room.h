@@ -1,9 +1,6 @@
 /* no_room: B has no place for A's group (policy/places.h). B's node says so, and a matter opens at both. When a place is free, B's
    node says that too, and A sends the roster again. The group's objects have waited at B, hidden, and appear then. Agreements go
-   the same way.
-
-   A node of an earlier release says nothing, and counts what is over as well. For such a node the sender counts,
-   and makeup.c repeats everything after its upgrade. PROTOCOL.md 9.2 */
+   the same way. PROTOCOL.md 9.2 */
 #ifndef NODE_NO_ROOM_H
 #define NODE_NO_ROOM_H
 

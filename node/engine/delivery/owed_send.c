@@ -7,6 +7,7 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/queued.h"
 #include "node/engine/objects/ranks.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/omitted.h"
@@ -41,7 +42,6 @@
 
 /* Finds all nodes of the agency that can be sealed to now; for the own agency, this node too. False: there are none. */
 static bool readers_resolve(struct engine *engine, struct delivery *sending) {
-    uint64_t now_ms = engine_wall_ms(engine);
     audience_free(&sending->all);
     free(sending->lacks);
     sending->lacks = NULL;
@@ -49,7 +49,7 @@ static bool readers_resolve(struct engine *engine, struct delivery *sending) {
     if (sealing_awaits_key(engine, sending->agency_id)) return false;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, sending->agency_id, AGENCY_ID_BYTES) != 0) continue;
-        if (audience_add(&sending->all, engine->gossip, i, now_ms) != OK || sending->all.count == 0) return false;
+        if (level_readers_add(engine, &sending->all, i) != OK || sending->all.count == 0) return false;
         sending->lacks = calloc(sending->all.count, sizeof *sending->lacks);
         return sending->lacks != NULL;
     }
@@ -129,8 +129,8 @@ static bool batch_begin(struct engine *engine, struct owed_terms terms) {
     publication->exception = terms.exception;
     publication->copy = true;
     publication->recipients = memcmp(sending->agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-    publication->for_siblings = !publication->recipients || (terms.reason == OWED_GROUP_HISTORY &&
-                                                             memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET, NULL) > 0);
+    publication->for_siblings =
+        !publication->recipients || (terms.reason == OWED_GROUP_HISTORY && memory_lagging(engine, MEMORY_UNMET, NULL) > 0);
     buf_put_raw(&publication->agencies, sending->agency_id, AGENCY_ID_BYTES);
     buf_put(&publication->withheld, terms.withheld);
     if (publication->agencies.failed || publication->withheld.failed)
@@ -196,13 +196,13 @@ static bool row_open(struct engine *engine) {
 /* --- the recipient nodes --- */
 
 /* Adds this node to the recipients of a block of owed objects, so that this node can later decrypt that block from its own log. A
-   group's history goes to the agency's other nodes too if one of them may keep no memory: only so can it recall that if this node
+   group's history goes to the agency's other nodes too if one of them was never linked: only so can it recall that if this node
    is lost. */
 static void self_add(struct engine *engine, struct audience *audience) {
     const struct publication *publication = &delivery_of(engine)->publication;
     const bool all = publication->recipients && publication->for_siblings;
     struct audience own = {0};
-    if (audience_add(&own, engine->gossip, 0, engine_wall_ms(engine)) != OK) own.count = 0;
+    if (level_readers_add(engine, &own, 0) != OK) own.count = 0;
     for (size_t i = 0; i < own.count && audience->count < audience->capacity; i++)
         if (all || memcmp(own.readers[i].node_id, engine->node_id, NODE_ID_BYTES) == 0)
             audience->readers[audience->count++] = own.readers[i];
@@ -237,8 +237,7 @@ static void sent_find(struct engine *engine, const struct item *item, uint64_t c
 static bool reader_lacks(struct engine *engine, const uint8_t *node_id) {
     const struct delivery *sending = delivery_of(engine);
     return memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0 && !publisher_reads(engine, node_id, sending->doubted) &&
-           !ids_have_node(bytes_of_buf(&sending->holding), node_id) &&
-           !recipients_left_out(engine, sending->publication.list, node_id);
+           !ids_have_node(bytes_of_buf(&sending->holding), node_id);
 }
 
 /* Selects, as the readers of the next block, those nodes of the recipient agency that lack the object about to be sent (the one

@@ -1,7 +1,6 @@
 /* Matters of lists: an edition that was not taken, and own nodes that are too old for kept lists. */
 #include "node/engine/editions/edition.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -20,30 +19,8 @@ static void fault_tell(const struct list_row *row, const struct matter_visitor *
     visitor->visit(visitor->context, &matter);
 }
 
-static void older_tell(const struct engine *engine, const struct matter_visitor *visitor) {
-    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
-        struct matter matter = {.source = secrecy_of_agency()};
-        const uint8_t *node_id = sibling_at(engine, i);
-        char hex[9];
-        if (!node_id || !sibling_lacks(engine, node_id, FEATURE_LISTS)) continue;
-        hex_encode(hex, bytes_of(node_id, 4));
-        matter_id(&matter, MATTER_DELIVERY, "kept-%s", hex);
-        matter_cause(
-            &matter, "sibling.kept",
-            "this agency's node %s runs an earlier release, and gets nothing that is stored with --to self: upgrade it, and "
-            "publish those files again",
-            hex);
-        matter_command(&matter, "comity peers");
-        visitor->visit(visitor->context, &matter);
-    }
-}
-
 void edition_matters(struct engine *engine, const struct matter_visitor *visitor) {
     const struct list_rows *lists = list_rows_of(engine);
-    bool kept = false;
-    for (size_t i = 0; i < lists->count; i++) {
-        kept = kept || list_kept(lists->rows[i].id);
+    for (size_t i = 0; i < lists->count; i++)
         if (lists->rows[i].fault[0]) fault_tell(&lists->rows[i], visitor);
-    }
-    if (kept) older_tell(engine, visitor);
 }

@@ -1,9 +1,7 @@
 /* Holds that need a person: one that keeps less than its order may ask for, and one whose reason has ended. */
 #include "node/engine/evidence/evidence.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/objects/object.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/holds/standing_holds.h"
@@ -78,13 +76,6 @@ static void standing_tell(struct engine *engine, const struct matter_visitor *vi
             "another order needs it",
             name);
         matter_command(&matter, "comity evidence release %s --reason 'the preservation has ended'", name);
-    } else if (!announced_agency(engine, gossip_agency(engine->gossip, 0), FEATURE_PROTECTION)) {
-        matter_id(&matter, MATTER_HOLD, "%s-older", name + strlen(STANDING_PREFIX));
-        matter_cause(
-            &matter, "hold.older-node",
-            "a node of this agency may run an earlier release, and then keeps nothing under the standing hold %s: upgrade it",
-            name);
-        matter_command(&matter, "comity node list");
     } else {
         return;
     }

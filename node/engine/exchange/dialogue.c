@@ -238,7 +238,10 @@ void dialogue_foresee(const struct engine *engine, const struct item *item, void
 enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct dialogue_said *said) {
     const struct dialogue *dialogue;
     struct ledger_basis cause = {0};
-    const bool unreachable = carried_only(engine, said->to);
+    /* A person hears at once that their words cannot go. Any other message counts here, and is left out when it is sealed. */
+    const bool basic = (said->stays_inside || said->person) && dialogue_gate_leaves_out(engine, said);
+    if (basic && !said->stays_inside) return ERR_DENIED;
+    const bool unreachable = basic || carried_only(engine, said->to);
     if (unreachable && (!said->stays_inside || said->over_link)) return said->stays_inside ? OK : ERR_UNKNOWN_AUTHOR;
     if (unreachable) said->to = engine->agency_id;
     enum err err = said->marks ? dialogue_gate(engine, said, &cause) : OK;

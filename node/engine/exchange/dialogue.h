@@ -200,7 +200,7 @@ struct dialogue_said {
     uint64_t kept_until_ms;
     /* the message refers only to the recipient's own content, so it does not count as a disclosure in the ledger */
     bool known_there;
-    /* if only a one-way link has named the recipient, this agency keeps the message to itself; others cannot be sent then */
+    /* if the recipient is basic, or only a one-way link has named it, this agency keeps the message to itself */
     bool stays_inside;
     struct dialogue_person *person; /* who sends it; null: the node does so by itself */
     /* receives the message's encoded marks, as they were sent; the caller frees the buffer, even after an error */
@@ -215,6 +215,8 @@ enum err dialogue_answer(struct engine *engine, struct store_batch *batch, const
 /* dialogue_gate.c: checks whether the policy allows sending the message, and encodes its marks. `cause` receives the grounds for
    the disclosure, for the ledger. */
 enum err dialogue_gate(struct engine *engine, struct dialogue_said *said, struct ledger_basis *cause) MUST_USE;
+/* Is the recipient a basic partner, for which such a message is not (ownlog/node_levels.h)? */
+bool dialogue_gate_leaves_out(struct engine *engine, const struct dialogue_said *said);
 /* The same for what the person's words reveal. An own source or a warning gets its row of the ledger in `batch`. */
 enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, const struct dialogue_said *said,
                               const struct schema *schema) MUST_USE;

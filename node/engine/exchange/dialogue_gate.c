@@ -1,6 +1,8 @@
 /* The policy checks messages that contain free text (requests for information and their answers) and messages about an object. It
    treats them as objects with their own marks. */
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/ownlog/node_levels.h"
+#include "node/engine/publish/omitted.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
@@ -23,6 +25,14 @@ static bool allowed(struct engine *engine, const struct dialogue_said *said, str
     if (!leaving_allowed(engine, &leaving, reader, &verdict, cause)) return false;
     if (!said->known_there) acting_undeclared(engine, acting_without(engine, REQUEST_DISCLOSES));
     ledger_basis_add(cause, &item, NULL);
+    return true;
+}
+
+bool dialogue_gate_leaves_out(struct engine *engine, const struct dialogue_said *said) {
+    if (!level_leave_out(engine, said->to, &(struct item){.type = bytes_of_text(said->type)}, &verdict)) return false;
+    memcpy(reader, said->to, AGENCY_ID_BYTES);
+    refusal[0] = 0;
+    omitted_basic(engine, said->to);
     return true;
 }
 

@@ -1,27 +1,15 @@
 /* The request to change a group's admins and their threshold. */
-#include "gossip/records/features.h"
 #include "gossip/statements/handover.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/groups/group_change.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <string.h>
-
-/* Such a node would neither keep the proofs of the admins, nor show a change of them for signing. */
-static bool runs_older_release(const struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    uint32_t features;
-    for (size_t i = 0; agency && i < agency->node_count; i++)
-        if (!agency->nodes[i].revoked && announced_find(announced_of(engine), agency->nodes[i].id, &features) &&
-            !(features & FEATURE_0_6_0))
-            return true;
-    return false;
-}
 
 static enum err admins_judge(const struct engine *engine, struct client *client, const struct group_known *known,
                              const struct group_change *change) {
@@ -32,7 +20,8 @@ static enum err admins_judge(const struct engine *engine, struct client *client,
         const char *name = engine_agency_name(engine, id);
         if (group_standing(engine, known, id) != ROSTER_MEMBER)
             return server_refuse_as(client, ERR_DENIED, "group.admin-outside", WITH(agency, name), WITH(group, group));
-        if (!group_admin(known, id) && runs_older_release(engine, id))
+        /* A basic node gets no proof of who the admins are. */
+        if (!group_admin(known, id) && agency_is_basic(engine, id))
             return server_refuse_as(client, ERR_DENIED, "group.admin-older", WITH(agency, name));
         able += !recipients_unreachable(engine, id);
     }

@@ -17,7 +17,6 @@
 #include "node/engine/tools/hooks.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ingest/reader.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/request_answers.h"
@@ -159,25 +158,6 @@ static uint64_t prekey_days(const struct engine *engine, uint64_t now_ms) {
     return prekey ? days_left(prekey->created_ms + PREKEY_SEAL_MS, now_ms) : 0;
 }
 
-/* Partners with a node whose version does not support charters, and therefore trusts anyone with an ops key. */
-static void put_released(const struct engine *engine, struct buf *body) {
-    struct buf names = {0};
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        uint32_t features;
-        bool released = false;
-        for (size_t k = 0; k < agency->node_count; k++)
-            released =
-                released || (!agency->nodes[k].revoked && announced_find(announced_of(engine), agency->nodes[k].id, &features) &&
-                             !(features & FEATURE_CHARTERS));
-        if (!released) continue;
-        if (names.size > 0) buf_put_text(&names, ", ");
-        buf_put_text(&names, engine_agency_name(engine, agency->id));
-    }
-    document_put_string(body, "partners_released", bytes_of_buf(&names));
-    buf_free(&names);
-}
-
 static uint64_t agencies_split(const struct engine *engine) {
     uint64_t count = 0;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) count += gossip_agency_split(engine->gossip, i);
@@ -282,7 +262,7 @@ enum err status_node(struct engine *engine, struct client *client, const struct 
     put_notice_times(engine, &body);
     oneway_status(engine, &body);
     document_keys(&body, KEY("outbox", outbox_of(engine)->items), KEY("pages", counts.pages));
-    put_released(engine, &body);
+    document_put_string(&body, "partners_released", bytes_of(NULL, 0));
     document_keys(&body, KEY("payload_bytes", counts.payload_bytes), KEY("payloads", counts.payloads),
                   KEY("payloads_damaged", engine->counters.blocks_bad), KEY("payloads_readable", engine->counters.blocks_read),
                   KEY("policy_changed", ledger_policy_changed(engine)), KEY("prekey_days", prekey_days(engine, now_ms)),

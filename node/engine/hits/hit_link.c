@@ -1,8 +1,7 @@
 #include "node/engine/hits/hit_link.h"
 
 #include "crypto/units.h"
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/policy/suspended.h"
@@ -97,11 +96,9 @@ enum err hit_send(struct engine *engine, struct store_batch *batch, const struct
                                   .needs = strength_needed(engine, to->agency_id)};
     enum err err = ERR_VERSION;
     for (size_t i = 0; agency && i < agency->node_count && (err == OK || err == ERR_VERSION); i++) {
-        uint32_t features = 0;
         statement.node_id = agency->nodes[i].id;
         if (agency->nodes[i].revoked || (!to_all && memcmp(statement.node_id, to->node_id, NODE_ID_BYTES) != 0)) continue;
-        if (announced_find(announced_of(engine), statement.node_id, &features) && (features & FEATURE_HITS))
-            err = statement_publish(engine, batch, &statement);
+        if (!node_is_basic(engine, statement.node_id)) err = statement_publish(engine, batch, &statement);
     }
     return err;
 }

@@ -1,6 +1,5 @@
 /* Requests that list a case for partners or withdraw it, and the state of lists and budgets. */
 #include "node/base/ids.h"
-#include "gossip/records/features.h"
 #include "node/engine/hits/answerer.h"
 #include "node/engine/hits/answering.h"
 #include "node/engine/hits/deconflict.h"
@@ -8,7 +7,6 @@
 #include "node/engine/hits/hit_ask.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -127,7 +125,6 @@ static bool has_room(const struct engine *engine, const struct case_file *file, 
 
 static enum err listing_check(struct engine *engine, struct client *client, const struct case_file *file, enum listing_mode mode,
                               const struct buf *named) {
-    uint32_t features = FEATURE_HITS;
     struct verdict verdict;
     if (file->state != CASE_OPEN) return server_refuse_as(client, ERR_DENIED, "listing.case-closed");
     if (named->size == 0) return server_refuse_as(client, ERR_DENIED, "listing.no-partner");
@@ -143,9 +140,6 @@ static enum err listing_check(struct engine *engine, struct client *client, cons
             return server_refuse_as(client, ERR_DENIED, "listing.policy", WITH(label, tlp_name(file->tlp)),
                                     WITH(rule, verdict.rule), WITH(reason, verdict.reason));
     }
-    if (!answerer_is_here(engine) && announced_find(announced_of(engine), answerer_of(engine)->seen.node_id, &features) &&
-        !(features & FEATURE_HITS))
-        return server_refuse_as(client, ERR_DENIED, "listing.earlier-node");
     if (has_room(engine, file, mode, named)) return OK;
     return server_refuse_as(client, ERR_LIMIT, "listing.too-many", WITH(most, HIT_LISTS_MAX), WITH(all_most, HIT_LISTS_ALL_MAX));
 }

@@ -1,10 +1,10 @@
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ingest/logs.h"
 #include "node/engine/ingest/reader.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
 
 #include <string.h>
@@ -73,7 +73,7 @@ enum err logs_load_all(struct engine *engine) {
     enum err err = store_logs(engine->store, log_take, engine);
     if (err == OK) err = recalls_load(engine);
     if (err == OK) engine->counters.blocks_bad = unread_load(engine, NULL);
-    if (err == OK) err = announced_load(engine);
+    if (err == OK) err = node_levels_load(engine);
     if (err == OK) err = rows_each(engine->store, ROW_RANGE(ROW_FORK), fork_take, engine);
     if (err == OK) err = rows_each(engine->store, ROW_RANGE(ROW_EPOCH), ours_take, engine);
     return err;

@@ -1,3 +1,4 @@
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/runtime/meter.h"
@@ -46,6 +47,7 @@ void reader_entries(struct engine *engine, struct store_batch *batch, struct byt
             late_epochs_prekey(engine, batch, &entry);
             pairs_prekey_entry(engine, &entry);
         }
+        if (entry.type == ENTRY_LEVEL) node_levels_entry(engine, batch, &entry);
         if (entry.type == ENTRY_KEM_KEY) pairs_key_entry(engine, batch, &entry);
         pair_texts_entry(engine, batch, &entry);
         if (entry.type == ENTRY_RECALL) recall_entry(engine, batch, &entry, ticket);

@@ -9,7 +9,6 @@
 struct follow_up_room {
     uint8_t id[INQUIRY_ID_BYTES];
     uint8_t marks[MARKS_BYTES_MAX];
-    char text[INQUIRY_TEXT_BYTES_MAX + 1];
 };
 
 /* `row` is a new request whose `follows` is the id that a client has typed. It then points into `room`, and into the earlier

@@ -1,9 +1,7 @@
 #include "node/engine/inquiries/inquiry_row.h"
 
 #include "crypto/units.h"
-#include "gossip/records/features.h"
 #include "node/engine/ledger/ledger.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 
@@ -14,12 +12,6 @@
 uint64_t inquiry_retention_ms(struct bytes encoded) {
     struct marks marks;
     return marks_decode(&marks, encoded) == OK ? marks.retain_until_ms : 0;
-}
-
-bool inquiry_tail_read(const struct engine *engine, const uint8_t other[static AGENCY_ID_BYTES]) {
-    const struct agency *agency = engine_agency(engine, other);
-    return agency && announced_agency(engine, agency, FEATURE_PRESERVATION) &&
-           announced_agency(engine, gossip_agency(engine->gossip, 0), FEATURE_PRESERVATION);
 }
 
 /* --- preservation --- */

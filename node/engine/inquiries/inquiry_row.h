@@ -67,8 +67,6 @@ struct inquiry_keeping {
 MODULE_STATE(inquiry_keeping);
 void inquiry_keep_work(struct engine *engine);
 uint64_t inquiry_retention_ms(struct bytes marks); /* 0: none */
-/* Do all nodes of this agency and the other one understand what came with FEATURE_PRESERVATION? */
-bool inquiry_tail_read(const struct engine *engine, const uint8_t other[static AGENCY_ID_BYTES]);
 /* Is there a request to produce the data that were preserved under this one? `open`: only one that awaits its answer counts. */
 bool inquiry_production_follows(const struct engine *engine, const uint8_t id[static INQUIRY_ID_BYTES], bool open);
 /* Must the data of this request to preserve be kept: is its period running, or its production undecided? */

@@ -1,9 +1,7 @@
-#include "gossip/records/features.h"
 
 #include "crypto/units.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_show.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/recall/ends/belongings.h"
@@ -60,11 +58,6 @@ static enum err marks_of(struct marks *marks, const struct inquiry_row *row) {
 
 /* --- sending --- */
 
-static bool reads_kind(struct engine *engine, const struct inquiry *inquiry) {
-    const struct agency *asked = engine_agency(engine, inquiry->asked);
-    return !inquiry_kind_personal(inquiry->kind) || (asked && announced_agency(engine, asked, FEATURE_PERSON_KINDS));
-}
-
 static enum err send(struct engine *engine, struct client *client, const struct frame *frame, struct inquiry_row *row) {
     struct marks marks;
     const struct inquiry *inquiry = &row->inquiry;
@@ -85,16 +78,8 @@ static enum err send(struct engine *engine, struct client *client, const struct 
         return server_refuse_as(client, ERR_RANGE, "request.retention-early");
     if (ask->retain_until_ms != 0 && (marks.retain_until_ms == 0 || ask->retain_until_ms < marks.retain_until_ms))
         marks.retain_until_ms = ask->retain_until_ms;
-    const bool tail = inquiry_tail_read(engine, inquiry->asked);
-    if (!tail && (inquiry->kind >= INQUIRY_KIND_PRESERVATION || inquiry->attached.count > 0))
-        return server_refuse_as(client, ERR_DENIED, "request.earlier-node",
-                                WITH(agency, engine_agency_name(engine, inquiry->asked)));
-    row->inquiry.movable = tail && marks.retain_until_ms == 0;
+    row->inquiry.movable = marks.retain_until_ms == 0;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = said.kept_until_ms;
-    if (!reads_kind(engine, inquiry))
-        return server_refuse_as(client, ERR_DENIED, "request.kind-unknown",
-                                WITH(agency, engine_agency_name(engine, inquiry->asked)),
-                                WITH(kind, inquiry_kind_name(inquiry->kind)));
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = dialogue_say(engine, batch, &said);
     row->marks = bytes_of_buf(&said.encoded);

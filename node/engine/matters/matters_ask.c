@@ -199,14 +199,9 @@ void matters_forget(struct engine *engine) {
 static void nodes_tell(struct engine *engine, const struct matter *matter, struct acknowledgement said) {
     char key[MATTER_ID_BYTES];
     struct buf text = {0};
-    /* Clear `seen`, the hash of the matter's content as the person saw it, before sending the acknowledgement to the sibling nodes:
-       `key` already identifies that content, and release 0.2.0 cannot read this field. */
-    said.seen = 0;
-    if (matter_common(key, matter) && acknowledgement_write(&text, &said) == OK) {
+    said.seen = 0; /* `key` already identifies what the person saw */
+    if (matter_common(key, matter) && acknowledgement_write(&text, &said) == OK)
         access_say(engine, ACCESS_MATTER, bytes_of_text(key), bytes_of_buf(&text), false);
-        /* Also send the acknowledgement under the matter's plain id, which is where nodes of release 0.2.0 look for it. */
-        if (matter_id_is_common(matter)) access_say(engine, ACCESS_MATTER, bytes_of_text(matter->id), bytes_of_buf(&text), false);
-    }
     buf_free(&text);
 }
 

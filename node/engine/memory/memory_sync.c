@@ -2,8 +2,7 @@
 
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/records.h"
@@ -45,14 +44,12 @@ bool memory_heard(const struct engine *engine, const uint8_t node_id[static NODE
 }
 
 static unsigned lags_of(const struct engine *engine, const uint8_t *node_id) {
-    uint32_t features;
-    unsigned lags = announced_find(announced_of(engine), node_id, &features) ? 0 : MEMORY_UNMET;
-    if (sibling_lacks(engine, node_id, FEATURE_MEMORY)) lags |= MEMORY_OLDER;
+    unsigned lags = node_was_met(engine, node_id) ? 0 : MEMORY_UNMET;
     if (!memory_heard(engine, node_id)) lags |= MEMORY_UNHEARD;
     if (!memory_confirmed(engine, node_id, memory_mark(engine))) lags |= MEMORY_UNCONFIRMED;
     if (!sibling_linked(engine, node_id)) return lags | MEMORY_UNLINKED;
     const bool fetching = memory_sync_of(engine)->siblings[sibling_index(engine, node_id)].fetching != 0;
-    return fetching || (lags & (MEMORY_UNHEARD | MEMORY_OLDER)) == MEMORY_UNHEARD ? lags | MEMORY_ARRIVING : lags;
+    return fetching || (lags & MEMORY_UNHEARD) ? lags | MEMORY_ARRIVING : lags;
 }
 
 size_t memory_lagging(const struct engine *engine, unsigned lags, uint8_t nodes[][NODE_ID_BYTES]) {
@@ -86,7 +83,7 @@ bool memory_awaited(const struct engine *engine) {
         const bool lost = node_id && memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) == 0;
         const uint64_t until_ms = lags & MEMORY_UNLINKED ? engine->started_monotonic_ms + (lost ? 0 : REACH_MS)
                                                          : memory_sync_of(engine)->siblings[i].moved_ms + SILENT_MS;
-        if ((lags & (MEMORY_UNHEARD | MEMORY_OLDER)) == MEMORY_UNHEARD && engine_monotonic_ms(engine) < until_ms) return true;
+        if ((lags & MEMORY_UNHEARD) && engine_monotonic_ms(engine) < until_ms) return true;
     }
     return false;
 }
@@ -103,7 +100,7 @@ static void absence_note(struct engine *engine) {
     struct memory_sync *sync = memory_sync_of(engine);
     const struct prekey *prekey = gossip_prekey(engine->gossip, engine->node_id);
     if (!sync->absent && (!prekey || publisher_fetchable(engine, prekey->created_ms + PUBLISHER_EXPIRE_MS))) return;
-    bool absent = memory_lagging(engine, MEMORY_UNHEARD, NULL) > memory_lagging(engine, MEMORY_OLDER, NULL);
+    bool absent = memory_lagging(engine, MEMORY_UNHEARD, NULL) > 0;
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) absent &= !sibling_at(engine, i) || sync->siblings[i].heard == 0;
     if (absent == sync->absent) return;
     struct store_batch *batch = store_batch_new(engine->store);
@@ -194,7 +191,6 @@ static void sibling_work(struct engine *engine, size_t index, const uint8_t *nod
         sibling->news_ms = sibling->moved_ms = now_ms;
     }
     sibling->linked = linked;
-    if (sibling_lacks(engine, node_id, FEATURE_MEMORY)) return;
     if (!linked) {
         if (behind || engine->unbriefed || memory_outdated(engine)) sibling_dial(engine, node_id, &sibling->dial_ms);
         return;
@@ -361,7 +357,7 @@ void memory_sync_matters(struct engine *engine, const struct matter_visitor *vis
         const uint8_t *node_id = sibling_at(engine, i);
         struct matter matter = {.source = secrecy_of_agency()};
         char hex[9];
-        if (!node_id) continue;
+        if (!node_id || node_is_basic(engine, node_id)) continue;
         const bool over = is_over_limit(engine, sibling);
         if (!over && (sibling->behind_ms == 0 || engine_monotonic_ms(engine) < sibling->behind_ms + BEHIND_MS)) continue;
         hex_encode(hex, bytes_of(node_id, 4));
@@ -369,9 +365,6 @@ void memory_sync_matters(struct engine *engine, const struct matter_visitor *vis
         if (over)
             matter_cause(&matter, "sibling.flood",
                          "this agency's node %s has sent more facts than a day allows; revoke it if it may be stolen", hex);
-        else if (sibling_lacks(engine, node_id, FEATURE_MEMORY))
-            matter_cause(&matter, "sibling.memory.older",
-                         "this agency's node %s runs an older release, and does not learn what the others sent or recalled", hex);
         else
             matter_cause(&matter, "sibling.memory.unlinked",
                          "this agency's node %s may not know what the others sent or recalled: that needs a direct link to it",

@@ -1,5 +1,5 @@
-/* memory_sync: keeps the agency's memory (memory.h) equal at its nodes. Facts travel over the link only, and only to nodes that
-   announce FEATURE_MEMORY. A node sends its new facts at once, with the sum of all that it has. A node whose own sum differs
+/* memory_sync: keeps the agency's memory (memory.h) equal at its nodes. Facts travel over the link only.
+   A node sends its new facts at once, with the sum of all that it has. A node whose own sum differs
    fetches the buckets that differ, which repairs whatever an absence, a crash or a restore has lost. gossip/AGENCY.md 6 */
 #ifndef NODE_MEMORY_SYNC_H
 #define NODE_MEMORY_SYNC_H
@@ -23,8 +23,7 @@ bool memory_confirmed(const struct engine *engine, const uint8_t node_id[static 
 bool memory_heard(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 
 enum memory_lag {
-    MEMORY_OLDER = 1,       /* it has announced that it keeps no memory */
-    MEMORY_UNMET = 2,       /* there never was a link to it, so its release is not known */
+    MEMORY_UNMET = 2,       /* there never was a link to it */
     MEMORY_UNHEARD = 4,     /* not memory_heard */
     MEMORY_UNCONFIRMED = 8, /* not memory_confirmed for the present mark */
     MEMORY_UNLINKED = 16,   /* it may have made facts that this node cannot know of */

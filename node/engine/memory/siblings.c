@@ -1,6 +1,7 @@
 #include "node/engine/memory/siblings.h"
 
-#include "node/engine/ownlog/announced.h"
+#include "node/control/matter.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/sealing.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -27,23 +28,24 @@ size_t sibling_of_message(const struct engine *engine, const struct statement_se
 
 bool sibling_linked(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     struct gossip_log_view log;
-    return gossip_log_find(engine->gossip, node_id, &log) && log.linked;
+    return gossip_log_find(engine->gossip, node_id, &log) && log.linked && !node_is_basic(engine, node_id);
 }
 
-bool sibling_lacks(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint32_t feature) {
-    uint32_t features;
-    return announced_find(announced_of(engine), node_id, &features) && (features & feature) == 0;
-}
-
-bool sibling_unproven(const struct engine *engine, uint32_t feature, char hex[static 9]) {
+void siblings_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
+        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
         const uint8_t *node_id = sibling_at(engine, i);
-        uint32_t features;
-        if (!node_id || (announced_find(announced_of(engine), node_id, &features) && (features & feature))) continue;
+        char hex[9];
+        if (!node_id || !node_is_behind(engine, node_id)) continue;
         hex_encode(hex, bytes_of(node_id, 4));
-        return true;
+        matter_id(&matter, MATTER_DELIVERY, "release-%s", hex);
+        matter_cause(&matter, "sibling.release",
+                     "this agency's node %s runs an earlier release, without the safeguards of this one: upgrade it. A release "
+                     "before 0.6.0 gets only recalls and other endings until then",
+                     hex);
+        matter_command(&matter, "comity peers");
+        visitor->visit(visitor->context, &matter);
     }
-    return false;
 }
 
 void sibling_dial(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *dial_ms) {

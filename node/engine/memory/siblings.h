@@ -12,11 +12,10 @@ const uint8_t *sibling_at(const struct engine *engine, size_t index);
 size_t sibling_index(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* The index of a message's sender. SIZE_MAX: it is no sibling, or the message came in a log. */
 size_t sibling_of_message(const struct engine *engine, const struct statement_seen *seen);
+/* Is there a link that carries messages? That to a basic node does not (ownlog/node_levels.h). */
 bool sibling_linked(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
-/* Has the node announced its features, without this one? */
-bool sibling_lacks(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint32_t feature);
-/* Names an own node that has not announced this feature, because it lacks it or was never linked. False: there is none. */
-bool sibling_unproven(const struct engine *engine, uint32_t feature, char hex[static 9]);
+/* One matter for each sibling of an earlier release. */
+void siblings_matters(struct engine *engine, const struct matter_visitor *visitor);
 /* Asks for a link, at most once a minute: *dial_ms is the monotonic time of the next attempt. For a module's `work`. */
 void sibling_dial(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t *dial_ms);
 /* Queues a message, of which the caller has set type, schema and record, for one sibling. It needs the keys that the policy file

@@ -5,11 +5,11 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/nodes/erasures.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/document_put.h"
 #include "node/engine/nodes/ledger_look.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/waiting_act.h"
 
@@ -326,21 +326,13 @@ uint64_t questions_due_ms(const struct engine *engine) {
 
 /* --- the request --- */
 
-/* Can the node `node_id` answer questions from its agency's other nodes? The first release cannot, so a node that runs it is
-   reported as not answering at once, instead of being waited for. */
-static bool knows_questions(const struct engine *engine, const uint8_t *node_id, enum question_what what) {
-    uint32_t features;
-    if (!announced_find(announced_of(engine), node_id, &features)) return what != QUESTION_TRANSFERS;
-    return (features & (what == QUESTION_TRANSFERS ? FEATURE_TRANSFERS : FEATURE_SAY)) != 0;
-}
-
 static void nodes_add(struct engine *engine, struct question *question, struct client *client, enum question_what what) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     node_put(client, question, engine->node_id, true, NULL);
     for (size_t i = 0; i < own->node_count; i++) {
         const uint8_t *node_id = own->nodes[i].id;
         if (own->nodes[i].revoked || memcmp(node_id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (!knows_questions(engine, node_id, what)) {
+        if (what != QUESTION_ERASE && node_is_basic(engine, node_id)) { /* an erasure is an ending */
             node_put(client, question, node_id, false, "its version does not support the query: ask there, and upgrade it");
             continue;
         }

@@ -5,6 +5,7 @@
 #include "node/engine/notify/finding_sight.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/group_word.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/commonplace.h"
@@ -76,7 +77,7 @@ static void member_put(struct document_rows *rows, struct engine *engine, const 
     const struct finding_counts counts = member->counts;
     document_row(rows, KEY("agency", AGENCY(engine, member->agency_id)), KEY("sent", counts.rows), KEY("received", counts.received),
                  KEY("handled", counts.handled), KEY("not_ours", counts.not_ours), KEY("silent", open_count(counts)),
-                 KEY("earlier_release", (bool)(counts.received == 0 && notify_earlier_release(engine, member->agency_id))));
+                 KEY("earlier_release", (bool)(counts.received == 0 && agency_is_basic(engine, member->agency_id))));
 }
 
 enum err notifications_ask_status(struct engine *engine, struct client *client, const struct frame *frame) {

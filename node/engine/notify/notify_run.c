@@ -1,12 +1,11 @@
 #include "node/engine/notify/notify_run.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/notify/finding_sight.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/objects/versions.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/policy/principals.h"
@@ -22,11 +21,6 @@
 
 #define IDLE_MS  60000 /* after this silence, another client's input ends this one */
 #define TABLE_MS 10000 /* a long input reads the table again, so that a withdrawn claim stops */
-
-bool notify_earlier_release(const struct engine *engine, const uint8_t *agency_id) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    return agency && !agency_is_own(engine, agency_id) && !announced_agency(engine, agency, FEATURE_0_6_0);
-}
 
 /* What it has published stays, as one notification. */
 void notify_left(struct engine *engine, struct client *client) {
@@ -119,13 +113,9 @@ static enum err terms_take(struct engine *engine, struct client *client, struct 
 
 static enum err turn_take(struct engine *engine, struct client *client) {
     struct notifications *state = notifications_of(engine);
-    char hex[9];
     room_look(engine);
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "publish.barred", WITH(why, why));
-    /* It would hand all members' findings to its tokens and hooks. */
-    if (sibling_unproven(engine, FEATURE_0_6_0, hex))
-        return server_refuse_as(client, ERR_DENIED, "notify.earlier-node", WITH(node, hex));
     if (state->sender && engine_monotonic_ms(engine) < state->sender_ms + IDLE_MS)
         return server_refuse_as(client, ERR_BUSY, "notify.busy");
     state->sender = client;
@@ -286,7 +276,7 @@ static void summary_put(struct buf *out, struct engine *engine, const struct not
     for (const struct notify_member *member = run->members; member < run->members + run->member_count; member++)
         document_row(&members, KEY("agency", AGENCY(engine, member->id)), KEY("sent", member->sent),
                      KEY("repeated", member->repeated), KEY("refused", member->refused), KEY("why", member->why),
-                     KEY("earlier_release", notify_earlier_release(engine, member->id)));
+                     KEY("earlier_release", agency_is_basic(engine, member->id)));
     for (size_t i = 0; i < FATE_COUNT; i++) rows += run->fates[i];
 #define FATE(name) KEY(finding_fate_name(FATE_##name), run->fates[FATE_##name])
     document_map(out, KEY("id", id), KEY("dry_run", run->ask.dry_run), KEY("group", run->ask.group),

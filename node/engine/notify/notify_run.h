@@ -52,9 +52,6 @@ struct notifying {
 CLIENT_STATE(notifying);
 void notify_left(struct engine *engine, struct client *client);
 
-/* Is one of the agency's nodes of a release that does not know findings, or of an unknown one? */
-bool notify_earlier_release(const struct engine *engine, const uint8_t *agency_id);
-
 /* --- notify_parts.c. An error comes with its message --- */
 
 /* Asks the policy whether the member may get this input, and sets `why`. */

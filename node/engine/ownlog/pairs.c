@@ -3,10 +3,9 @@
 #include "crypto/pair.h"
 #include "crypto/secret.h"
 #include "crypto/units.h"
-#include "gossip/records/features.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/sealing.h"
@@ -114,14 +113,6 @@ bool pairs_fill(const struct engine *engine, struct epoch_reader *reader) {
     return shared;
 }
 
-/* Returns the form in which this recipient gets its next ciphertext, given the form that the caller prefers. */
-static enum pairs_form form_of(const struct engine *engine, const struct epoch_reader *reader, enum pairs_form preferred) {
-    uint32_t features = 0;
-    const bool reads_payloads =
-        announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_TEXTS_PAYLOAD);
-    return reads_payloads ? preferred : PAIRS_IN_ENTRY;
-}
-
 /* Should a new ML-KEM secret be shared with this recipient? `reserved`: the number of secrets that are about to be added to the
    table, and so count towards its limit. */
 static bool needs_new_secret(const struct engine *engine, const struct epoch_reader *reader, enum pairs_form form,
@@ -154,7 +145,7 @@ enum err pairs_share(struct engine *engine, struct audience *audience, enum pair
     for (size_t i = 0; i < audience->count && count < PAIR_TEXTS_MAX; i++) {
         struct epoch_reader *reader = &audience->readers[i];
         if (!needs_new_secret(engine, reader, preferred, count)) continue;
-        const enum pairs_form form = form_of(engine, reader, preferred);
+        const enum pairs_form form = node_is_basic(engine, reader->node_id) ? PAIRS_IN_ENTRY : preferred;
         if ((count > 0 && form != out->form) || !announced_key(engine, reader, &keys[count])) continue;
         out->form = form;
         fresh[count] = (struct pair){reader, keys[count].data + 4};

@@ -65,7 +65,7 @@ struct shared_pairs {
     enum pairs_form form;
     struct buf secrets; /* the new secrets, to be saved with pairs_keep once the log entry with their ciphertexts is stored */
 };
-/* Makes secrets for some of the recipient nodes that need one, all of the same form. Nodes of earlier releases get PAIRS_IN_ENTRY,
+/* Makes secrets for some of the recipient nodes that need one, all of the same form. Basic nodes get PAIRS_IN_ENTRY,
    whatever is preferred. */
 enum err pairs_share(struct engine *engine, struct audience *audience, enum pairs_form preferred,
                      struct shared_pairs *out) MUST_USE;

@@ -2,7 +2,6 @@
 
 #include "crypto/keyfile.h"
 #include "crypto/units.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/pairs.h"
@@ -13,27 +12,6 @@
 
 #define SAVE_MS  (10ull * 60000)
 #define STILL_MS (25 * HOUR_MS)
-
-static bool reseals(const struct engine *engine, const uint8_t *node_id) {
-    uint32_t features;
-    if (announced_find(announced_of(engine), node_id, &features)) return (features & FEATURE_SAY) != 0;
-    /* We never had a link to the node, so infer its release: only releases after the first publish an ML-KEM key. */
-    for (size_t i = 0; i < kem_keys_of(engine)->count; i++)
-        if (memcmp(kem_keys_of(engine)->list[i].node_id, node_id, NODE_ID_BYTES) == 0) return true;
-    return false;
-}
-
-const char *prekeys_kept_for(const struct engine *engine) {
-    for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
-        const struct agency *agency = gossip_agency(engine->gossip, i);
-        for (size_t k = 0; k < agency->node_count; k++) {
-            const struct agency_node *node = &agency->nodes[k];
-            if (node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0 || reseals(engine, node->id)) continue;
-            return engine_agency_name(engine, agency->id);
-        }
-    }
-    return NULL;
-}
 
 /* Returns the time between two rotations of this node's short-lived key. */
 static uint64_t every_ms(const struct engine *engine) {
@@ -46,7 +24,7 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
     if (!newest || prekey_rotate_due(newest, now_ms)) return true;
     if (now_ms < newest->created_ms + every_ms(engine) || prekeys->counted_ms == 0) return false;
     /* The key file holds at most eight prekeys, so make a new one only if there is room for it. */
-    return newest->id - (prekeys->over > 0 ? prekeys->over - 1 : 0) < KEYFILE_PREKEYS_MAX && !prekeys_kept_for(engine);
+    return newest->id - (prekeys->over > 0 ? prekeys->over - 1 : 0) < KEYFILE_PREKEYS_MAX;
 }
 
 static void ages_keep(struct engine *engine) {
@@ -103,7 +81,6 @@ uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool toget
     prekeys->over = 0;
     for (size_t i = 0; i < prekeys->count; i++)
         if (prekeys->together_ms >= prekeys->noted[i].at_ms + WEEK_MS) prekeys->over = prekeys->noted[i].id;
-    if (prekeys->over > 0 && prekeys_kept_for(engine)) prekeys->over = 0;
     gone_note(engine);
     return prekeys->over;
 }

@@ -43,8 +43,5 @@ bool prekeys_due(struct engine *engine, const struct prekey *newest, uint64_t no
 /* Called once a minute to add up the time for which this node has been linked to the mesh, which decides when old prekeys expire.
    `together`: the node is linked now. Returns a prekey id: prekeys with lower ids may be deleted. */
 uint32_t prekeys_minute(struct engine *engine, uint64_t monotonic_ms, bool together);
-/* Returns the name of a partner that forces this node to keep its old short-lived keys (prekeys) for 75 days; null: there is none.
-   Such a partner has a node that runs the first release, which cannot seal objects again after their prekey was deleted. */
-const char *prekeys_kept_for(const struct engine *engine);
 
 #endif

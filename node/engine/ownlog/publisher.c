@@ -1,4 +1,5 @@
 #include "crypto/secret.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/exclusion.h"
@@ -533,6 +534,7 @@ const struct draft *publisher_store_entries(struct engine *engine, const struct 
     if (draft->type == ENTRY_BLOCK) ledger_out(engine, draft->batch, draft);
     if (draft->type == ENTRY_BLOCK) exclusion_keep(draft->batch, draft->seq, bytes_of_buf(&draft->withheld));
     if (draft->type == ENTRY_PREKEY) rows_put(draft->batch, ROW_KEY(ROW_PREKEY, engine->node_id), entry.body);
+    if (draft->type == ENTRY_LEVEL) node_levels_entry(engine, draft->batch, &entry);
     if (draft->type == ENTRY_KEM_KEY) pairs_key_entry(engine, draft->batch, &entry);
     if (draft->type == ENTRY_KEM_TEXTS) {
         pairs_keep(engine, draft->batch, bytes_of_buf(&draft->readers));

@@ -1,9 +1,8 @@
 #include "node/engine/ownlog/recipients.h"
 
 #include "gossip/policy/setexpr.h"
-#include "gossip/records/features.h"
 #include "node/control/readers/audience_rows.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "gossip/core/audience.h"
@@ -65,14 +64,13 @@ static void row(struct publication *publication, struct buf *rows, struct bytes 
     publication->rows++;
 }
 
-/* Of the agency whose nodes are the audience from `first` on. Only the first release, which announces nothing, has no ML-KEM. */
+/* Of the agency whose nodes are the audience from `first` on. A basic node may never get ML-KEM. */
 static unsigned notes_of(struct engine *engine, const struct publication *publication, size_t index, size_t first) {
     const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
     unsigned notes = follows_tie(engine, agency_id).label_max != TLP_NONE ? AUDIENCE_OPTIONAL : 0;
     for (size_t i = first; i < publication->audience.count; i++) {
         struct epoch_reader reader = publication->audience.readers[i];
-        uint32_t features;
-        if (announced_find(announced_of(engine), reader.node_id, &features) && features == 0) continue;
+        if (node_is_basic(engine, reader.node_id)) continue;
         pairs_prekey_before(engine, &reader);
         if (!sealing_kem_known(engine, reader.node_id, reader.prekey_id)) notes |= AUDIENCE_NO_ML_KEM;
     }
@@ -88,7 +86,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
         if (rows) row(publication, rows, bytes_of_text(text), 0, NULL, 0);
         return OK;
     }
-    enum err err = audience_add(&publication->audience, engine->gossip, index, engine_wall_ms(engine));
+    enum err err = level_readers_add(engine, &publication->audience, index);
     bool away = index > 0 && (err == ERR_NO_PREKEY || err == ERR_EXPIRED || err == ERR_SPLIT || err == ERR_UNCONFIRMED);
     if (err != OK && !away) return err;
     buf_put_raw(&publication->agencies, agency->id, AGENCY_ID_BYTES);
@@ -102,21 +100,7 @@ enum err recipients_add(struct engine *engine, struct publication *publication, 
     return OK;
 }
 
-bool recipients_left_out(const struct engine *engine, struct list_id list, const uint8_t node_id[static NODE_ID_BYTES]) {
-    uint32_t features;
-    return list_kept(list) && announced_find(announced_of(engine), node_id, &features) && !(features & FEATURE_LISTS);
-}
-
-void recipients_trim(const struct engine *engine, struct audience *audience, struct list_id list) {
-    const size_t count = audience->count;
-    audience->count = 0;
-    for (size_t i = 0; i < count; i++)
-        if (!recipients_left_out(engine, list, audience->readers[i].node_id))
-            audience->readers[audience->count++] = audience->readers[i];
-}
-
 void recipients_close(struct engine *engine, struct publication *publication) {
-    recipients_trim(engine, &publication->audience, publication->list);
     slots_apart(engine, &publication->audience, &publication->away);
     if (publication->away.failed) engine_fail(engine, "out of memory for a publication");
     audience_seal(&publication->audience);

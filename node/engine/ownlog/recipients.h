@@ -24,10 +24,6 @@ bool recipients_reach_node(const struct engine *engine, const uint8_t agency_id[
    and may be null. ERR_LIMIT, ERR_MEMORY. */
 enum err recipients_add(struct engine *engine, struct publication *publication, size_t index, struct buf *rows) MUST_USE;
 
-/* An own node of an earlier release could not read the objects of a kept list. recipients_trim takes such nodes out. */
-bool recipients_left_out(const struct engine *engine, struct list_id list, const uint8_t node_id[static NODE_ID_BYTES]);
-void recipients_trim(const struct engine *engine, struct audience *audience, struct list_id list);
-
 /* Completes the publication's list of recipients; call it after the last one was added. A partner that requires a pre-shared key
    shares no epoch with other partners, so it is taken out of the list here, and is sent a separate copy at once. */
 void recipients_close(struct engine *engine, struct publication *publication);

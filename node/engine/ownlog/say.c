@@ -2,7 +2,7 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/meter.h"
 #include "node/engine/runtime/rows.h"
@@ -39,20 +39,14 @@ static struct say_queue *queue_of(struct says *says, const uint8_t *node_id) {
 
 /* --- queueing direct messages --- */
 
-static bool only_reads_logs(const struct engine *engine, const uint8_t *node_id) {
-    uint32_t features;
-    return announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_SAY) == 0;
-}
-
-/* Appends the ids of the agency's unrevoked nodes, except this node. False: one of them does not support messages sent directly
-   over a link. */
+/* Appends the ids of the agency's unrevoked nodes, except this node. False: one of them is basic, and reads only logs. */
 static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const uint8_t *only) {
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
         bool meant = !only || memcmp(node->id, only, NODE_ID_BYTES) == 0;
         if (!meant || node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (only_reads_logs(engine, node->id)) return false;
+        if (node_is_basic(engine, node->id)) return false;
         buf_put_raw(nodes, node->id, NODE_ID_BYTES);
     }
     return true;
@@ -239,7 +233,7 @@ static void queue_work(struct engine *engine, struct say_queue *queue, uint64_t 
         node = agency_node_find(engine_agency(engine, log.agency_id), queue->node_id);
     if (!node || node->revoked)
         queue_leave(engine, queue, true);
-    else if (log.linked && !only_reads_logs(engine, queue->node_id))
+    else if (log.linked && !node_is_basic(engine, queue->node_id))
         queue_send(engine, queue, now_ms);
     else if (log.linked || queue_hopeless(engine, queue) || !queue_dial(engine, queue, log.head, now_ms))
         queue_leave(engine, queue, false);

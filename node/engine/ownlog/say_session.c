@@ -7,7 +7,6 @@
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/slots.h"
@@ -88,19 +87,13 @@ static enum err epoch_reader_of(struct engine *engine, const uint8_t *node_id, s
 static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, unsigned needs, unsigned *strength) {
     struct audience one = {.readers = reader, .count = 1};
     const uint32_t newest = reader->prekey_id;
-    uint32_t features = 0;
     enum err err = needs & STRENGTH_ML_KEM ? publisher_slots(engine, &one, PAIRS_IN_ENTRY) : OK;
     if (err != OK) return err;
     /* a session must use the recipient's newest prekey, but that prekey's ML-KEM key is not known yet */
     if (reader->prekey_id != newest) return ERR_DENIED;
     /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
-    /* Use a pre-shared key only if the recipient announced FEATURE_STRENGTH: earlier releases do not try one when they decrypt a
-       session key. */
-    if (announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_STRENGTH))
-        *strength = slots_fill_one(engine, reader);
-    else
-        *strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
+    *strength = slots_fill_one(engine, reader);
     /* The recipient may have missed a secret from a payload, so a message that needs ML-KEM opens a new session. */
     if (!(needs & STRENGTH_ML_KEM) && pairs_due(engine, &one, PAIRS_IN_ENTRY)) *strength &= ~(unsigned)STRENGTH_ML_KEM;
     return strength_covers(*strength, needs) ? OK : ERR_DENIED;

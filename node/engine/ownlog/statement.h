@@ -44,7 +44,7 @@ struct statement {
     enum carriage carriage;  /* delivery mode: through relaying nodes, or only directly */
     uint64_t valid_until_ms; /* when the message expires; 0: never */
     uint64_t modified_ms;    /* of a later issue under the same UUID; otherwise 0 */
-    struct bytes marks;      /* handling markings, encoded like an object's; empty: none. The first release ignores them */
+    struct bytes marks;      /* handling markings, encoded like an object's; empty: none */
     const uint8_t *uuid;     /* the UUID (16 bytes) in the id of the item that carries the statement; null: a random UUID is used */
     /* send the message directly over links (say.h) instead of through the log, if the recipients support that; for messages that
        would reveal who received what */
@@ -78,6 +78,9 @@ struct statement_seen {
 /* Encodes a statement as an item with its own id and appends it to `out`, for a caller that builds the block itself. Fails with
    ERR_RANGE or ERR_MEMORY. */
 enum err statement_item(struct engine *engine, struct buf *out, const struct statement *statement) MUST_USE;
+
+/* The row of this type in the table of messages; null: there is none. */
+const struct message_type *statement_type(const struct engine *engine, struct bytes type);
 
 /* Passes a received statement to the handler of its type. A statement whose type has no handler (because it is from a later
    release) is stored and ignored. */
@@ -125,6 +128,7 @@ struct statements {
     struct buf record, readers;
     /* True while a block is being filled with messages that all go to the same recipients. */
     bool open;
+    bool for_all; /* it is sealed to basic siblings too (node_levels.h) */
     enum carriage carriage;
     struct publication publication;
     uint64_t taken[STATEMENT_BATCH_MAX];

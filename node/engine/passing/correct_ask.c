@@ -1,13 +1,12 @@
 /* The author's side of corrections.h. */
-#include "gossip/records/features.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_correct.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/prove.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/exclusion.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/passing/corrected.h"
 #include "node/engine/policy/facts.h"
@@ -121,7 +120,6 @@ static const char *refusal_for(struct engine *engine, const struct publication *
     struct marks marks;
     if (partner_suspended(engine, agency_id)) return "it is suspended";
     if (!policy_object_of(&object, &marks, item)) return "the object's marks cannot be read";
-    if (!readers_support_item(engine, bytes_of(agency_id, AGENCY_ID_BYTES), item, &verdict)) return verdict.reason;
     policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
     facts.reader.named = publication->named;
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
@@ -267,11 +265,11 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
         const struct agency *agency = gossip_agency(engine->gossip, i);
         const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
         if (!holds && !gets) continue;
-        const bool older = !announced_agency(engine, agency, FEATURE_CORRECTIONS);
+        const bool basic = agency_is_basic(engine, agency->id); /* it would keep what is replaced */
         const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item);
         if (!gets && !note) note = "it has the object with another label or other marks";
-        if (!note) note = older ? "it may run an older release, which opens no matter and passes no correction on" : "";
-        correcting->recalls |= !gets || older;
+        if (!note) note = basic ? "it runs a basic node, so the earlier version is recalled as well" : "";
+        correcting->recalls |= !gets || basic;
         document_row(&correcting->readers, KEY("agency", AGENCY(engine, agency->id)), KEY("gets", gets ? "correction" : "recall"),
                      KEY("note", note));
         pinned += holds;

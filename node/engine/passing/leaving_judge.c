@@ -2,6 +2,8 @@
 #include "node/engine/exchange/leaving.h"
 
 #include "node/engine/objects/recall_rows.h"
+#include "node/engine/ownlog/node_levels.h"
+#include "node/engine/publish/omitted.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/passing/reshare.h"
@@ -49,6 +51,13 @@ static enum err share_open(struct engine *engine, struct leaving_question *leavi
     return recalled ? ERR_DENIED : OK;
 }
 
+static bool is_left_out(struct engine *engine, const struct item *item, const uint8_t *reader) {
+    struct verdict verdict;
+    if (!level_leave_out(engine, reader, item, &verdict)) return false;
+    omitted_basic(engine, reader);
+    return true;
+}
+
 enum err leaving_judge(struct engine *engine, const struct item *statement, const uint8_t *reader,
                        const struct ledger_basis *queued, struct ledger_basis *cause) {
     struct leaving_question leaving = {.item = statement, .exception = was_excepted(queued)};
@@ -56,12 +65,14 @@ enum err leaving_judge(struct engine *engine, const struct item *statement, cons
     struct item object;
     struct verdict verdict;
     struct inquiry_news answer;
+    if (is_left_out(engine, statement, reader)) return ERR_DENIED;
     const bool answers = bytes_equal_text(statement->type, INQUIRY_STATE_TYPE) && inquiry_news_read(&answer, statement->text);
     const enum err left = answers ? unsent_objects_left(engine, &answer, reader) : OK;
     if (left != OK) return left == ERR_BUSY ? left : drop(engine, statement, reader, "one of its objects has not left");
     if (queued->rules[0][0] == '\0') return OK; /* it discloses nothing */
     if (!engine_agency(engine, reader)) return drop(engine, statement, reader, "not pinned");
     const enum err err = bytes_equal_text(statement->type, SHARE_TYPE) ? share_open(engine, &leaving, &share, &object) : OK;
+    if (err == OK && is_left_out(engine, leaving.item, reader)) return ERR_DENIED;
     if (err != OK || leaving_allowed(engine, &leaving, reader, &verdict, cause)) return err;
     if (leaving_may_pass(&verdict) || older_take_back(engine, &leaving, reader) != OK) return ERR_BUSY;
     return drop(engine, statement, reader, verdict.rule);

@@ -2,7 +2,6 @@
 #include "node/engine/policy/policy_file.h"
 #include "node/formats/json/document_map.h"
 
-#include "gossip/records/features.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_section.h"
 #include "node/assess/score.h"
@@ -381,22 +380,6 @@ enum err policy_file_parse(struct policy_settings *out, struct bytes yaml, const
     policy_file_free(out);
     policy_settings_default(out);
     return err;
-}
-
-const char *policy_file_beyond(const struct policy_settings *settings, uint32_t features) {
-    for (size_t i = 0; i < settings->agency_count; i++) {
-        if (settings->agencies[i].preshared_said && !(features & FEATURE_STRENGTH)) return "pre_shared_key";
-        if (settings->agencies[i].hits.said && !(features & FEATURE_HITS)) return "hit_no_hit";
-        if (settings->agencies[i].roles_said && !(features & FEATURE_PROTECTION)) return "protected_persons";
-    }
-    if (settings->protected_said && !(features & FEATURE_PROTECTION)) return "protected_persons";
-    if (settings->preservation.given && !(features & FEATURE_PRESERVATION)) return "preservation";
-    for (size_t exit = 0; exit < POLICY_EXIT_END; exit++)
-        if (settings->exits[exit].own_records_said && !(features & FEATURE_CASES)) return "own_records";
-    if (settings->trust_rules_said && !(features & FEATURE_RULES)) return "trust_rules";
-    if (settings->stale.given && !(features & FEATURE_STALE)) return "stale_after";
-    if (settings->exits[POLICY_ONEWAY].said && !(features & FEATURE_0_5_0)) return "oneway";
-    return NULL;
 }
 
 void policy_file_free(struct policy_settings *settings) {

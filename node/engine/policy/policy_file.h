@@ -18,9 +18,6 @@ void policy_file_free(struct policy_settings *settings);
 /* The table that describes the file. It also writes settings, as JSON or as a policy file that parses to the same settings. */
 const struct yaml_table *policy_table(void); /* node/formats/yaml/yaml_table.h */
 
-/* Names a setting of the file that a node with these features (gossip/records/features.h) would refuse; null: there is none. */
-const char *policy_file_beyond(const struct policy_settings *settings, uint32_t features);
-
 /* Does the policy declare a partner to be police? */
 static inline bool policy_names_police(const struct policy_settings *settings) {
     for (size_t i = 0; i < settings->agency_count; i++)

@@ -1,9 +1,9 @@
 #include "node/base/ids.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/suspended.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/comment.h"
@@ -101,23 +101,24 @@ static void decide_each(struct engine *engine, struct publication *publication, 
     if (excepted) out->rule = POLICY_RULE_EXCEPTION;
 }
 
-/* Can the recipients open the item, but for those that may be left out? */
-static bool readers_open(struct engine *engine, struct publication *publication, const struct item *item, struct verdict *refusal) {
-    if (readers_support_item(engine, bytes_of_buf(&publication->agencies), item, refusal)) return true;
+/* Leaves out the basic partners for which the item is not. False: no other partner is left. */
+static bool readers_fit(struct engine *engine, struct publication *publication, const struct item *item, struct verdict *refusal) {
+    if (level_reach_of(engine, item) != GOES_TO_FULL) return true;
     struct buf notes = {0};
-    bool barred = false, some = false;
-    for (size_t at = 0; !barred && at < publication->agencies.size; at += AGENCY_ID_BYTES) {
+    bool some = false;
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
         const uint8_t *id = publication->agencies.data + at;
-        if (readers_support_item(engine, bytes_of(id, AGENCY_ID_BYTES), item, refusal)) {
-            some |= memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0;
-        } else {
+        if (level_leave_out(engine, id, item, refusal)) {
             omitted_note(&notes, id, refusal);
-            barred = notes.failed || !omitted_may(engine, publication, id);
+            if (!publication->lint) omitted_basic(engine, id);
+        } else {
+            some |= memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0;
         }
     }
-    if (!barred && some) omitted_apply(engine, publication, &notes);
+    const bool fits = !notes.failed && (some || notes.size == 0);
+    if (fits) omitted_apply(engine, publication, &notes);
     buf_free(&notes);
-    return !barred && some;
+    return fits;
 }
 
 /* Findings go to the agency that they name and to no other, by whichever way they come here: a file, a copy, a group's history. */
@@ -135,7 +136,7 @@ static bool findings_stray(const struct engine *engine, const struct publication
 const struct verdict *items_decide(struct engine *engine, struct publication *publication, const struct item *item) {
     struct marks marks;
     struct policy_facts facts;
-    static struct verdict unreadable;
+    static struct verdict unfit;
     static const struct verdict internal = {.rule = "comment.internal", .reason = "it is an internal comment"};
     static const struct verdict stray = {.rule = FINDING_RULE, .reason = "findings go to their member alone: use `comity notify`"};
     struct decision *decision = &publication->decision;
@@ -153,7 +154,7 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     if (!decision->agreements && until_ms > now_ms) until_ms = UINT64_MAX;
     if (publication->agencies.size > AGENCY_ID_BYTES && comment_stays(item)) return &internal;
     if (findings_stray(engine, publication, item)) return &stray;
-    if (!readers_open(engine, publication, item, &unreadable)) return &unreadable;
+    if (!readers_fit(engine, publication, item, &unfit)) return &unfit;
     const bool by_text =
         (engine->policy.protected_roles.count > 0 && item->marks.size > 0) ||
         (suspended_partners_of(engine)->rows.size > 0 && (about_type_may_be_person(item->type) || personal_may_belong(item->type)));

@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/control/matter.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/publisher.h"
@@ -73,12 +74,22 @@ void omitted_unseal(struct audience *audience, const uint8_t agency_id[static AG
     audience_seal(audience);
 }
 
+static bool is_basic(const struct omitted_note *note) { return strcmp(note->rule, LEVEL_RULE) == 0; }
+
+void omitted_basic(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    struct omitted_note note = {.at_ms = engine_wall_ms(engine), .rule = LEVEL_RULE};
+    struct buf *fresh = &omitted_of(engine)->fresh;
+    memcpy(note.agency_id, agency_id, AGENCY_ID_BYTES);
+    if (!has_id(fresh, sizeof note, agency_id)) buf_put_raw(fresh, &note, sizeof note);
+    engine_wake_at(engine, 0);
+}
+
 static void note_keep(struct engine *engine, struct publication *publication, struct omitted_note *note) {
     const struct list_row *list = fetched_row(engine, publication);
     note->at_ms = engine_wall_ms(engine);
     if (list) memcpy(note->list, list->name, sizeof note->list);
     buf_put_raw(&publication->omitted, note, sizeof *note);
-    if (!publication->lint) buf_put_raw(&omitted_of(engine)->fresh, note, sizeof *note);
+    if (!publication->lint && !is_basic(note)) buf_put_raw(&omitted_of(engine)->fresh, note, sizeof *note);
     if (publication->away.failed || publication->omitted.failed) engine_fail(engine, "out of memory for a publication");
 }
 
@@ -120,7 +131,7 @@ void omitted_work(struct engine *engine) {
         memcpy(&note, state->fresh.data + at, sizeof note);
         for (size_t i = 0; i < state->rows.count && index == SIZE_MAX; i++)
             if (note_at(engine, i, &held) && memcmp(held.agency_id, note.agency_id, AGENCY_ID_BYTES) == 0 &&
-                strcmp(held.list, note.list) == 0)
+                strcmp(held.list, note.list) == 0 && is_basic(&held) == is_basic(&note))
                 index = i;
         if (index != SIZE_MAX && note.list[0]) note.at_ms = held.at_ms;
         const struct records_cause cause = {.agency_id = engine->agency_id};
@@ -145,8 +156,9 @@ void omitted_list_settle(struct engine *engine, const char *list, const struct b
 
 bool omitted_open(const struct engine *engine, size_t index, struct omitted_note *out) {
     if (!note_at(engine, index, out) || !engine_agency(engine, out->agency_id)) return false;
-    return out->list[0] ||
-           (engine_wall_ms(engine) < out->at_ms + KEPT_MS && follows_tie(engine, out->agency_id).label_max != TLP_NONE);
+    if (out->list[0]) return true;
+    if (engine_wall_ms(engine) >= out->at_ms + KEPT_MS) return false;
+    return is_basic(out) ? agency_is_basic(engine, out->agency_id) : follows_tie(engine, out->agency_id).label_max != TLP_NONE;
 }
 
 bool omitted_list_outdated(const struct engine *engine, const char *list, uint64_t published_ms) {
@@ -174,6 +186,12 @@ static void matter_tell(const struct omitted_note *note, const struct name_list 
         matter_cause(&matter, "fetch.left-out", "the list %s goes on without %s, which still gets its removals [%s]: %s",
                      note->list, names->text, note->rule, note->reason);
         matter_command(&matter, "comity fetch show %s", note->list);
+    } else if (is_basic(note)) {
+        matter_cause(&matter, "partner.basic",
+                     "a request, comment, finding or other message did not go to %s; any other recipients got it. A small node, or "
+                     "a release before 0.6.0, gets only objects, rosters and recalls: ask for an upgrade",
+                     names->text);
+        matter_command(&matter, "comity peers");
     } else {
         matter_cause(&matter, "group.left-out", "this agency's policy left %s out of a publication, which the others got [%s]: %s",
                      names->text, note->rule, note->reason);

@@ -4,7 +4,9 @@
    so it still gets those that it may have. An object that no recipient may have is refused as ever.
 
    The same holds for every recipient of a fetched list, since no person is there to change the command. Its matter names the list,
-   and ends with the first edition that leaves the recipient in. */
+   and ends with the first edition that leaves the recipient in.
+
+   A basic partner is left out of whatever is not for it (ownlog/node_levels.h). Its matter ends with its upgrade. */
 #ifndef NODE_OMITTED_H
 #define NODE_OMITTED_H
 
@@ -58,6 +60,8 @@ bool omitted_all_may(const struct engine *engine, const struct publication *publ
 /* Appends a note on this refusal to `notes`. omitted_apply takes the agencies of such notes out of the audience. */
 void omitted_note(struct buf *notes, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct verdict *refusal);
 void omitted_apply(struct engine *engine, struct publication *publication, const struct buf *notes);
+/* Opens the matter for a basic partner that was left out of something. */
+void omitted_basic(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 /* Call when a publication is open. Notes the named recipients of a fetched list that are suspended, and so in no audience. */
 void omitted_suspended(struct engine *engine, struct publication *publication);
 /* Takes the agency's nodes out of a sealed audience. */

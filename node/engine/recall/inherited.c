@@ -1,10 +1,8 @@
 #include "node/engine/recall/inherited.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/objects/recall_ground.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/recall/receipts/receipts.h"
 #include "node/engine/recall/recalls.h"
@@ -105,18 +103,11 @@ static enum err row_adopt(void *context, const struct stored_row *stored) {
     return err;
 }
 
-/* An earlier release repeats no receipt, so the wait would never end. The readers then stay unknown, and the status says so. */
-static bool all_answer(const struct engine *engine) {
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
-        if (!announced_agency(engine, gossip_agency(engine->gossip, i), FEATURE_RECEIPT_ASK)) return false;
-    return memory_lagging(engine, MEMORY_OLDER, NULL) == 0;
-}
-
 enum err inherited_recalls(struct engine *engine, struct store_batch *batch) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
     enum err err = OK;
     for (const struct agency_node *node = own->nodes; err == OK && node < own->nodes + own->node_count; node++) {
-        if (!node->revoked || !all_answer(engine)) continue;
+        if (!node->revoked) continue;
         err = rows_load(engine->store, ROW_RANGE(ROW_RECALL, node->id), row_adopt, &(struct adopting){engine, batch, node->id});
     }
     return err;

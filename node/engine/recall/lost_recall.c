@@ -4,7 +4,6 @@
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
@@ -51,13 +50,12 @@ void lost_recall_note(struct buf *noted, const struct page_head *head, uint64_t 
 static int note_compare(const void *a, const void *b) { return memcmp(a, b, NOTE_BYTES); }
 
 /* Sends the recall of a lost node's block to one agency, or to all if `only` is null, because this node may not know who the
-   block's readers are. Those that do not understand the message are left out. */
+   block's readers are. */
 static enum err recall_send(struct engine *engine, struct store_batch *batch, struct bytes text, const struct agency *only) {
     struct buf agencies = {0};
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
-        if ((!only || agency == only) && announced_agency(engine, agency, FEATURE_GIVES_BACK))
-            buf_put_raw(&agencies, agency->id, AGENCY_ID_BYTES);
+        if (!only || agency == only) buf_put_raw(&agencies, agency->id, AGENCY_ID_BYTES);
     }
     const struct statement statement = {.type = LOST_RECALL_TYPE,
                                         .text = text,
@@ -328,24 +326,14 @@ static bool row_read(struct lost_recall *lost, struct recall *recall, uint64_t *
     return size > 0 && text_read(lost, recall, bytes_of(value.data + NODE_ID_BYTES, size));
 }
 
-/* Does the recall's maker send a reader what remains of the block? If it is lost too, its agency's other nodes do. */
-static bool sends_remains(const struct engine *engine, const struct agency *agency, const uint8_t *by) {
-    uint32_t features = FEATURES_HERE;
-    if (lost_recall_node(agency, by)) return announced_agency(engine, agency, FEATURE_RETIRED);
-    if (memcmp(by, engine->node_id, NODE_ID_BYTES) != 0) (void)announced_find(announced_of(engine), by, &features);
-    return (features & FEATURE_RETIRED) != 0;
-}
-
 /* Is there no reason to wait for the block's pages? They are here; or it has another own node's copies for a partner; or its
-   payload is not to be had, and the node `by` sends what remains of it (lost_recall_lacked). */
-static bool is_settled(struct engine *engine, const struct gossip_log_view *log, uint64_t block, const uint8_t *by) {
+   payload is not to be had, and the recalling node sends what remains of it (lost_recall_lacked). */
+static bool is_settled(struct engine *engine, const struct gossip_log_view *log, uint64_t block) {
     struct recall_place place;
     bool restored;
     if (recall_place_find(engine, log->node_id, block, &place)) return true;
     if (block <= log->head_durable && copied_block(engine, log->node_id, block)) return true;
-    if (!sends_remains(engine, engine_agency(engine, log->agency_id), by) ||
-        gossip_payload_coming(engine->gossip, log->node_id, block))
-        return false;
+    if (gossip_payload_coming(engine->gossip, log->node_id, block)) return false;
     if (!store_payload_exists(engine->store, log->node_id, block)) return true;
     /* A relay keeps it for readers of earlier releases. A restored node's backup may open it, so that one does not. */
     if (rows_get(engine->store, ROW_KEY(ROW_LOST_EPOCHS), NULL, &restored) != OK) return false; /* the recall waits */
@@ -374,7 +362,7 @@ static bool row_look(void *context, const struct stored_row *row) {
         return true;
     }
     looking->batch = store_batch_new(engine->store);
-    bool done = !due || is_settled(engine, &log, recall.block, row->value.data);
+    bool done = !due || is_settled(engine, &log, recall.block);
     const uint64_t written_ms = object_written_ms(engine, row->value.data, seq, engine_wall_ms(engine));
     if (due && done) withdraw_for(engine, looking->batch, lost.node_id, log.agency_id, &recall, lost.cause, written_ms);
     if (!due) withdraw_said_again(engine, looking->batch, lost.node_id, recall.block);

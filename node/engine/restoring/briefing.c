@@ -1,6 +1,5 @@
 #include "node/engine/restoring/briefing.h"
 
-#include "gossip/records/features.h"
 #include "node/base/dir.h"
 #include "node/engine/restoring/backup_outbox.h"
 #include "node/engine/ledger/ledger.h"
@@ -12,15 +11,15 @@
 
 #include <string.h>
 
-/* The node that made the backup counts only if it was copied, and is not lost. The first release has no common records. */
+/* The node that made the backup counts only if it was copied, and is not lost. */
 static bool can_brief(const struct engine *engine, const uint8_t *node_id) {
-    if (!node_id || sibling_lacks(engine, node_id, FEATURE_SAY)) return false;
+    if (!node_id) return false;
     return memcmp(node_id, memory_sync_of(engine)->former, NODE_ID_BYTES) != 0 || sibling_linked(engine, node_id);
 }
 
 static bool facts_needed(struct engine *engine, const uint8_t *node_id) {
     struct briefing *briefing = briefing_of(engine);
-    if (sibling_lacks(engine, node_id, FEATURE_MEMORY) || memory_heard(engine, node_id)) return false;
+    if (memory_heard(engine, node_id)) return false;
     if (memory_heard(engine, memory_sync_of(engine)->former)) return false;
     /* The search reads the whole outbox, so it is repeated only when something was taken back. */
     if (!briefing->unsent || outbox_of(engine)->items < briefing->outbox_items) briefing->unsent = backup_outbox_unsent(engine);

@@ -2,11 +2,10 @@
 
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/restoring/heirs.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_rows.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -86,13 +85,6 @@ void gaps_begin(struct engine *engine, const struct heir *heir) {
     gaps_keep(engine, NULL);
 }
 
-void gaps_given(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]) {
-    uint32_t features;
-    /* Secrets come for other reasons too. A node that can answer the claim does so itself. */
-    if (announced_find(announced_of(engine), node_id, &features) && (features & FEATURE_RETIRED)) return;
-    if (gaps_of(engine)->restored_ms != 0 && row_raise(gaps_of(engine), node_id, GAP_NONE)) gaps_keep(engine, batch);
-}
-
 void gaps_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     const struct agency *agency = engine_agency(engine, seen->agency_id);
     struct gaps_told told;
@@ -132,17 +124,11 @@ static bool wrote_meanwhile(struct engine *engine, const struct agency_node *nod
            (node->revoked || object_written_ms(engine, node->id, 1, 0) <= gaps->restored_ms);
 }
 
-/* A node of 0.3.0 or earlier answers only if it has something to send. One that the backup had not met may run any release. */
-static bool answers(struct engine *engine, const struct agency_node *node) {
-    uint32_t features;
-    return !node->revoked && (!announced_find(announced_of(engine), node->id, &features) || (features & FEATURE_RETIRED));
-}
-
 const struct agency_node *gaps_silent(struct engine *engine, const struct agency *agency) {
     const struct gaps *gaps = gaps_of(engine);
     if (gaps->restored_ms == 0 || gaps->over || agency == gossip_agency(engine->gossip, 0)) return NULL;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++)
-        if (!row_of(gaps, node->id) && answers(engine, node) && wrote_meanwhile(engine, node)) return node;
+        if (!row_of(gaps, node->id) && !node->revoked && wrote_meanwhile(engine, node)) return node;
     return NULL;
 }
 
@@ -152,7 +138,7 @@ static bool agency_ask(struct engine *engine, const struct agency *agency) {
     struct gossip_log_view log;
     bool asked = false;
     for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-        if (!answers(engine, node)) continue;
+        if (node->revoked || node_is_basic(engine, node->id)) continue; /* each question would stay in the log */
         if ((!open && row_of(gaps_of(engine), node->id)) || !gossip_log_find(engine->gossip, node->id, &log) || !log.linked)
             continue;
         asked |= heirs_tell(engine, &gaps_of(engine)->heir, agency, node->id) == OK;

@@ -50,8 +50,6 @@ void gaps_free(struct engine *engine);
 void gaps_work(struct engine *engine);
 void gaps_matters(struct engine *engine, const struct matter_visitor *visitor);
 void gaps_begin(struct engine *engine, const struct heir *heir);
-/* Call when a node has sent the secrets of its own epochs: the only answer that one of 0.3.0 or earlier gives. */
-void gaps_given(struct engine *engine, struct store_batch *batch, const uint8_t node_id[static NODE_ID_BYTES]);
 statement_handler gaps_take;
 /* The worst that is known of an agency's retired nodes. */
 enum gap gaps_with(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);

@@ -1,10 +1,8 @@
 /* A partner's side of gaps.h. */
 #include "node/engine/restoring/gaps.h"
 
-#include "gossip/records/features.h"
 #include "gossip/statements/share.h"
 #include "node/engine/objects/recall_rows.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/makeup.h"
 #include "node/engine/passing/reshare.h"
@@ -103,8 +101,7 @@ static void originals_serve(void *context, const struct copied_run *run) {
 /* Without an answer the heir asks again. */
 static void answer(struct engine *engine, struct store_batch *batch, const struct agency *agency, const uint8_t *heir,
                    struct gaps_told told) {
-    uint32_t features;
-    if (told.rows.size == 0 || !announced_find(announced_of(engine), heir, &features) || !(features & FEATURE_RETIRED)) return;
+    if (told.rows.size == 0) return;
     const struct statement statement = {.type = GAPS_TYPE,
                                         .schema = gaps_told_schema(),
                                         .record = &told,

@@ -376,7 +376,6 @@ void late_epochs_keep(struct engine *engine, struct store_batch *batch, const ui
 void late_epochs_taken(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {
     struct late_given late_given;
     if (!late_given_read(&late_given, seen->item->text)) return;
-    gaps_given(engine, batch, seen->node_id);
     gossip_direct_again(engine->gossip, seen->node_id); /* it serves a restored node only from now on */
     for (size_t at = 0; at + LATE_SECRET_BYTES <= late_given.epochs.size; at += LATE_SECRET_BYTES)
         late_epochs_keep(engine, batch, seen->node_id, get_be64(late_given.epochs.data + at), late_given.epochs.data + at + 8);

@@ -3,10 +3,10 @@
 #include "crypto/secret.h"
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/memory/sent.h"
@@ -72,10 +72,10 @@ static void logs_look(struct engine *engine, struct buf *logs, uint64_t *last) {
     }
 }
 
-/* Asks a node for lost epoch secrets, if its release supports that. */
-static enum err node_ask(struct engine *engine, const struct announced_node *node, struct bytes text) {
+static enum err node_ask(struct engine *engine, const struct level_row *node, struct bytes text) {
     struct gossip_log_view log;
-    if ((node->features & FEATURE_GIVES_BACK) == 0 || !gossip_log_find(engine->gossip, node->node_id, &log)) return OK;
+    if (memcmp(node->node_id, engine->node_id, NODE_ID_BYTES) == 0 || !gossip_log_find(engine->gossip, node->node_id, &log))
+        return OK;
     const struct statement statement = {.type = LOST_ASK_TYPE,
                                         .text = text,
                                         .agencies = log.agency_id,
@@ -101,8 +101,8 @@ static void lost_look(struct engine *engine, uint64_t now_ms) {
     lost->lacking = logs.size > 0;
     const struct lost_ask ask = {bytes_of_buf(&logs)};
     enum err err = logs.size > 0 ? lost_ask_write(&text, &ask) : ERR_NOT_FOUND;
-    for (; err == OK && lost->asked < announced_of(engine)->count; lost->asked++)
-        err = node_ask(engine, &announced_of(engine)->nodes[lost->asked], bytes_of_buf(&text));
+    for (; err == OK && lost->asked < node_levels_of(engine)->count; lost->asked++)
+        err = node_ask(engine, &node_levels_of(engine)->rows[lost->asked], bytes_of_buf(&text));
     buf_free(&logs);
     buf_free(&text);
 }

@@ -39,7 +39,7 @@ struct lost_epochs {
     /* sum, over the logs of this agency's other nodes, of the highest number of an epoch whose secret this node lacks; if the sum
        grows, all partners are asked again for the secrets */
     uint64_t last;
-    /* how many of the known nodes (the list announced_of(engine)) have been asked for the lost epoch secrets so far */
+    /* how many of the known nodes (the list node_levels_of(engine)) have been asked for the lost epoch secrets so far */
     size_t asked;
     /* when this node next answers the stored requests of other nodes for lost epoch secrets; 0: no request is waiting */
     uint64_t asked_ms;

@@ -1,4 +1,3 @@
-#include "gossip/records/features.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/routing/routing.h"
 #include "node/engine/runtime/runtime.h"
@@ -42,16 +41,6 @@ struct route_part_key route_part_key(const struct group_known *known, const uint
 
 enum err route_parts_may_grow(struct engine *engine, struct client *client, int64_t bytes, size_t members) {
     struct route_parts all;
-    char hex[9];
-    for (size_t i = 0; i < AGENCY_NODES_MAX; i++) {
-        const uint8_t *node_id = sibling_at(engine, i);
-        if (!node_id || !sibling_lacks(engine, node_id, FEATURE_0_6_0)) continue;
-        hex_encode(hex, bytes_of(node_id, 4));
-        return server_refuse(client, ERR_DENIED,
-                             "this agency's node %s runs an earlier release, which cannot keep a routing table. Upgrade or revoke "
-                             "it first",
-                             hex);
-    }
     const enum err err = route_parts_read(&all, engine, NULL);
     const size_t parts = all.count + members + (size_t)MAX(bytes, 0) / ROUTING_PART_BYTES;
     for (size_t i = 0; i < all.count; i++) bytes += (int64_t)all.list[i].lines.size;

@@ -88,6 +88,14 @@ struct module {
    store. Its writes cannot be read back until the commit has completed. It may call statement_publish with this batch. */
 typedef void statement_handler(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
 
+/* Who gets an item besides full nodes (ownlog/node_levels.h). */
+enum level_reach {
+    GOES_TO_FULL,     /* nobody */
+    GOES_TO_PARTNERS, /* basic partners too: it is an object, or carries one */
+    /* even basic nodes of this agency: it is or may be an ending, or objects and endings do not arrive without it */
+    GOES_TO_ALL
+};
+
 /* A type of signed message between nodes (ownlog/statement.h), and its handler. */
 struct message_type {
     const char *type;
@@ -95,6 +103,8 @@ struct message_type {
     /* a message of this type may also arrive directly from a peer over their link, instead of in a signed log entry; it then has no
        signature of its own (ownlog/say.h) */
     bool over_link;
+    enum level_reach reach;
+    bool (*only_if)(struct bytes text); /* any other message of the type is for full nodes; null: all have that reach */
 };
 
 /* May a statement that was allowed on the grounds `queued` go to this agency now? OK adds today's grounds to `cause`.

@@ -2,8 +2,10 @@
 #include "node/engine/siblings/common_records.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/access/access_files.h"
 #include "node/engine/policy/agreements.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/recall/ends/orders.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/origins.h"
@@ -11,6 +13,7 @@
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/exchange/dialogue.h"
 #include "node/engine/runtime/chains.h"
+#include "node/engine/siblings/standings.h"
 
 #include <string.h>
 
@@ -95,6 +98,17 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     case COMMON_CHAIN: return origin ? ERR_VERSION : chains_adopt(engine, batch, row.value);
     default: return ERR_VERSION;
     }
+}
+
+bool common_record_ends(struct bytes record) {
+    struct common_row row;
+    struct access_line line;
+    struct pin pin;
+    if (!common_row_read(&row, record)) return false;
+    if (row.kind == COMMON_PIN) return pin_read(&pin, row.value) && !pin.pinned;
+    if (row.kind != COMMON_ACCESS || !access_line_read(&line, row.value)) return row.kind == COMMON_ORDER;
+    if (line.file == ACCESS_STANDING) return standing_bits(line.text) & STANDING_SUSPENDED;
+    return line.file < ACCESS_FILE_END && line.key.size > 0 && line.text.size == 0;
 }
 
 const struct dialogue *common_derived_dialogue(uint64_t kind) {

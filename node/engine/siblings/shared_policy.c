@@ -4,7 +4,6 @@
 
    The entry's text: a count (1 byte), that many hashes (32 bytes each, newest first), the file. Meta "secret/policy-here": the hash
    of the file that this node last sent or accepted. */
-#include "gossip/records/features.h"
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/engine/policy/policy_file.h"
@@ -19,11 +18,7 @@
 
 #define FILE_BYTES (36 * 1024) /* a longer policy file is not sent to the agency's other nodes */
 #define BEFORE_MAX 16
-/* A shared policy file is sent with a byte that counts the hashes of its earlier versions. These flags are set in that byte if the
-   file has a setting that the release refuses. It then sees too high a count, and ignores the file. */
-#define BEYOND_0_2_0 0x80
-#define BEYOND_0_3_0 0x40
-#define BEYOND_0_4_0 0x20
+#define COUNT_MASK 0x1f /* stored entries have flags in the upper bits of their count */
 
 struct told_policy {
     size_t count;
@@ -32,7 +27,7 @@ struct told_policy {
 
 static bool told_read(struct told_policy *out, struct bytes text) {
     struct cursor in = cursor_of(text);
-    out->count = cursor_u8(&in) & (BEYOND_0_4_0 - 1);
+    out->count = cursor_u8(&in) & COUNT_MASK;
     out->before = cursor_take(&in, out->count * HASH_BYTES);
     out->file = cursor_take(&in, in.left);
     return !in.failed && out->count <= BEFORE_MAX;
@@ -118,17 +113,6 @@ static void heard(struct engine *engine, const struct access_line *line) {
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
 }
 
-static unsigned beyond_flags(struct bytes file) {
-    static struct policy_settings settings; /* static because it is large; only one thread runs this */
-    char message[POLICY_FILE_ERROR_MAX];
-    if (policy_file_parse(&settings, file, DIR_POLICY, message) != OK) return 0;
-    const unsigned flags = (policy_file_beyond(&settings, 0) ? BEYOND_0_2_0 : 0u) |
-                           (policy_file_beyond(&settings, FEATURES_0_3_0) ? BEYOND_0_3_0 : 0u) |
-                           (policy_file_beyond(&settings, FEATURES_HERE & ~FEATURE_0_5_0) ? BEYOND_0_4_0 : 0u);
-    policy_file_free(&settings);
-    return flags;
-}
-
 static void file_tell(struct engine *engine, struct bytes file) {
     uint8_t here[HASH_BYTES], there[HASH_BYTES];
     struct buf before = {0}, text = {0};
@@ -141,7 +125,7 @@ static void file_tell(struct engine *engine, struct bytes file) {
         file_hash(there, told.file);
         if (first || !said || memcmp(there, before.data, HASH_BYTES) != 0) told = (struct told_policy){0};
         if (told.count == BEFORE_MAX) told.count--;
-        buf_put_u8(&text, (uint8_t)(told.count + !first + beyond_flags(file)));
+        buf_put_u8(&text, (uint8_t)(told.count + !first));
         buf_put(&text, bytes_of_buf(&before));
         buf_put_raw(&text, told.before.data, told.count * HASH_BYTES);
         buf_put(&text, file);
@@ -157,8 +141,7 @@ void policy_tell(struct engine *engine) {
     struct buf file = {0};
     enum err err = dir_read(&file, engine->settings.dir, DIR_POLICY, FILE_BYTES);
     /* The policy's `two_persons` lists the acts that need a second person's approval. Do not send the policy file to the sibling
-       nodes if it removes an act from that list and two persons have not yet confirmed the removal: a node of an earlier release
-       would apply the file at once. */
+       nodes if it removes an act from that list and two persons have not yet confirmed the removal. */
     if ((err == OK || err == ERR_NOT_FOUND) && !two_persons_contested(engine)) file_tell(engine, bytes_of_buf(&file));
     buf_free(&file);
 }

@@ -1,8 +1,6 @@
 #include "node/engine/siblings/standings.h"
 
-#include "gossip/records/features.h"
 #include "node/control/bodies.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -24,21 +22,12 @@ void standing_take_back(struct buf *out, struct bytes now, struct bytes before, 
         buf_put_u8(out, (uint8_t)('0' + bits));
 }
 
-/* Does this node of the agency run a release without standings, as far as is known? */
-static bool ignores(const struct engine *engine, const struct agency_node *node) {
-    uint32_t features = 0;
-    if (node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) return false;
-    return announced_find(announced_of(engine), node->id, &features) && !(features & FEATURE_STANDINGS);
-}
-
 enum err standing_ask_set(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
-    const struct agency *own = gossip_agency(engine->gossip, 0);
     const bool suspends = bytes_equal_text(ask->verb, "suspend"), resumes = bytes_equal_text(ask->verb, "resume");
     const unsigned bit = suspends || resumes ? STANDING_SUSPENDED : STANDING_THIRD_COUNTRY;
     const bool sets = suspends || bytes_equal_text(ask->verb, "third-country");
     uint8_t id[AGENCY_ID_BYTES];
-    uint64_t earlier = 0;
     if (!engine_agency_of_name(engine, ask->name, id) || memcmp(id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return server_refuse(client, ERR_NOT_FOUND, "no partner is pinned under that name: `comity trust list` shows them");
     if (resumes && partner_pinned_by_thief(engine, id))
@@ -57,27 +46,6 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
     }
     if (partner_standing(engine, id) != after)
         return server_refuse(client, ERR_IO, "the standing could not be stored: see `comity status`");
-    for (size_t i = 0; i < own->node_count; i++) earlier += ignores(engine, &own->nodes[i]);
-    return reply(client, frame, KEY("changed", (bool)(after != before)), KEY("earlier_nodes", earlier), KEY("name", ask->name),
+    return reply(client, frame, KEY("changed", (bool)(after != before)), KEY("name", ask->name),
                  KEY("standing", partner_standing_name(after)), KEY("third_country", (bool)(after & STANDING_THIRD_COUNTRY)));
-}
-
-void standings_matters(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    bool limited = false;
-    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
-        limited |= partner_standing(engine, gossip_agency(engine->gossip, i)->id) != 0;
-    for (size_t i = 0; limited && i < own->node_count; i++) {
-        struct matter matter = {.source = secrecy_of_agency(), .urgent = true};
-        char hex[9];
-        if (!ignores(engine, &own->nodes[i])) continue;
-        hex_encode(hex, bytes_of(own->nodes[i].id, 4));
-        matter_id(&matter, MATTER_TRUST, "standings-%s", hex);
-        matter_cause(&matter, "sibling.standings",
-                     "this agency's node %s runs an earlier release, which treats suspended partners and third countries as "
-                     "members. Upgrade or stop it",
-                     hex);
-        matter_command(&matter, "comity trust list");
-        visitor->visit(visitor->context, &matter);
-    }
 }

@@ -6,14 +6,9 @@
 
 #include "crypto/bytes.h"
 
-struct engine;
-struct matter_visitor;
-
 /* The bits of a setting's text. What only a later release understands counts as the strictest standing. */
 unsigned standing_bits(struct bytes text);
 /* Appends the standing `now` with the limits that the change from `before` to `after` lifted. */
 void standing_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after);
-/* Reports the agency's nodes that do not obey the standings. */
-void standings_matters(struct engine *engine, const struct matter_visitor *visitor);
 
 #endif

@@ -1,7 +1,6 @@
 #include "node/control/requests_node.h"
 #include "node/engine/trust/introductions.h"
 
-#include "gossip/records/features.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/trust/pins.h"
 #include "node/engine/policy/suspended.h"
@@ -10,7 +9,6 @@
 #include "node/engine/exchange/reply.h"
 #include "node/identity/trust_origin.h"
 #include "node/engine/ingest/reader.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/store/keys.h"
@@ -352,24 +350,12 @@ enum err introduction_say(struct engine *engine, const char *name, const uint8_t
     return err;
 }
 
-/* Warns the operator of recipients that run the first release, which ignores introductions. */
-static void deaf_tell(struct engine *engine, const char *name, const uint8_t *to, size_t count) {
-    for (size_t i = 0; i < count; i++) {
-        const uint8_t *id = to + i * AGENCY_ID_BYTES;
-        const struct agency *agency = engine_agency(engine, id);
-        if (agency && !announced_agency(engine, agency, FEATURE_SKIPS_UNKNOWN))
-            engine_notice(engine, "%s has not announced support for introductions: send it the card of %s (`comity trust card`)",
-                          engine_agency_name(engine, id), name);
-    }
-}
-
 enum err introduce(struct engine *engine, const char *name, const uint8_t *to, size_t count, struct bytes note) {
     uint8_t id[AGENCY_ID_BYTES];
     if (!engine_agency_of_name(engine, bytes_of_text(name), id)) return ERR_NOT_FOUND;
     enum err err = introduction_say(engine, name, to, count, note);
     for (size_t i = 0; err == OK && i < count; i++)
         err = introduction_say(engine, engine_agency_name(engine, to + i * AGENCY_ID_BYTES), id, 1, bytes_of(NULL, 0));
-    if (err == OK) deaf_tell(engine, name, to, count);
     return err;
 }
 

@@ -1,6 +1,5 @@
 #include "node/engine/trust/sealing_matters.h"
 
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/slots.h"
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/policy/sealing.h"
@@ -64,29 +63,8 @@ static void own_nodes_look(struct engine *engine, const struct matter_visitor *v
     }
 }
 
-static void policy_look(struct engine *engine, const struct matter_visitor *visitor) {
-    const struct agency *own = gossip_agency(engine->gossip, 0);
-    for (size_t i = 0; i < own->node_count; i++) {
-        uint32_t features;
-        char hex[9];
-        if (own->nodes[i].revoked || !announced_find(announced_of(engine), own->nodes[i].id, &features)) continue;
-        const char *setting = policy_file_beyond(&engine->policy, features);
-        if (!setting) continue;
-        struct matter matter = matter_about(own->id, "policy-keys");
-        hex_encode(hex, bytes_of(own->nodes[i].id, 4));
-        matter_cause(&matter, "sibling.policy",
-                     "node %s of this agency runs an earlier release, which does not know `%s`: it does not get this "
-                     "policy file, and publishes under its old one until it is upgraded",
-                     hex, setting);
-        matter_command(&matter, "comity node list");
-        visitor->visit(visitor->context, &matter);
-        return;
-    }
-}
-
 void sealing_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++)
         partner_look(engine, visitor, gossip_agency(engine->gossip, i)->id);
     own_nodes_look(engine, visitor);
-    policy_look(engine, visitor);
 }

@@ -1,5 +1,6 @@
 /* One node: its engine and its key service, and the test as their parent process. */
 #define _GNU_SOURCE /* memmem */
+#include "gossip/core/core.h"
 #include "node/base/dir.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/runtime/module.h"
@@ -81,6 +82,8 @@ static void engine_start(struct world_node *node, struct bytes settings, int key
     int code = engine_prepare(node->engine, why);
     if (code == 0) code = engine_open(node->engine, why);
     if (code == 0) store_wait(node->engine->store); /* finish this node's writes, so that another node's crash cannot affect them */
+    if (code == 0 && node->level != WORLD_CURRENT)
+        features_write(node->engine->gossip->instance, node->level == WORLD_FULL ? FEATURES_FULL : FEATURE_CHARTERS, 0);
     leave(node);
     if (code == 0 || node->crashed) return;
     if (!node->may_refuse) fail_msg("the engine of %s does not start: %s", node->name, why);
@@ -253,3 +256,10 @@ size_t world_add(struct world *world, const char *dir) {
 }
 
 bool world_crashed(const struct world *world, size_t index) { return world->nodes[index].crashed; }
+
+void world_announce(struct world *world, size_t index, enum world_level level) {
+    if (world->nodes[index].engine) world_stop(world, index);
+    world->nodes[index].level = level;
+    world_start(world, index);
+    world_run(world, MINUTE);
+}

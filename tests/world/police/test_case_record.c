@@ -1,7 +1,5 @@
 /* The case is the record: changes keep their person and earlier text, and nothing that is filed ends in silence. */
-#include "gossip/records/features.h"
 #include "node/engine/cases/case_notes.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/police.h"
@@ -116,20 +114,6 @@ static void earlier_text_follows_its_record(void **state) {
     world_must(world, second, "case remove K-1 " NOTE_ID);
     world_run(world, SETTLE);
     assert_int_equal(rows_of(world, A, CASE_ROW_EARLIER) + rows_of(world, A, NOTE_CHANGE), 0);
-    world_close(world);
-}
-
-/* A node of an earlier release would miss the text in a subject's search. */
-static void older_sibling_gets_no_earlier_text(void **state) {
-    (void)state;
-    struct world *world = world_of_case(1, 3, RECORDS);
-    const size_t second = police_sibling(world, A);
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
-    assert_int_equal(note_write(world, "First.", 0, "") + note_write(world, "Second.", 1, ""), 0);
-    world_run(world, SETTLE);
-    assert_int_equal(rows_of(world, second, NOTE_CHANGE), 1);
-    assert_int_equal(rows_of(world, second, CASE_ROW_EARLIER), 0);
     world_close(world);
 }
 
@@ -306,15 +290,10 @@ static void export_keeps_to_its_guards(void **state) {
 }
 
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(earlier_text_is_kept_apart),
-                                       world_test(earlier_text_follows_its_record),
-                                       world_test(older_sibling_gets_no_earlier_text),
-                                       world_test(second_person_is_not_the_author),
-                                       world_test(request_ends_after_a_warning),
-                                       world_test(partners_limit_and_recall_win),
-                                       world_test(publication_ends),
-                                       world_test(request_takes_its_retention),
-                                       world_test(answer_is_evidence),
+    const struct CMUnitTest tests[] = {world_test(earlier_text_is_kept_apart),      world_test(earlier_text_follows_its_record),
+                                       world_test(second_person_is_not_the_author), world_test(request_ends_after_a_warning),
+                                       world_test(partners_limit_and_recall_win),   world_test(publication_ends),
+                                       world_test(request_takes_its_retention),     world_test(answer_is_evidence),
                                        world_test(export_keeps_to_its_guards)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -1,7 +1,5 @@
 /* Cases and own records: they stay with the agency, are the same at all its nodes, and meet partners' objects. */
-#include "gossip/records/features.h"
 #include "node/engine/cases/cases.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/runtime.h"
@@ -149,23 +147,20 @@ static void test_all_nodes(void **state) {
     world_close(world);
 }
 
-/* A node that does not know cases gets nothing, by any way, until it is upgraded. */
+/* A basic node gets no case, by any way, until it is upgraded. */
 static void test_older_node(void **state) {
     (void)state;
     struct world *world = world_open(1, 4);
     const size_t second = police_sibling(world, A);
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_CASES;
+    world_announce(world, second, WORLD_BASIC);
     const uint64_t head = log_head(world, A);
     world_must(world, A, "case open K-1");
     world_must(world, A, "case add K-1 --value evil.example");
     world_run(world, MINUTE);
     assert_true(case_rows_of(world->nodes[second].engine)->live == 0 && log_head(world, A) == head);
-    assert_true(police_says(world, A, "matter", "older release"));
-    world_stop(world, second);
-    world_start(world, second);
-    world_run(world, MINUTE);
-    assert_true(has(world, second, "evil.example") && !police_says(world, A, "matter", "older release"));
+    assert_true(police_says(world, A, "matter", "earlier release"));
+    world_announce(world, second, WORLD_CURRENT);
+    assert_true(has(world, second, "evil.example") && !police_says(world, A, "matter", "earlier release"));
     world_close(world);
 }
 

@@ -4,10 +4,8 @@
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/hits/hit_lists.h"
 #include "node/engine/modules.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/statement.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -119,8 +117,10 @@ static void tap(struct world *world, size_t node) {
     buf_free(&tap->heard);
     *tap = (struct tap){.modules = engine_modules};
     tap->modules.messages = tap->messages;
-    for (size_t i = 0; engine_modules.messages[i].type; i++)
-        tap->messages[i] = (struct message_type){engine_modules.messages[i].type, tapped, engine_modules.messages[i].over_link};
+    for (size_t i = 0; engine_modules.messages[i].type; i++) {
+        tap->messages[i] = engine_modules.messages[i];
+        tap->messages[i].take = tapped;
+    }
     world->nodes[node].engine->modules = &tap->modules;
 }
 
@@ -220,8 +220,7 @@ static void test_nothing_unless_allowed(void **state) {
     world_must(world, A, "agreement terminate %s", id);
     agree(world, C, "[questions]");
     assert_int_equal(world_ask(world, A, "hit ask lark " IBAN), HIT);
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_HITS;
+    world_announce(world, C, WORLD_BASIC);
     assert_int_equal(world_ask(world, A, "hit ask lark " IBAN), UNANSWERED);
     assert_int_equal(count_of(world_must(world, C, "ledger show --json"), "hit answered"), 1);
     assert_false(said(world, "hit refused"));

@@ -212,29 +212,16 @@ struct world *story_absent_sibling(void) {
 }
 
 struct world *story_older_sibling(void) {
-    struct world *world = members_founded(2, B, 51);
+    struct world *world = world_open(2, 51);
     const size_t second = police_sibling(world, A);
-    const char *name = node_named(world, second);
-    police_policy(world, A, "trust_rules: [b]\n");
-    world_publish(world, second, "away.example", "amber", "b");
-    world_run(world, 10 * SECOND);
-    world_stop(world, second);
-    features_forget(world, A, ~FEATURE_SKIPS_UNKNOWN);
-    step(world, A, "recall away.example --reason 'a mistake'");
-    step(world, A, "case open K-1");
-    step(world, A, "publish %s --edition drop --tlp clear --to self", world_file(world, "drop.txt", "kept.example\n"));
-    step(world, A, "evidence hold --group net --order 'court 4/26'");
-    step(world, A, "trust suspend b");
-    world_sleep(world, 2 * HOUR);
-    waits(world, A, "sibling.recall-older", name, "upgrade it");
-    waits(world, A, "sibling.cases.older", name, "until it is upgraded");
-    waits(world, A, "sibling.memory.older", name, "runs an older release");
-    waits(world, A, "sibling.kept", name, "upgrade it");
-    waits(world, A, "sibling.policy", name, "until it is upgraded");
-    waits(world, A, "sibling.standings", "b ", "Upgrade or stop it");
-    waits(world, A, "hold.older-node", name, "upgrade it");
-    waits(world, A, "follow.sibling", name, "runs this release");
-    world_start(world, second);
+    world_announce(world, second, WORLD_FULL);
+    world_announce(world, B, WORLD_BASIC);
+    world_refused(world, A, "upgrade", "request send --to b --kind context --text 'Whose is it?'");
+    world_run(world, SECOND);
+    waits(world, A, "sibling.release", node_named(world, second), "upgrade it");
+    waits(world, A, "partner.basic", "b ", "ask for an upgrade");
+    world_announce(world, second, WORLD_CURRENT);
+    world_announce(world, B, WORLD_CURRENT);
     return world;
 }
 

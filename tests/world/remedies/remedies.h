@@ -3,7 +3,6 @@
 #ifndef TESTS_WORLD_REMEDIES_H
 #define TESTS_WORLD_REMEDIES_H
 
-#include "gossip/records/features.h"
 #include "node/base/dir.h"
 #include "node/control/matter.h"
 #include "tests/world/helpers/members.h"
@@ -46,8 +45,6 @@ const char *file_in(const struct world *world, size_t node, const char *name); /
 void file_put(const struct world *world, size_t node, const char *name, const char *text);
 /* A world has no web or live process, for which the engine would read the files of tokens and clients. */
 void tools_serve(struct world *world, size_t node);
-/* The node takes all others for an earlier release without these features, until they start again. */
-void features_forget(struct world *world, size_t node, uint32_t features);
 /* a proposes an agreement to b. Returns its id, valid until the next call. */
 const char *treaty(struct world *world, const char *title, const char *more);
 

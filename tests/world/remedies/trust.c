@@ -200,11 +200,6 @@ struct world *story_places(void) {
         world_must(world, A, "group close op%u", i);
         world_must(world, A, "agreement terminate %s --yes", ids[i]);
     }
-    settled(world);
-    features_forget(world, A, FEATURE_0_6_0);
-    waits(world, A, "room.older.group", "b ", "have it upgraded");
-    waits(world, A, "room.older.agreement", "b ", "have it upgraded");
-    restart(world, B);
     return world;
 }
 

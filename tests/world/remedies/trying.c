@@ -1,7 +1,6 @@
 #include "tests/world/remedies/remedies.h"
 
 #include "node/engine/matters/matters.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/runtime.h"
 
@@ -225,11 +224,6 @@ void tools_serve(struct world *world, size_t node) {
     buf_clear(&told);
     principals_clients(world->nodes[node].engine, &told);
     buf_free(&told);
-}
-
-void features_forget(struct world *world, size_t node, uint32_t features) {
-    struct announced *announced = announced_of(world->nodes[node].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~features;
 }
 
 const char *treaty(struct world *world, const char *title, const char *more) {

@@ -5,7 +5,6 @@
 
 #include "node/base/dir.h"
 #include "node/engine/restoring/lost_epochs.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/ownlog/say.h"
 #include "node/engine/recall/lost_recall.h"
 #include "node/engine/runtime/runtime.h"
@@ -438,27 +437,6 @@ static void ask_for_epochs_of_b(struct world *world, size_t by) {
     buf_free(&logs);
 }
 
-/* A partner on an earlier version is not asked until it has upgraded. */
-static void test_earlier_version(void **state) {
-    struct world *world = *state = world_open(2, 97);
-    const char *path = backed_up(world);
-    days(world, 1);
-    world_publish(world, B, "late.example", "amber", "a");
-    size_t node = lost_since(world, path, A);
-    struct announced *announced = announced_of(world->nodes[node].engine);
-    for (int i = 0; i < 300; i++) { /* a sends its supported features when the link opens, and is asked soon after */
-        world_run(world, SECOND / 10);
-        for (size_t k = 0; k < announced->count; k++) announced->nodes[k].features &= ~FEATURE_GIVES_BACK;
-    }
-    uint64_t before = said(world, node, A);
-    world_run(world, 30 * MINUTE);
-    assert_int_equal(said(world, node, A), before);
-    assert_false(world_finds(world, node, "late.example"));
-    days(world, 2); /* a sends its supported features again on each new link, and links last a day */
-    assert_true(world_finds(world, node, "late.example"));
-    world_close(world);
-}
-
 /* No node is given the secrets of another agency's blocks. */
 static void test_another_agency_asks(void **state) {
     struct world *world = *state = world_open(3, 94);
@@ -506,7 +484,6 @@ int main(void) {
                                        world_test(test_outbox_outlasts_a_siblings_recall),
                                        world_test(test_awaited_sibling_is_revoked),
                                        world_test(test_awaited_sibling_is_waived),
-                                       world_test(test_earlier_version),
                                        world_test(test_another_agency_asks),
                                        world_test(test_recalls_for_the_lost),
                                        world_test(test_names_a_reader_that_it_did_not_know),

@@ -1,7 +1,5 @@
 /* A comment on a group's object that goes to the object's other readers. */
-#include "gossip/records/features.h"
 #include "node/engine/comments/remarks.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
 #include "tests/world/helpers/talking.h"
@@ -182,21 +180,6 @@ static void sibling_passes_it_on(void **state) {
     world_close(world);
 }
 
-static void earlier_release_gets_a_quote(void **state) {
-    (void)state;
-    struct world *world = circle_open(3, 6);
-    const struct talk_id report = talk_report(world, "--tlp amber --to group:ring");
-    struct announced *announced = announced_of(world->nodes[A].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
-    const struct talk_id comment = talk_say(world, B, "propose", report, "--readers --value more.example --text 'Same server'");
-    talk_has(list_at(world, C, report), "b writes, and proposes more.example: Same server");
-    talk_lacks(list_at(world, A, report), "b writes");
-    world_must(world, B, "recall %s --reason mistaken", comment.text);
-    world_run(world, MINUTE);
-    assert_false(world_holds(world, A, "Same server") || world_holds(world, C, "Same server"));
-    world_close(world);
-}
-
 /* d gets the report as history. c is expelled, and the group closed. */
 static void readers_come_and_go(void **state) {
     (void)state;
@@ -270,8 +253,8 @@ static void recall_needs_no_author(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(readers_hear_each_other), world_test(one_refusal_leaves_the_author), world_test(author_says_no),
-        world_test(stranger_is_not_heard),   world_test(sibling_passes_it_on),          world_test(earlier_release_gets_a_quote),
-        world_test(readers_come_and_go),     world_test(recall_needs_no_author),        world_test(expelled_writer_is_not_heard),
+        world_test(stranger_is_not_heard),   world_test(sibling_passes_it_on),          world_test(readers_come_and_go),
+        world_test(recall_needs_no_author),  world_test(expelled_writer_is_not_heard),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -1,6 +1,4 @@
 /* Accounts, wallets, telephones and handles as proposed values. */
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/talking.h"
 #include "tests/world/parts.h"
@@ -45,12 +43,8 @@ static void what_is_refused(void **state) {
     world_refused(world, B, "about a person", "comment propose %s --value " ACCOUNT " --text x", report.text);
     world_refused(world, B, "about a person", "comment propose %s --value @broker_joe --text x", report.text);
     world_refused(world, B, "check", "comment propose %s --value GB82WEST12345698765437 --text x", report.text);
-    struct announced *announced = announced_of(world->nodes[B].engine);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features &= ~FEATURE_0_6_0;
-    world_refused(world, B, "earlier release", "comment propose %s --value " WALLET " --text x", report.text);
     world_publish(world, C, WALLET, "red", "b");
     world_run(world, TALK_SETTLE);
-    for (size_t i = 0; i < announced->count; i++) announced->nodes[i].features |= FEATURE_0_6_0;
     world_refused(world, B, "TLP:RED", "comment propose %s --value " WALLET " --text x", report.text);
     world_close(world);
 }

@@ -1,7 +1,6 @@
 #include "node/engine/recall/ends/awaited.h"
 
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/policy/secrecy_of.h"
@@ -222,17 +221,10 @@ void awaited_matters(struct engine *engine, const struct matter_visitor *visitor
         if (count == 0) continue;
         hex_encode(hex, bytes_of(node->id, 4));
         matter_id(&matter, MATTER_DELIVERY, "recall-%s", hex);
-        if (sibling_lacks(engine, node->id, FEATURE_MEMORY))
-            matter_cause(&matter, "sibling.recall-older",
-                         "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have "
-                         "its copies. It runs an earlier release, which cannot recall an older version alone: upgrade it. If it is "
-                         "lost, revoke it",
-                         hex, (unsigned long long)count, count == 1 ? "" : "s");
-        else
-            matter_cause(&matter, "sibling.recall",
-                         "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have "
-                         "its copies; it does so when it runs and is linked. If it is lost, revoke it",
-                         hex, (unsigned long long)count, count == 1 ? "" : "s");
+        matter_cause(&matter, "sibling.recall",
+                     "this agency's node %s has not recalled %llu object%s that another node recalled: partners may still have "
+                     "its copies; it does so when it runs and is linked. If it is lost, revoke it",
+                     hex, (unsigned long long)count, count == 1 ? "" : "s");
         matter_command(&matter, "comity peers");
         visitor->visit(visitor->context, &matter);
     }

@@ -3,7 +3,6 @@
 #include "node/engine/recall/ends/ending.h"
 
 #include "crypto/units.h"
-#include "gossip/records/features.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/stored.h"
@@ -138,8 +137,7 @@ static enum err leaving_add(struct step *step, const struct ending_job *job, uin
     if (sibling && lost_recall_of(engine, head.node_id)) {
         lost_recall_note(&step->lost, &head, cursor, recalled_mark(engine, step->batch, job->id));
         if (job->cause != RECALL_BY_ERASURE) return OK;
-    } else if (sibling &&
-               (job->cursor == 0 || !sibling_lacks(engine, head.node_id, FEATURE_MEMORY))) { /* no order names one item */
+    } else if (sibling) {
         awaited_add(engine, step->batch, &place, &item, job->cause, job->reason);
     }
     struct leaving leaving = {.seq = head.seq, .index = place.index, .fate = fate};

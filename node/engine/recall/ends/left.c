@@ -2,13 +2,12 @@
 
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
 #include "gossip/statements/left.h"
 #include "node/engine/memory/sent.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/recall_ground.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/suspended.h"
@@ -98,13 +97,12 @@ void left_remove(struct engine *engine, struct store_batch *batch, const struct 
 static bool understands(struct engine *engine, const struct sent_reader *reader) {
     const struct agency *agency = engine_agency(engine, reader->agency_id);
     const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
-    uint32_t features;
     if (is_here(engine, reader->node_id) || (node && node->revoked)) return true;
     /* A restored node may have the objects from its backup, and have missed the word. */
     if (!agency || reader->heir || partner_suspended(engine, agency->id)) return false;
     if (memcmp(agency->id, engine->agency_id, AGENCY_ID_BYTES) != 0)
-        return announced_agency(engine, agency, FEATURE_LISTS) && recipients_reach_node(engine, agency->id, reader->node_id);
-    return announced_find(announced_of(engine), reader->node_id, &features) && (features & FEATURE_LISTS);
+        return !agency_is_basic(engine, agency->id) && recipients_reach_node(engine, agency->id, reader->node_id);
+    return !node_is_basic(engine, reader->node_id);
 }
 
 /* Appends the other agencies that read this node's block. False: some reader needs a recall. */

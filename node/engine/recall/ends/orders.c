@@ -3,7 +3,7 @@
 #include "crypto/units.h"
 #include "node/base/ids.h"
 #include "gossip/codec/schema_table.h"
-#include "node/engine/objects/holders.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
 #include "node/store/keys.h"
@@ -14,7 +14,7 @@
 
 #define IN_ONE_GO 1024
 
-/* The kinds of end, by their numbers in an order. Releases up to 0.3.0 take all but an erasure for a recall. */
+/* The kinds of end, by their numbers in an order. */
 static const enum end_kind KINDS[] = {END_RECALLED, END_RECALLED, END_EXPIRED, END_ERASED, END_DROPPED};
 #define KIND_COUNT (sizeof KINDS / sizeof *KINDS)
 
@@ -117,32 +117,14 @@ static struct around around_of(struct engine *engine, struct bytes object_id, ui
     return around;
 }
 
-/* When release 0.3.0 recalls the last version that it has published itself, it orders the recall of all later ones too. Would an
-   order destroy a version in that way? */
-static bool endangers_later(struct engine *engine, struct bytes object_id, uint64_t modified_ms) {
-    uint8_t older[AGENCY_NODES_MAX][NODE_ID_BYTES];
-    const size_t count = memory_lagging(engine, MEMORY_OLDER, older);
-    const struct stored_versions stored = stored_versions(engine, object_id);
-    for (size_t i = 0; i < count; i++) {
-        bool later = false, its_own = false;
-        for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
-            if (!each->shown || !holders_own(engine, each) || each->version.modified_ms <= modified_ms) continue;
-            later = true;
-            its_own |= memcmp(each->node_id, older[i], NODE_ID_BYTES) == 0;
-        }
-        if (later && !its_own) return true;
-    }
-    return false;
-}
-
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
                  struct bytes reason) {
     uint8_t id[ITEM_ID_BYTES_MAX] = {0}; /* the caller's may be in a page */
     struct order held, order = {bytes_of(id, object_id.size), modified_ms, cause_of(kind), engine_wall_ms(engine), reason, {0}};
-    if (memory_lagging(engine, MEMORY_OLDER | MEMORY_UNMET | MEMORY_UNLINKED, NULL) == 0) return;
+    if (memory_lagging(engine, MEMORY_UNLINKED, NULL) == 0) return;
     memcpy(id, object_id.data, object_id.size);
     const struct around around = around_of(engine, order.object_id, modified_ms);
-    if (bars(kind) ? endangers_later(engine, order.object_id, modified_ms) : around.sibling_ms == 0) return;
+    if (!bars(kind) && around.sibling_ms == 0) return;
     const size_t at = find(engine, order.object_id, &held);
     if (at != SIZE_MAX && held.modified_ms >= modified_ms) {
         /* A sibling has published the object again since, or may do so. It takes only a later `modified` for a new order. */

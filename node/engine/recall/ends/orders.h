@@ -1,4 +1,4 @@
-/* orders: the end of an object, for siblings that the agency's memory does not reach: those of release 0.3.0 or earlier, and those
+/* orders: the end of an object, for siblings that the agency's memory does not reach: basic ones, and those
    without a link to this node. An order names one object and goes to all nodes in the log (node/engine/siblings/common_records.h).
    Each node recalls its own copies and reports that. Meta key "secret/order/NUMBER". */
 #ifndef NODE_ORDERS_H
@@ -10,9 +10,8 @@
 struct engine;
 
 /* Tells this agency's other nodes to recall the object's versions up to `modified_ms`. Does nothing if such an order exists or
-   all of them get the end over their link. In an earlier release every order bars the object. So unless the end is meant to do
-   that, one is given only for a version that a sibling has published. None is given if such a release would recall a later version
-   too: its items are then awaited until its upgrade (awaited.h). Views end. */
+   all of them get the end over their link. Unless the end bars the object, an order is given only for a version that a sibling has
+   published. Views end. */
 void orders_give(struct engine *engine, struct store_batch *batch, struct bytes object_id, uint64_t modified_ms, enum end_kind kind,
                  struct bytes reason);
 

@@ -5,11 +5,10 @@
    pinned, and notes them in `told`, which is empty for every other recall. Those are awaited too. */
 #include "node/engine/recall/receipts/receipts.h"
 
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/runtime/runtime.h"
-#include "gossip/records/features.h"
 #include "node/engine/objects/recall_rows.h"
-#include "node/engine/ownlog/announced.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -106,9 +105,8 @@ static void strangers_tell(const struct listing *listing) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         if (!sent_to_agency(engine, &listing->readers, agency->id)) continue;
         for (const struct agency_node *node = agency->nodes; node < agency->nodes + agency->node_count; node++) {
-            uint32_t features;
             if (node->revoked || sent_to_node(&listing->readers, node->id)) continue;
-            if (announced_find(announced_of(engine), node->id, &features) && !gossip_node_waits(engine->gossip, node->id)) continue;
+            if (node_was_met(engine, node->id) && !gossip_node_waits(engine->gossip, node->id)) continue;
             const struct recall_reader reader = {.receipt = receipt_of(listing, node->id),
                                                  .state = "new node: may still have it",
                                                  .agency = engine_agency_name(engine, agency->id),
@@ -132,8 +130,7 @@ static void others_tell(const struct listing *listing, bool readers_known) {
 }
 
 /* Say a recall of one object replaced a block while C1 was away, so the replacement does not name C1. C1 still has the other
-   objects from the first block, and is a reader. It is left out if its release cannot be asked for a receipt: it would never
-   answer. */
+   objects from the first block, and is a reader. */
 static enum err first_readers_add(struct listing *listing, struct own_block block) {
     struct engine *engine = listing->engine;
     struct sent_readers first = {0}, *readers = &listing->readers;
@@ -141,11 +138,7 @@ static enum err first_readers_add(struct listing *listing, struct own_block bloc
     if (!recall_place_find(engine, block.node_id, block.seq, &place) || place.own) return OK;
     enum err err = sent_readers(engine, block.node_id, place.holder, &first);
     for (const struct sent_reader *reader = first.list; err == OK && reader < first.list + first.count; reader++) {
-        const struct agency *agency = agency_of(engine, reader->node_id);
-        const struct agency_node *node = agency ? agency_node_find(agency, reader->node_id) : NULL;
-        uint32_t features;
-        (void)announced_find(announced_of(engine), reader->node_id, &features);
-        if (sent_to_node(readers, reader->node_id) || (node && !node->revoked && !(features & FEATURE_RECEIPT_ASK))) continue;
+        if (sent_to_node(readers, reader->node_id)) continue;
         err = sent_reader_add(readers, reader->node_id, reader->agency_id, reader->heir);
     }
     sent_readers_free(&first);

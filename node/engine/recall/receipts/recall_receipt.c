@@ -2,8 +2,7 @@
 #include "node/engine/recall/receipts/receipts.h"
 
 #include "gossip/codec/schema_table.h"
-#include "gossip/records/features.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/runtime/rows.h"
@@ -141,24 +140,11 @@ void recall_receipt_take(struct engine *engine, struct store_batch *batch, const
 
 /* --- sending --- */
 
-/* A receipt that may fall back to the log reaches all nodes of the agency. */
-static bool understood(const struct engine *engine, const uint8_t *agency_id, const uint8_t *only_node, uint32_t feature) {
-    const struct agency *agency = engine_agency(engine, agency_id);
-    uint32_t features;
-    if (!only_node) return agency && announced_agency(engine, agency, feature);
-    return announced_find(announced_of(engine), only_node, &features) && (features & feature) != 0;
-}
-
 void recall_receipt_send(struct engine *engine, struct store_batch *batch, const struct recall_receipt *receipt,
                          const uint8_t *agency_id, const uint8_t *node_id, bool spare) {
-    struct recall_receipt told = *receipt;
-    const uint8_t *only_node = spare ? node_id : NULL;
-    /* Who does not know "kept" gets "erased" when the hold is lifted. */
-    if (told.state == RECALL_KEPT && !understood(engine, agency_id, only_node, FEATURE_KEPT)) return;
-    if (told.state == RECALL_DOUBTED && !understood(engine, agency_id, only_node, FEATURE_RECEIPT_ASK)) told.state = RECALL_ERASED;
     const struct statement statement = {.type = RECALL_RECEIPT_TYPE,
                                         .schema = recall_receipt_schema(),
-                                        .record = &told,
+                                        .record = receipt,
                                         .agencies = agency_id,
                                         .agency_count = memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0,
                                         .tlp = TLP_AMBER,
@@ -171,11 +157,6 @@ void recall_receipt_send(struct engine *engine, struct store_batch *batch, const
     if (err != OK && !spare)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "a receipt for a recall of %s cannot be sent: %s",
                      engine_agency_name(engine, agency_id), err_text(err));
-}
-
-static bool keeps_memory(const struct engine *engine, const struct agency_node *node) {
-    uint32_t features;
-    return !node->revoked && announced_find(announced_of(engine), node->id, &features) && (features & FEATURE_MEMORY) != 0;
 }
 
 static struct recall_receipt receipt_of(const uint8_t *node_id, const struct recall_row *row, enum recall_state state,
@@ -199,7 +180,7 @@ void recall_receipt_say(struct engine *engine, struct store_batch *batch, const 
     recall_receipt_send(engine, batch, &receipt, row->agency_id, lost ? NULL : node_id, false);
     /* The author's node may be off or lost before it has told its siblings. */
     for (size_t i = 0; author && !lost && !own && state != RECALL_WITHDRAWN && i < agency->node_count; i++)
-        if (&agency->nodes[i] != author && keeps_memory(engine, &agency->nodes[i]))
+        if (&agency->nodes[i] != author && !agency->nodes[i].revoked && node_was_met(engine, agency->nodes[i].id))
             recall_receipt_send(engine, batch, &receipt, row->agency_id, agency->nodes[i].id, true);
 }
 
@@ -239,14 +220,12 @@ bool recall_receipt_ask(struct engine *engine, struct own_block block, const str
     struct recall_receipt_ask ask = {.block = block.seq, .index = last->index};
     const uint8_t *reader = last->node_id;
     struct gossip_log_view log;
-    uint32_t features;
     memcpy(ask.node_id, block.node_id, NODE_ID_BYTES);
     memcpy(ask.via, last->via, AGENCY_ID_BYTES);
     if (memcmp(reader, engine->node_id, NODE_ID_BYTES) == 0) {
         ask_answer(engine, NULL, &ask, engine->agency_id, reader);
         return true;
     }
-    if (!announced_find(announced_of(engine), reader, &features) || !(features & FEATURE_RECEIPT_ASK)) return false;
     if (!gossip_log_find(engine->gossip, reader, &log) || !log.linked) return false;
     const struct statement statement = {.type = RECALL_RECEIPT_ASK_TYPE,
                                         .schema = recall_receipt_ask_schema(),

@@ -1,6 +1,5 @@
 /* comity recall status: how far the readers of a recalled object have come. Every node of the agency gives the same answer, or
    names the nodes whose part it lacks. */
-#include "gossip/records/features.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/memory_sync.h"
@@ -32,7 +31,6 @@ struct status {
     uint32_t row_count;
     uint64_t block; /* whose readers are being listed */
     uint64_t blocks, since_ms, waiting;
-    uint64_t not_asked; /* nodes whose receipts are unknown, and that the recall does not wait for */
     struct bytes reason;
     struct document_rows recalls; /* without an id: when and why each listed block was recalled */
 };
@@ -113,7 +111,7 @@ static enum err unfinished_put(struct status *status) {
         /* A lost node's recalls are taken over when it is revoked. */
         if (!node->revoked && inherited_from(status->engine, node->id)) own_node_put(status, node->id, NOT_KNOWN);
     }
-    lagging_put(status, MEMORY_OLDER | MEMORY_ARRIVING);
+    lagging_put(status, MEMORY_ARRIVING);
     return err;
 }
 
@@ -126,10 +124,7 @@ static enum err stored_await(struct engine *engine, struct bytes id, struct obje
     for (const struct end *end = ends.list; end < ends.list + ends.count; end++)
         *ended |= end->kind == END_RECALLED || end->kind == END_ERASED || end->kind == END_DROPPED;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
-        /* An earlier release gets no order beside a later version, so it also leaves what it wrote after the end (orders.h). */
-        const bool unordered = !each->current && sibling_lacks(engine, each->node_id, FEATURE_MEMORY);
-        if (holders_own(engine, each) && standing_removal(ends, &each->version, unordered))
-            object_recall_await(recall, each->node_id);
+        if (holders_own(engine, each) && standing_removal(ends, &each->version, false)) object_recall_await(recall, each->node_id);
     }
     return stored.err != OK ? stored.err : ends.err;
 }
@@ -162,14 +157,6 @@ static void ordered_put(struct status *status) {
     }
 }
 
-/* Was the order carried out before this node's upgrade? Since then each order makes an end. */
-static bool ordered_earlier(struct engine *engine, struct bytes id) {
-    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
-    for (size_t i = 0; i < ends.count; i++)
-        if (ends.list[i].at_ms > 0) return false;
-    return true;
-}
-
 /* ERR_NOT_FOUND: no recall of it is known. */
 static enum err object_put(struct status *status, struct bytes id, struct object_recall *recall) {
     struct engine *engine = status->engine;
@@ -188,26 +175,8 @@ static enum err object_put(struct status *status, struct bytes id, struct object
     for (size_t i = 0; i < recall->awaited_count; i++) own_node_put(status, recall->awaited[i], "not reached");
     if (err == OK && !known && status->row_count == 0) return ERR_NOT_FOUND;
     if (ordered && status->row_count == 0) ordered_put(status);
-    /* Without a block the object never left the outbox, unless a node of an earlier release had it. */
-    const unsigned older = status->row_count == 0 ? MEMORY_OLDER : 0;
-    /* An upgrade reopens no recall that was reported as complete. */
-    if (ordered && ordered_earlier(engine, id)) status->not_asked = memory_lagging(engine, older, NULL);
-    lagging_put(status, MEMORY_ARRIVING | (status->not_asked > 0 ? 0 : older));
+    lagging_put(status, MEMORY_ARRIVING);
     return err;
-}
-
-/* A sibling of an earlier release that has published an older version, and alone knows to whom. False: there is none. */
-static bool readers_untold(struct engine *engine, struct bytes id, char hex[static 9]) {
-    const struct stored_versions stored = stored_versions(engine, id);
-    const struct stored_version *current = stored_current(stored, engine->agency_id);
-    for (const struct stored_version *each = stored.list; current && each < stored.list + stored.count; each++) {
-        if (!each->shown || !holders_own(engine, each) || each->version.modified_ms >= current->version.modified_ms) continue;
-        if (memcmp(each->node_id, current->node_id, NODE_ID_BYTES) == 0 || !sibling_lacks(engine, each->node_id, FEATURE_MEMORY))
-            continue;
-        hex_encode(hex, bytes_of(each->node_id, 4));
-        return true;
-    }
-    return false;
 }
 
 static enum err unknown_refuse(struct engine *engine, struct client *client, struct bytes id) {
@@ -218,12 +187,6 @@ static enum err unknown_refuse(struct engine *engine, struct client *client, str
             client, ERR_NOT_FOUND,
             "give the whole id, which `comity recall` printed: a recalled object is no longer stored, so its value or "
             "the beginning of its id finds nothing. For a whole publication, give no id");
-    if (readers_untold(engine, id, list))
-        return server_refuse(client, ERR_NOT_FOUND,
-                             "no recall of this object by this agency is known here, but one may be due: node %s runs an earlier "
-                             "release, and only it knows who got its older version. A reader that the later version leaves out "
-                             "keeps that one until you upgrade or revoke the node",
-                             list);
     const size_t count = memory_lagging(engine, MEMORY_UNHEARD | MEMORY_UNLINKED, nodes);
     for (size_t i = 0; i < count; i++) {
         list[9 * i] = ' ';
@@ -250,7 +213,6 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
         snprintf(oneway, sizeof oneway, "left by the one-way link %s; " CARRIED_UNCONFIRMED, left.link);
     if (err == OK) {
         document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
-                     KEY_IF(status.not_asked > 0, KEY("nodes_not_asked", status.not_asked)),
                      KEY_IF(oneway[0], KEY("oneway", oneway)), KEY("reason", status.reason),
                      KEY_IF(status.recalls.count > 0, KEY("recalls", &status.recalls)),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),

@@ -154,7 +154,7 @@ async function suspend(name, page) {
   const done = await dialog(t("node.suspend.title", { name }), notes, t("node.suspend"), work, { kind: "danger" });
   if (!done) return;
   await page.reload();
-  toast(done.earlier_nodes > 0 ? new Error(t("node.suspended.earlier", { name })) : t("node.suspended", { name }));
+  toast(t("node.suspended", { name }));
 }
 
 /** @param {PartnerRow[]} rows @param {Page} page */

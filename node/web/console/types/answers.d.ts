@@ -115,7 +115,6 @@ interface Requests {
   "topic list": { topics: Api["Topic"][]; more: boolean };
   "topic reply": Posted;
   "topic start": Posted;
-  "trust suspend": { earlier_nodes: number };
   "user list": { users: AccountRow[] };
   "week": { sums: WeekSum[]; objects: WeekObject[]; cursor: number };
   "who": { claims: Api["Contact"][] };

@@ -1,7 +1,6 @@
-/* What the policy file and agreements say about hit/no-hit, and what earlier releases get to see of it. */
+/* What the policy file and agreements say about hit/no-hit. */
 #include "node/engine/policy/hit_terms.h"
 
-#include "gossip/records/features.h"
 #include "node/engine/policy/agreement_file.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/policy_gain.h"
@@ -34,18 +33,6 @@ static void test_budgets(void **state) {
     assert_null(policy_text_parse(bytes_of_text(POLICY("hit_no_hit: always"))));
     assert_null(policy_text_parse(bytes_of_text(POLICY("hit_no_hit: {telephone: 64}"))));
     assert_null(policy_text_parse(bytes_of_text(POLICY("hit_no_hit: {phone: 1000001}"))));
-}
-
-/* Earlier releases refuse the setting whatever it says. */
-static void test_earlier_releases(void **state) {
-    struct policy_settings *with = policy_text_parse(bytes_of_text(POLICY("hit_no_hit: no")));
-    struct policy_settings *without = policy_text_parse(bytes_of_text(POLICY("police: yes")));
-    (void)state;
-    assert_string_equal(policy_file_beyond(with, FEATURES_HERE & ~FEATURE_HITS), "hit_no_hit");
-    assert_null(policy_file_beyond(with, FEATURES_HERE));
-    assert_null(policy_file_beyond(without, 0));
-    policy_text_free(with);
-    policy_text_free(without);
 }
 
 /* What a stolen node allowed or raised is taken back; what it lowered stays. */
@@ -112,8 +99,7 @@ static void test_yield(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_budgets), cmocka_unit_test(test_earlier_releases),
-                                       cmocka_unit_test(test_taken_back), cmocka_unit_test(test_agreements),
-                                       cmocka_unit_test(test_yield)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_budgets), cmocka_unit_test(test_taken_back),
+                                       cmocka_unit_test(test_agreements), cmocka_unit_test(test_yield)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -2,7 +2,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/store_fixture.h"
 #include "tests/unit/support/fixture_engine.h"
-#include "node/engine/ownlog/announced.h"
+#include "node/engine/ownlog/node_levels.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -25,22 +25,22 @@ static void many_nodes(void **state) {
         uint8_t node_id[NODE_ID_BYTES] = {(uint8_t)i}, features[4];
         char name[64] = "announced/";
         hex_encode(name + strlen(name), bytes_of(node_id, sizeof node_id));
-        put_be32(features, i);
+        put_be32(features, i % 2 ? FEATURES_FULL : FEATURES_FULL >> 1);
         store_batch_meta(batch, name, bytes_of(features, sizeof features));
     }
     store_commit(engine.store, batch, 0);
     store_wait(engine.store);
-    for (int round = 0; round < 2; round++) assert_int_equal(announced_load(&engine), OK);
-    assert_int_equal(announced_of(&engine)->count, NODES);
-    assert_true(announced_of(&engine)->capacity >= NODES);
+    for (int round = 0; round < 2; round++) assert_int_equal(node_levels_load(&engine), OK);
+    assert_int_equal(node_levels_of(&engine)->count, NODES);
+    assert_true(node_levels_of(&engine)->capacity >= NODES);
     for (uint32_t i = 0; i < NODES; i++) {
-        uint32_t features;
-        assert_true(announced_find(announced_of(&engine), (const uint8_t[NODE_ID_BYTES]){(uint8_t)i}, &features));
-        assert_int_equal(features, i);
+        const uint8_t node_id[NODE_ID_BYTES] = {(uint8_t)i};
+        assert_true(node_was_met(&engine, node_id));
+        assert_int_equal(node_is_basic(&engine, node_id), i > 0 && i % 2 == 0); /* the first id is this node's */
     }
     uint64_t ticket;
     while (store_completed(engine.store, &ticket) == OK) continue;
-    announced_free(&engine);
+    node_levels_free(&engine);
     fixture_engine_end(&engine);
     fixture_teardown(&fixture);
 }

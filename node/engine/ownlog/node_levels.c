@@ -1,0 +1,153 @@
+#include "node/engine/ownlog/node_levels.h"
+
+#include "gossip/records/features.h"
+#include "node/engine/ownlog/publisher.h"
+#include "node/engine/ownlog/statement.h"
+#include "node/engine/runtime/rows.h"
+#include "node/engine/runtime/runtime.h"
+#include "node/formats/affected/finding_part.h"
+#include "node/formats/stix/comment.h"
+
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+
+/* A stored row has the features. One more byte follows if only the node's log has stated them. */
+#define FEATURES_BYTES 4
+
+static struct level_row *find(const struct engine *engine, const uint8_t *node_id) {
+    const struct node_levels *levels = node_levels_of(engine);
+    for (size_t i = 0; i < levels->count; i++)
+        if (memcmp(levels->rows[i].node_id, node_id, NODE_ID_BYTES) == 0) return &levels->rows[i];
+    return NULL;
+}
+
+/* Returns the node's row if it has changed. */
+static const struct level_row *note(struct engine *engine, const uint8_t *node_id, uint32_t features, bool met) {
+    struct node_levels *levels = node_levels_of(engine);
+    struct level_row *row = find(engine, node_id);
+    if (row && row->features == features && (row->met || !met)) return NULL;
+    if (node_is_basic(engine, node_id) == features_full(features)) engine->facts_changes++;
+    if (!row) {
+        struct level_row *grown = array_room(levels->rows, levels->count, &levels->capacity, sizeof *grown);
+        if (!grown) {
+            engine_fail(engine, "out of memory for the levels of nodes");
+            return NULL;
+        }
+        levels->rows = grown;
+        row = &levels->rows[levels->count++];
+        *row = (struct level_row){0};
+        memcpy(row->node_id, node_id, NODE_ID_BYTES);
+    }
+    row->features = features;
+    row->met |= met;
+    return row;
+}
+
+static void keep(struct store_batch *batch, const struct level_row *row) {
+    uint8_t value[FEATURES_BYTES + 1] = {0};
+    put_be32(value, row->features);
+    rows_put(batch, ROW_KEY(ROW_FEATURES, row->node_id), bytes_of(value, row->met ? FEATURES_BYTES : sizeof value));
+}
+
+static bool row_load(void *context, const struct stored_row *row) {
+    if (row->value.size >= FEATURES_BYTES)
+        (void)note(context, row->id, get_be32(row->value.data), row->value.size == FEATURES_BYTES);
+    return true;
+}
+
+enum err node_levels_load(struct engine *engine) { return rows_each(engine->store, ROW_RANGE(ROW_FEATURES), row_load, engine); }
+
+void node_levels_free(struct engine *engine) {
+    free(node_levels_of(engine)->rows);
+    *node_levels_of(engine) = (struct node_levels){0};
+}
+
+/* --- hearing and stating --- */
+
+void node_levels_linked(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    struct gossip_link_view view;
+    for (size_t i = 0; i < gossip_link_count(engine->gossip); i++) {
+        gossip_link_view(engine->gossip, i, &view);
+        if (!view.open || memcmp(view.node_id, node_id, NODE_ID_BYTES) != 0) continue;
+        const struct level_row *row = note(engine, node_id, (uint32_t)view.features, true);
+        if (!row) return;
+        struct store_batch *batch = store_batch_new(engine->store);
+        keep(batch, row);
+        store_commit(engine->store, batch, 0);
+        return;
+    }
+}
+
+/* An entry may be old, so what an open link has announced stands. */
+void node_levels_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
+    struct gossip_log_view log;
+    if (entry->body.size < FEATURES_BYTES) return;
+    if (gossip_log_find(engine->gossip, entry->node_id, &log) && log.linked && node_was_met(engine, entry->node_id)) return;
+    const struct level_row *row = note(engine, entry->node_id, get_be32(entry->body.data), false);
+    if (row) keep(batch, row);
+}
+
+bool node_levels_state(struct engine *engine) {
+    struct node_levels *levels = node_levels_of(engine);
+    const struct level_row *own = find(engine, engine->node_id);
+    const uint32_t features = gossip_features(engine->gossip);
+    uint8_t body[FEATURES_BYTES];
+    if (levels->stating || (own && own->features == features)) return true;
+    put_be32(body, features);
+    levels->stating = publisher_entry(engine, ENTRY_LEVEL, bytes_of(body, sizeof body)) == OK;
+    return levels->stating;
+}
+
+/* --- questions --- */
+
+bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct level_row *row = find(engine, node_id);
+    return row && row->met;
+}
+
+bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct level_row *row = find(engine, node_id);
+    return row && !features_full(row->features) && memcmp(node_id, engine->node_id, NODE_ID_BYTES) != 0;
+}
+
+bool node_is_behind(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct level_row *row = find(engine, node_id);
+    return row && (FEATURES_HERE & ~row->features) != 0;
+}
+
+bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency = engine_agency(engine, agency_id);
+    for (size_t i = 0; agency && i < agency->node_count; i++)
+        if (!agency->nodes[i].revoked && node_is_basic(engine, agency->nodes[i].id)) return true;
+    return false;
+}
+
+/* --- sealing --- */
+
+enum level_reach level_reach_of(const struct engine *engine, const struct item *item) {
+    if (!statement_is(item->type)) return finding_part_is(item) || comment_is(item) ? GOES_TO_FULL : GOES_TO_PARTNERS;
+    const struct message_type *message = statement_type(engine, item->type);
+    return !message || (message->only_if && !message->only_if(item->text)) ? GOES_TO_FULL : message->reach;
+}
+
+bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct item *item,
+                     struct verdict *out) {
+    if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 || level_reach_of(engine, item) != GOES_TO_FULL) return false;
+    if (!agency_is_basic(engine, agency_id)) return false;
+    *out = (struct verdict){.rule = LEVEL_RULE};
+    snprintf(out->reason, sizeof out->reason,
+             "%s runs a small node or a release before 0.6.0, and gets only objects, rosters and recalls: ask it to upgrade",
+             engine_agency_name(engine, agency_id));
+    return true;
+}
+
+enum err level_readers_add(const struct engine *engine, struct audience *audience, size_t agency_index) {
+    size_t kept = audience->count;
+    const enum err err = audience_add(audience, engine->gossip, agency_index, engine_wall_ms(engine));
+    if (agency_index != 0) return err;
+    for (size_t i = kept; i < audience->count; i++)
+        if (!node_is_basic(engine, audience->readers[i].node_id)) audience->readers[kept++] = audience->readers[i];
+    audience->count = kept;
+    return err;
+}
