@@ -25,9 +25,10 @@ sign_of() {
     zlib1g-dev) name=zlib ;;
     libpcre2-dev) name=libpcre2-8 ;;
     libexpat1-dev) name=expat ;;
+    libxml2-dev) name=libxml-2.0 ;;
     libssl-dev) name=libcrypto ;;
     libcurl4-gnutls-dev) name=libcurl ;;
-    libyajl-dev | libminizip-dev | libgmime-3.0-dev | libcmocka-dev) name=${1#lib} name=${name%-dev} ;;
+    libyajl-dev | libyara-dev | libminizip-dev | libgmime-3.0-dev | libcmocka-dev) name=${1#lib} name=${name%-dev} ;;
     libclang-rt-dev) return 1 ;;
     *-dev) name=${1%-dev} ;;
     *) return 1 ;; # data, or a tool of a test, which says itself that it is missing

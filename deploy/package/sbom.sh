@@ -66,8 +66,10 @@ if [ "$product" = comity ]; then
     printf '"licenses": [{"license": {"id": "CC-BY-3.0"}}]}'
     printf ',\n    {"type": "library", "bom-ref": "libgmime-3.0.so.0", "name": "libgmime-3.0-0", "scope": "optional", '
     printf '"description": "loaded only to read a mail", "version": "%s"}' "$(pkg-config --modversion gmime-3.0)"
+    printf ',\n    {"type": "library", "bom-ref": "libxml2.so.2", "name": "libxml2", '
+    printf '"description": "loaded only to read HTML", "version": "%s"}' "$(pkg-config --modversion libxml-2.0)"
     components_json
-    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0"'
+    compiled='"msgpack", "popular-names", "libgmime-3.0.so.0", "libxml2.so.2"'
 else
     components_json | sed 1d
     compiled='"msgpack"'

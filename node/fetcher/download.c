@@ -137,6 +137,7 @@ static size_t on_header(char *data, size_t size, size_t count, void *context) {
     const struct bytes line = bytes_of(data, size * count);
     header_keep(answer->etag, line, "ETag:");
     header_keep(answer->modified, line, "Last-Modified:");
+    header_keep(answer->type, line, "Content-Type:");
     header_keep(answer->added_last, line, "X-TAXII-Date-Added-Last:");
     header_keep(answer->result_count, line, "X-Result-Count:");
     header_keep(download->coding, line, "Content-Encoding:");

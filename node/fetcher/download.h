@@ -34,6 +34,7 @@ struct download_request {
 struct download_answer {
     long status;
     char etag[FETCHER_VALIDATOR_BYTES], modified[FETCHER_VALIDATOR_BYTES];
+    char type[FETCHER_VALIDATOR_BYTES];         /* Content-Type */
     char added_last[FETCHER_VALIDATOR_BYTES];   /* X-TAXII-Date-Added-Last */
     char result_count[FETCHER_VALIDATOR_BYTES]; /* X-Result-Count: MISP's rows on all pages */
     uint64_t wait_ms;                           /* Retry-After */

@@ -46,6 +46,7 @@ static bool file_gather(struct gathering *work, bool *stale) {
         .url = work->job->wish.url, .seen = gathering_seen(work), .take = file_put, .context = work};
     if (!download_get(work->download, &request, &work->answer)) return false;
     *stale = !gathering_version(work);
+    memcpy(work->out->type, work->answer.type, sizeof work->out->type);
     return work->out->same || !work->answer.unframed || work->job->certain || unframed_whole(work);
 }
 

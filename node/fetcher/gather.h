@@ -17,6 +17,7 @@ struct gathered {
     bool partial; /* the input lacks entries that may still be there, so nothing may end */
     bool resumes; /* it failed at a rate limit, and the cache has more than before */
     struct fetcher_seen seen;
+    char type[FETCHER_VALIDATOR_BYTES]; /* a file's Content-Type */
     uint64_t wait_ms;
     struct fetcher_remarks remarks;
     char error[FETCHER_ERROR_BYTES];

@@ -38,7 +38,6 @@ struct intake {
     struct intake_options options;
     enum intake_format format; /* INTAKE_AUTO until it is known */
     struct encoding encoding;
-    bool encoded;    /* it is known */
     struct buf head; /* the text so far, while the format is not clear */
     struct stix *stix;
     struct list *list;
@@ -230,11 +229,6 @@ static bool started(const struct intake *intake) {
            intake->misp || intake->rules || intake->lists;
 }
 
-static void head_set(struct intake *intake, struct bytes text) {
-    buf_clear(&intake->head);
-    buf_put(&intake->head, text);
-}
-
 /* Tells the operator if the input's own label says more than theirs. */
 static void label_note(const struct intake_options *options) {
     struct buf text = {0};
@@ -250,19 +244,14 @@ static void label_note(const struct intake_options *options) {
 
 /* Decides on what stands in `head`, if it can, and hands it on. */
 static enum err start(struct intake *intake, bool last) {
-    if (!intake->encoded) {
-        intake->encoded = encoding_find(&intake->encoding, bytes_of_buf(&intake->head)) || last;
-        if (!intake->encoded) return OK;
-        if (intake->encoding.form != ENCODING_PLAIN)
-            head_set(intake, encoding_read(&intake->encoding, bytes_of_buf(&intake->head)));
+    const struct survey *surveyed = intake->options.survey;
+    if (surveyed && !surveyed->running && surveyed->undecoded.line > 0) {
+        intake->options.refuse(intake->options.context, &surveyed->undecoded, NULL, ENCODING_REFUSAL);
+        return ERR_SYNTAX;
     }
     last = last || intake->head.size >= HEAD_BYTES_MAX;
     bool text = text_format(intake->options.format) || text_format(surveyed_format(&intake->options));
-    if (last) encoding_find_lines(&intake->encoding, bytes_of_buf(&intake->head), last);
-    if (intake->encoding.carriage)
-        for (size_t i = 0; i < intake->head.size; i++)
-            if (intake->head.data[i] == '\r') intake->head.data[i] = '\n';
-    struct bytes head = bytes_of_buf(&intake->head);
+    struct bytes head = last ? encoding_lines(&intake->encoding, bytes_of_buf(&intake->head), true) : bytes_of_buf(&intake->head);
     uint64_t skipped = head.size >= BOM_BYTES && memcmp(head.data, BOM, BOM_BYTES) == 0 ? BOM_BYTES : 0;
     head = bytes_of(head.data + skipped, head.size - skipped);
     if (text && !last) return OK;
@@ -297,16 +286,20 @@ enum err intake_feed(struct intake *intake, struct bytes chunk) {
         /* Only a piece of the chunk is copied: a chunk may be a whole file. */
         size_t piece = chunk.size < HEAD_BYTES_MAX ? chunk.size : HEAD_BYTES_MAX;
         struct bytes text = bytes_of(chunk.data, piece);
-        buf_put(&intake->head, intake->encoded ? encoding_read(&intake->encoding, text) : text);
+        buf_put(&intake->head, encoding_read(&intake->encoding, text));
         chunk = bytes_of(chunk.data + piece, chunk.size - piece);
         intake->error = intake->head.failed ? ERR_MEMORY : start(intake, false);
     }
     if (intake->error == OK && chunk.size > 0) intake->error = forward(intake, encoding_read(&intake->encoding, chunk));
+    if (intake->encoding.text.failed) intake->error = ERR_MEMORY;
     return intake->error;
 }
 
 enum err intake_finish(struct intake *intake) {
     if (intake->error != OK) return intake->error;
+    const struct bytes rest = encoding_end(&intake->encoding);
+    if (started(intake) && rest.size > 0) intake->error = forward(intake, rest);
+    if (!started(intake)) buf_put(&intake->head, rest);
     if (!started(intake)) intake->error = intake->head.size == 0 ? OK : start(intake, true);
     if (intake->error != OK || !started(intake)) return intake->error;
     if (intake->sheets) return intake->error = sheets_finish(intake->sheets);

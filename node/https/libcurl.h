@@ -20,7 +20,7 @@ extern struct libcurl {
 
 /* Call it before the sandbox is entered. */
 bool libcurl_load(void);
-/* The system's file of certificate authorities. Call it before the sandbox too: it remembers its answer. */
+/* The file of certificate authorities that the loaded library trusts by default; the sandbox has to allow it. */
 const char *libcurl_authorities(void);
 /* A handle that speaks only these protocols, trusts only the authorities in this file, and follows no redirect. `proxy`: "" for
    none. `why`, of CURL_ERROR_SIZE bytes, gets the library's messages. Null on failure. */

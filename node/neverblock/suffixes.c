@@ -5,27 +5,14 @@
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/stat.h>
+#include <unistd.h>
 
 #define DATE_MARK  "// VERSION: "
 #define HEAD_BYTES 4096
 
 static psl_ctx_t *opened; /* the installed public suffix list; kept for the life of the process */
 
-const char *suffixes_path(void) {
-    static const char *const paths[] = {"/usr/local/share/publicsuffix/public_suffix_list.dat",
-                                        "/usr/share/publicsuffix/public_suffix_list.dat",
-                                        "/usr/share/publicsuffix/effective_tld_names.dat"};
-    const char *newest = NULL;
-    time_t newest_s = 0;
-    for (size_t i = 0; i < sizeof paths / sizeof *paths; i++) {
-        struct stat about;
-        if (stat(paths[i], &about) != 0 || !S_ISREG(about.st_mode) || (newest && about.st_mtime <= newest_s)) continue;
-        newest = paths[i];
-        newest_s = about.st_mtime;
-    }
-    return newest;
-}
+const char *suffixes_path(void) { return access(PUBLIC_SUFFIXES, F_OK) == 0 ? PUBLIC_SUFFIXES : NULL; }
 
 const psl_ctx_t *suffixes(void) { return opened ? opened : psl_builtin(); }
 

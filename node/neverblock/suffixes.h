@@ -1,4 +1,4 @@
-/* suffixes: the newest public suffix list that is installed (publicsuffix.org, package publicsuffix): as entries for the
+/* suffixes: the public suffix list that the Makefile names (publicsuffix.org, package publicsuffix): as entries for the
    never-block list, and as a libpsl context for blocking exports. */
 #ifndef NODE_NEVERBLOCK_SUFFIXES_H
 #define NODE_NEVERBLOCK_SUFFIXES_H

@@ -26,6 +26,7 @@ const struct refusal_row refusals_of_access[] = {
     {"factor.none", "you have no one-time codes: set them up on the page of your account", NULL},
     {"ledger.search-right", "searching the ledger for a value needs the right evidence", NULL},
     {"reason.long", "the reason is longer than {most} bytes", NULL},
+    {"console.encoding", "that encoding is unknown: name one such as windows-1250, or save the file as UTF-8", NULL},
     {"console.too-many", "too many requests: wait a moment", NULL},
     {"login.busy", "somebody else is logging in at this moment: try again", NULL},
     {"login.link-incomplete", "this link is incomplete: copy all of it", NULL},

@@ -208,8 +208,9 @@ static bool start(struct sso *sso, char why[static YAML_TREE_ERROR_MAX]) {
     if (sso->user.failed || sso->password.failed || jsontree_init(&sso->tree) != OK) return false;
     if (proc_child_link(&sso->child, &sso->jobs.channel) != OK || proc_child_link(&sso->child, &sso->reports.channel) != OK)
         return false;
+    if (!https_load(why)) return false;
     const char *const files[] = {authorities_of(sso), LIBCURL_NAME_FILES};
-    return https_load(why) && sandbox_enter_folders(ROLE_SSO, files, sizeof files / sizeof *files, why) == OK;
+    return sandbox_enter_folders(ROLE_SSO, files, sizeof files / sizeof *files, why) == OK;
 }
 
 int sso_main(int parent_fd) {

@@ -128,7 +128,12 @@ check "lint alone names the line of a bad value" 3 'line 3: column dst_ip: "no a
 check "lint alone reads the other values" 3 '"ipv4":1' "$comity" lint "$place/proxy.csv" --column src_ip=none --column dst_ip=ip --json
 check "lint asks for the order of a date" 3 "--dates day-first" "$comity" lint "$place/proxy.csv" --column src_ip=none --column until=valid_until
 printf 'TLP:AMBER\r\n\r\nDie T\344ter nutzten b\366se[.]example.\r\n' >"$place/report.txt"
-check "extract reads what is saved as Windows-1252" 0 "xn--bse-sna.example" "$comity" extract "$place/report.txt"
+check "extract guesses no code page" 3 "line 3: this is not UTF-8" "$comity" extract "$place/report.txt"
+check "extract reads a named one" 0 "xn--bse-sna.example" "$comity" extract "$place/report.txt" --encoding windows-1252
+check "an unknown encoding is a mistake" 2 "iconv -l" "$comity" extract "$place/report.txt" --encoding morse
+printf '<html><title>TLP:RED</title><p>hxxp://b\366se[.]example/gr&uuml;n.php</p>' >"$place/report.html"
+check "a page needs its encoding too" 3 "not UTF-8" "$comity" extract "$place/report.html"
+check "a page's entities are read" 0 "grün.php,TLP:RED" "$comity" extract "$place/report.html" --encoding latin1
 check "extract tells how the report is classified" 0 'says "TLP:AMBER"' "$comity" extract "$place/report.txt"
 printf 'domain,over\none.example,2099-01-31\n' >"$place/over.csv"
 check "lint alone warns of dates that may end the values" 0 "--column 2=valid_until" "$comity" lint "$place/over.csv"

@@ -16,8 +16,8 @@ int LLVMFuzzerTestOneInput(const uint8_t *data, size_t size) {
     struct buf text = {0};
     (void)prose_mostly(bytes_of(data, size));
     if (extract_text(bytes_of(data, size), on_found, NULL) != OK) abort();
-    html_text(&text, bytes_of(data, size), (struct html_reading){.mail = size % 2});
-    if (text.failed || extract_text(bytes_of_buf(&text), on_found, NULL) != OK) abort();
+    const enum err err = html_text(&text, bytes_of(data, size), (struct html_reading){.mail = size % 2});
+    if ((err != OK && err != ERR_UTF8) || extract_text(bytes_of_buf(&text), on_found, NULL) != OK) abort();
     buf_free(&text);
     return 0;
 }

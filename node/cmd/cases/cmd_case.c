@@ -10,6 +10,7 @@
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/table_options.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/cmd/cli/textfile.h"
 
 #include <inttypes.h>
 
@@ -155,6 +156,7 @@ static const struct command_option options[] = {
     {"record", "RECORD[,RECORD...]", "also these records of witnesses, victims or minors, which are otherwise left out", "export"},
     {"format", "FORMAT", "the file's format, as for publish", "add"},
     {"dry-run", NULL, "show how the file is read, and which rows are refused; change nothing", "add"},
+    ENCODING_OPTION("add"),
     TABLE_OPTIONS,
     MARKING_OPTIONS,
     {"reason", "TEXT", "the reason, which the ledger records", "erase, list, show, find, export"},

@@ -15,6 +15,7 @@
 #include "node/base/dir.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
+#include "node/formats/text/encoding.h"
 
 #include <assert.h>
 #include <errno.h>
@@ -176,6 +177,12 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
         const char *earlier = found < OPTION_DIR ? invocation->values[found] : NULL;
         if (earlier && optarg && repeats_conflict(&invocation->command->options[found], earlier, optarg))
             return option_repeated(invocation, &invocation->command->options[found], earlier, optarg);
+        if (found < OPTION_DIR && optarg && strcmp(invocation->command->options[found].name, "encoding") == 0 &&
+            !encoding_known(optarg))
+            return command_usage(
+                invocation,
+                "--encoding %.60s: unknown; write a name such as windows-1250, iso-8859-7 or utf-16le (`iconv -l` lists all)",
+                optarg);
         if (found == OPTION_DIR)
             dir = optarg;
         else if (found == OPTION_JSON)

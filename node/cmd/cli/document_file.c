@@ -7,10 +7,14 @@
 #include "node/formats/office/paragraphs.h"
 #include "node/formats/office/pdf_words.h"
 #include "node/formats/office/workbook.h"
+#include "node/formats/text/encoding.h"
+#include "node/formats/text/foreign.h"
+#include "node/formats/text/html.h"
 #include "node/formats/text/link.h"
 
 #include <errno.h>
 #include <fcntl.h>
+#include <inttypes.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/mman.h>
@@ -27,6 +31,8 @@ struct job {
     struct bytes data; /* the file, mapped */
     struct package package;
     struct archive_wish *archive;
+    const char *encoding;
+    bool converted;
     char *reason;
 };
 
@@ -76,10 +82,25 @@ static enum err excel_run(struct conversion *out, struct job *job) { return work
 static enum err mail_run(struct conversion *out, struct job *job) {
     const enum err err = mail_read(out, job->data);
     if (err == ERR_NOT_FOUND) _exit(CONFINED_NOT_INSTALLED);
+    if (err == ERR_UTF8) return package_fail(&job->package, err, ENCODING_REFUSAL);
     return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
 }
 
-static const struct converter mail = {"a mail", "GMime", MAIL_PACKAGE, true, mail_run};
+static enum err page_run(struct conversion *out, struct job *job) {
+    char reason[PACKAGE_REASON_BYTES];
+    struct buf title = {0};
+    const enum err err = html_text(&out->text, job->data, (struct html_reading){.left = &out->left, .title = &title});
+    if (err == ERR_NOT_FOUND) _exit(CONFINED_NOT_INSTALLED);
+    (void)textlabel_read(&out->label, bytes_of_buf(&title));
+    conversion_label_put(out);
+    buf_free(&title);
+    if (err != ERR_UTF8) return err;
+    snprintf(reason, sizeof reason, "line %" PRIu64 ": %s", encoding_fault_line(job->data), ENCODING_REFUSAL);
+    return package_fail(&job->package, err, reason);
+}
+
+static const struct converter mail = {"a mail", "GMime", MAIL_PACKAGE ", and " HTML_PACKAGE " for its HTML", true, mail_run};
+static const struct converter page = {"a web page", "libxml2", HTML_PACKAGE, true, page_run};
 static const struct converter pdf = {"a PDF", "pdftotext", "poppler-utils", true, pdf_run};
 static const struct converter pdf_links = {"a PDF", "pdfinfo", "poppler-utils", true, pdf_links_run};
 static const struct converter word = {"a Word document", "Comity", NULL, true, word_run};
@@ -87,7 +108,7 @@ static const struct converter excel = {"an Excel workbook", "Comity", NULL, fals
 
 /* Runs in the forked child. */
 static _Noreturn void converter_run(const struct converter *converter, struct job *job, int output) {
-    struct conversion out = {.purpose = job->purpose, .text.size_max = DOCUMENT_FILE_BYTES_MAX};
+    struct conversion out = {.purpose = job->purpose, .encoding = job->encoding, .text.size_max = DOCUMENT_FILE_BYTES_MAX};
     struct buf head = {0};
     confined_enter(job->file, output);
     const enum err err = converter->run(&out, job);
@@ -154,6 +175,7 @@ static enum err output_take(struct job *job, const struct converter *converter) 
         memmove(text->data, text->data + head + 1, text->size);
     }
     if (text->failed || job->left_out->failed) return fail(job, ERR_MEMORY, err_text(ERR_MEMORY));
+    if (converter == &page) return OK;
     for (size_t i = 0; i < text->size; i++)
         if (text->data[i] > ' ') return OK;
     snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES, "this is %s without text%s", converter->what,
@@ -169,6 +191,7 @@ static enum err convert(struct job *job, const struct converter *converter) {
                  "this is %s, and no list: `comity extract` takes the indicators out of it", what);
         return ERR_FORMAT;
     }
+    job->converted = true;
     const enum err err = output_read(job, converter, job->text, &code);
     if (err != OK) return fail(job, err, err == ERR_TOO_BIG ? "it unpacks to more than 1 GB: unpack it yourself" : err_text(err));
     if (code == EXIT_SUCCESS) return output_take(job, converter);
@@ -194,7 +217,9 @@ static enum err piece_take(void *text, struct bytes piece) {
 }
 
 static enum err members_read(struct job *job) {
+    job->archive->encoding = job->encoding;
     const enum err err = archive_read(job->text, job->data, &job->package, job->archive);
+    job->converted = job->archive->joined;
     return err == OK ? OK : fail(job, err, job->package.reason);
 }
 
@@ -220,17 +245,25 @@ static enum err zip_read(struct job *job) {
 }
 
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
-                            struct archive_wish *archive, char reason[static DOCUMENT_FILE_REASON_BYTES]) {
-    struct job job = {.text = text, .left_out = left_out, .file = file, .purpose = purpose, .archive = archive, .reason = reason};
+                            struct archive_wish *archive, const char *encoding, bool *converted,
+                            char reason[static DOCUMENT_FILE_REASON_BYTES]) {
+    struct job job = {.text = text,
+                      .left_out = left_out,
+                      .file = file,
+                      .purpose = purpose,
+                      .archive = archive,
+                      .encoding = encoding,
+                      .reason = reason};
     const off_t size = lseek(file, 0, SEEK_END);
     void *data = size > 0 ? mmap(NULL, (size_t)size, PROT_READ, MAP_PRIVATE, file, 0) : MAP_FAILED;
     reason[0] = 0;
     if (data == MAP_FAILED) return fail(&job, ERR_IO, strerror(errno));
     job.data = bytes_of(data, (size_t)size);
     const enum err err = archive && archive_is_tar(job.data) ? members_read(&job)
-                         : !document_file_begins(job.data)   ? convert(&job, &mail)
+                         : !document_file_begins(job.data)   ? convert(&job, foreign_mail(job.data, &(bool){false}) ? &mail : &page)
                          : job.data.data[0] == '%'           ? convert(&job, &pdf)
                                                              : zip_read(&job);
+    *converted = job.converted;
     package_close(&job.package);
     munmap(data, (size_t)size);
     if (err != OK) text->size = 0;

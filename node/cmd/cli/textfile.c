@@ -3,6 +3,7 @@
 
 #include "node/formats/text/decompress.h"
 #include "node/formats/text/foreign.h"
+#include "node/formats/text/html.h"
 
 #include <errno.h>
 #include <inttypes.h>
@@ -11,7 +12,8 @@
 #include <sys/mman.h>
 #include <unistd.h>
 
-#define RAW_BYTES (256 * 1024)
+#define RAW_BYTES       (256 * 1024)
+#define PAGE_SIGN_BYTES 4096 /* within which a web page shows that it is one */
 
 static enum err fail(struct textfile *file, enum err err, const char *reason) {
     snprintf(file->reason, sizeof file->reason, "%s", reason);
@@ -82,7 +84,10 @@ static enum err document_read(struct textfile *file, struct bytes head, rest_rea
         buf_free(&file->raw);
         file->raw.size_max = (size_t)file->bytes_max;
     }
-    if (err == OK) err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->archive, file->reason);
+    const char *encoding = file->decoding ? NULL : file->encoding_name; /* `rest` has converted it */
+    if (err == OK)
+        err = document_file_read(&file->raw, &file->left_out, copy, file->purpose, file->archive, encoding, &file->converted,
+                                 file->reason);
     file->raw_left = bytes_of_buf(&file->raw);
     if (copy >= 0) close(copy);
     return err;
@@ -95,6 +100,7 @@ static bool undecided(const struct textfile *file) {
     const struct buf *raw = &file->raw;
     bool more = false;
     if (raw->size < DECOMPRESS_MAGIC_BYTES && raw->data[raw->size - 1] != '\n') return true;
+    if (file->purpose == CONVERSION_REPORT && raw->size < PAGE_SIGN_BYTES) return true;
     if (file->archive && raw->size < 512 && memchr(raw->data, 0, raw->size)) return true; /* a tar's header, perhaps */
     return reads_mail(file) && raw->size < RAW_BYTES && !foreign_mail(bytes_of_buf(raw), &more) && more;
 }
@@ -171,36 +177,31 @@ static enum err unpacked_read(struct textfile *file, uint8_t *out, size_t room, 
 
 /* --- text --- */
 
-/* Detects the character encoding from the first chunk of the input, and converts that chunk to UTF-8. */
+/* Converts the first chunk of the input to UTF-8. */
 static enum err decoding_begin(struct textfile *file, struct bytes head) {
     struct encoding *encoding = &file->encoding;
     if (foreign_binary(head)) return fail(file, ERR_FORMAT, foreign_binary(head));
-    /* detection failed, as it may on very few bytes: leave the text unconverted */
-    if (!encoding_find(encoding, head)) encoding->form = ENCODING_PLAIN;
+    encoding->name = file->converted ? NULL : file->encoding_name;
     struct bytes text = encoding_read(encoding, head);
     if (foreign_noise(text))
         return fail(file, ERR_FORMAT, "this is binary data, or packed in an unknown way: convert it to text first");
-    encoding_find_lines(encoding, text, false);
-    if (encoding->carriage) {
-        encoding->kept_size = 0;
-        text = encoding_read(encoding, head);
-    }
+    text = encoding_lines(encoding, text, false);
     size_t mark = text.size >= 3 && memcmp(text.data, "\xef\xbb\xbf", 3) == 0 ? 3 : 0;
     file->text_left = bytes_of(text.data + mark, text.size - mark);
     file->decoding = true;
     return OK;
 }
 
-/* If the input is a mail, which may come out of any container and in any encoding, or a tar archive, its text takes the input's
-   place. `head` and `rest` give the input. */
+/* If the input is a mail or a report's web page, which may come out of any container and in any encoding, or a tar archive, its
+   text takes the input's place. `head` and `rest` give the input. */
 static bool wrapping_taken(struct textfile *file, struct bytes head, rest_read *rest) {
     const bool wrapped = reads_mail(file) ? foreign_mail(head, &(bool){false}) : file->archive && archive_is_tar(head);
-    if (file->unwrapped || file->error != OK || !wrapped) return false;
+    const bool page = file->purpose == CONVERSION_REPORT && file->decoding && !file->converted && html_likely(head);
+    if (file->unwrapped || file->error != OK || !(wrapped || page)) return false;
     file->unwrapped = true;
     file->text_left = bytes_of(NULL, 0);
     file->error = document_read(file, head, rest);
     encoding_free(&file->encoding);
-    file->encoding = (struct encoding){0};
     file->decoding = false;
     return true;
 }
@@ -214,6 +215,8 @@ enum err textfile_read(struct textfile *file, uint8_t *out, size_t room, size_t 
             if (size > 0 && (file->decoding || !file->packed || size >= RAW_BYTES)) break;
             file->error = unpacked_read(file, out + size, room - size, &more);
         }
+        if (size == 0 && file->error == OK && !file->growing) file->text_left = encoding_end(&file->encoding);
+        if (size == 0 && file->text_left.size > 0) break;
         if (size == 0) return file->error;
         const bool first = !file->decoding;
         if (first && wrapping_taken(file, bytes_of(out, size), unpacked_read)) continue;

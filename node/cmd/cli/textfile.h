@@ -7,7 +7,11 @@
 #include "node/cmd/cli/document_file.h"
 #include "node/formats/text/encoding.h"
 
-/* A reader that turns a file or pipe into UTF-8 text. The caller sets the first five fields and zeroes the others, and releases
+/* The row of a command's options. The command line's parser checks the name. */
+#define ENCODING_OPTION(verbs)                                                                                                     \
+    { "encoding", "NAME", "the encoding of a text that is not UTF-8 and does not say so itself, such as windows-1250", verbs }
+
+/* A reader that turns a file or pipe into UTF-8 text. The caller sets the first six fields and zeroes the others, and releases
    the reader with textfile_close. */
 struct textfile {
     int fd;                          /* the input; the caller closes it */
@@ -16,13 +20,15 @@ struct textfile {
     uint64_t bytes_max;
     struct archive_wish *archive;            /* what to take out of an archive; null: only the one file of a ZIP archive */
     bool growing;                            /* the file is followed, so it is read as it is, even if it is a mailbox */
+    const char *encoding_name;               /* of --encoding; may be null */
     char reason[DOCUMENT_FILE_REASON_BYTES]; /* the message of the last error */
     struct buf left_out;                     /* what a report's reader left out of a document, as left_out_text writes it */
 
     enum err error; /* the first error; every later read returns it again */
     /* begun: the compression or document format has been detected. decoding: so has the character encoding. */
     bool begun, decoding;
-    bool unwrapped;            /* the input was a mail or a tar archive, and `raw` has its text */
+    bool unwrapped;            /* the input was a mail, a web page or a tar archive, and `raw` has its text */
+    bool converted;            /* `raw` has what a converter wrote, which is UTF-8 */
     bool packed;               /* the input is compressed or a document, so it will not grow */
     struct buf raw;            /* the bytes as read from `fd`, or a document's extracted text */
     struct bytes raw_left;     /* the unconsumed part of `raw` */

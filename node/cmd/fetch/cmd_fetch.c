@@ -2,6 +2,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/cmd/fetch/wish_options.h"
 #include "node/cmd/publish/edition.h"
 
@@ -207,6 +208,7 @@ static const struct command_option options[] = {
     {"layout", "NAME", "read a table by this layout of DIR/layouts; by default by the one that fits its header", "add"},
     {"dates", "ORDER", "day-first or month-first, for a table", "add"},
     {"rows", "KEY", "the key under which JSON has its list", "add"},
+    ENCODING_OPTION("add"),
     {"member", "PATTERN", "the files to take out of a tar or ZIP archive, such as '*.csv'", "add"},
     {"max-age", "SPAN", "only the events, objects or rows of this time, such as 30d", "add"},
     {"tag", "TAG", "only a MISP server's events with this tag, or with !TAG those without it; may be repeated", "add"},

@@ -19,6 +19,7 @@
 #include "node/process/proc.h"
 #include "node/process/program_mark.h"
 #include "node/process/sandbox_program.h"
+#include "node/formats/text/encoding.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -40,6 +41,7 @@
 #define COUNT(array)  (sizeof(array) / sizeof *(array))
 
 struct fetching {
+    char encoding[ENCODING_NAME_BYTES]; /* that the server names; "": none */
     struct proc_child child;
     struct link link;
     struct fetcher_job job;
@@ -109,6 +111,7 @@ static bool input_gather(struct fetching *fetching) {
     done->resumes = result->resumes;
     fetching->certain = fetching->job.certain || result->certain;
     fetching->partial = result->partial;
+    (void)!encoding_declared(fetching->encoding, bytes_of(result->type, strnlen(result->type, sizeof result->type)));
     for (size_t i = 0; i < result->remarks.count && i < FETCHER_REMARKS_MAX; i++) {
         const struct fetcher_remark *remark = &result->remarks.list[i];
         fetcher_remarks_add(&done->downloading, remark->kind == FETCHER_LEFT_OUT ? FETCHER_LEFT_OUT : FETCHER_NOTE, remark->count,
@@ -145,10 +148,13 @@ static bool sandbox_enter_publishing(struct fetching *fetching) {
     return sandbox_program_enter(&wish, why) == OK || FAIL(fetching, "no sandbox: %s", why);
 }
 
+/* Many servers name one charset for all their files. Text in another encoding is hardly ever valid UTF-8. */
+static bool is_utf8(struct bytes input) { return pack_utf8_valid(input) && !encoding_unmarked_wide(input); }
+
 static void command_run(const struct fetching *fetching) {
     const struct fetcher_job *job = &fetching->job;
     const bool notifies = job->wish.kind == FETCHER_REPORT;
-    char size[48];
+    char size[48], encoding[sizeof "--encoding=" + ENCODING_NAME_BYTES];
     struct origin_url address;
     static const struct command *const table[] = {&cmd_publish, &cmd_notify, NULL};
     static char words[FETCHER_WORDS_MAX][FETCHER_PATH_BYTES];
@@ -174,11 +180,15 @@ static void command_run(const struct fetching *fetching) {
     if (!notifies) arguments[count++] = "--quiet";
     if (!notifies && fetching->certain) arguments[count++] = "--recall-missing";
     if (fetching->partial) edition_partial();
+    bool named = false;
     for (uint32_t i = 0; i < job->wish.words.count && i < FETCHER_WORDS_MAX; i++) {
         const struct bytes word = pack_read_str(&reader);
         snprintf(words[i], sizeof words[i], "%.*s", (int)word.size, (const char *)word.data);
         arguments[count++] = words[i];
+        named = named || bytes_begins(word, "--encoding=");
     }
+    snprintf(encoding, sizeof encoding, "--encoding=%s", fetching->encoding);
+    if (!named && fetching->encoding[0] && !is_utf8(mapped(fetching->input))) arguments[count++] = encoding;
     command_main(table, count, (char **)(uintptr_t)arguments);
     command_flush();
 }

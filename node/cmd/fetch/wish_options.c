@@ -123,8 +123,8 @@ static const char *format_of(const struct invocation *invocation, const char *ur
 
 /* What `comity notify` is to be told. */
 static enum outcome report_read(const struct invocation *invocation, struct fetcher_wish *wish, struct buf *words) {
-    static const char *const passed[] = {"column", "dates",     "member",  "type",        "zone",
-                                         "text",   "valid-for", "purpose", "legal-basis", "personal"};
+    static const char *const passed[] = {"column",    "dates",   "member",      "type",     "zone",    "text",
+                                         "valid-for", "purpose", "legal-basis", "personal", "encoding"};
     static const char *const foreign[] = {"format", "layout",  "rows",         "max-age", "tag",         "org",     "marking",
                                           "pap",    "made-by", "retain-until", "strict",  "max-objects", "grading", "max-work"};
     const char *value;
@@ -143,7 +143,7 @@ static enum outcome reading_read(const struct invocation *invocation, const stru
                                  struct buf *words) {
     static const char *const passed[] = {"column",  "dates",       "strict",       "max-objects", "max-work", "rows",
                                          "member",  "valid-for",   "marking",      "made-by",     "pap",      "grading",
-                                         "purpose", "legal-basis", "retain-until", "personal",    "layout"};
+                                         "purpose", "legal-basis", "retain-until", "personal",    "layout",   "encoding"};
     const char *format = command_has(invocation, "format") ? command_value(invocation, "format")
                                                            : format_of(invocation, wish->url, address),
                *value;

@@ -375,6 +375,7 @@ static enum outcome run(const struct invocation *invocation) {
     matching->exact = command_has(invocation, "exact");
     matching->tells = command_has(invocation, "tell");
     matching->logs.follow = command_has(invocation, "follow");
+    matching->logs.encoding = command_value(invocation, "encoding");
     for (size_t i = 0; i < count && outcome == OUTCOME_SUCCESS; i++) {
         enum err err = match_logs_add(&matching->logs, paths[i]);
         if (err != OK) outcome = open_fail(matching, paths[i], err);
@@ -409,6 +410,7 @@ static const struct command_option options[] = {
      "keep reading the files as they grow or are rotated, also across a restart of the node, and also match indicators that arrive "
      "meanwhile"},
     {"cases", NULL, "also compare with the own records of all cases (`comity case`), which count as found"},
+    ENCODING_OPTION(NULL),
     {"exact", NULL, "omit possible hits"},
     {"all", NULL, "also match values that are context only or harmless: revoked, benign, never to be blocked, or in no indicator"},
     {"remember", NULL,
@@ -427,7 +429,7 @@ const struct command cmd_match = {
     .summary =
         "print the log lines that match a stored indicator: value, authors, label, age, place, line; exit 1 when there are none",
     .details =
-        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), in UTF-8 or UTF-16, also packed by\n"
+        "FILE is any line-based log (Zeek, Suricata EVE, squid, BIND, unbound, syslog, JSON), also packed by\n"
         "gzip, zstd, xz, bzip2 or zip. Without FILE, or with -, standard input is read. Input that cannot be read is an error.\n"
         "If part of the store cannot be read, the other matches are printed and the exit code is 5.\n"
         "The command finds listed names and their subdomains, listed addresses and\n"

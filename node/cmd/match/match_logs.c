@@ -22,6 +22,7 @@ enum err match_logs_add(struct match_logs *logs, const char *path) {
         return err;
     }
     log->input.follow = logs->follow;
+    log->input.text.encoding_name = logs->encoding;
     snprintf(log->name, sizeof log->name, "%s", path);
     logs->list[logs->count++] = log;
     return OK;

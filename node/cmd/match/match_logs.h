@@ -19,9 +19,10 @@ struct match_log {
     uint64_t active_ms;       /* when the file was rotated away or last had new lines (monotonic clock) */
 };
 
-/* The log files of one `comity match`. Set `follow`, and zero the rest. */
+/* The log files of one `comity match`. Set `follow` and `encoding`, and zero the rest. */
 struct match_logs {
     bool follow;
+    const char *encoding; /* may be null */
     struct match_log *list[MATCH_LOGS_MAX];
     size_t count;
 };

@@ -95,7 +95,8 @@ static enum err on_shell(void *context, struct bytes text, const struct intake_p
 static enum outcome file_read(struct matching *matching, const char *path) {
     const struct json_handlers handlers = {.context = matching, .value = on_value, .shell = on_shell, .refuse = on_refuse};
     static uint8_t piece[256 * 1024];
-    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC)};
+    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                            .encoding_name = command_value(matching->invocation, "encoding")};
     if (file.fd < 0) return command_fail(matching->invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
     struct json *json = json_new(&handlers, OBJECT_BYTES, 0);
     enum err err = json != NULL ? OK : ERR_MEMORY;

@@ -1,5 +1,6 @@
 /* comity notify: tells each member of a group about the affected hosts in its own networks. */
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/cmd/notify/notify_verbs.h"
 #include "node/cmd/notify/routes.h"
 #include "node/cmd/publish/audience.h"
@@ -41,6 +42,7 @@ static const struct command_option options[] = {
     {"zone", "ZONE", "the zone of times that name none: UTC or +02:00", "send"},
     {"seen", "TIME", "when the rows without a time were seen", "send"},
     {"dates", "ORDER", "day-first or month-first: what 01/02/2031 means", "send"},
+    ENCODING_OPTION("send, load"),
     {"member", "PATTERN", "the file to take out of an archive", "send"},
     {"max-size", "SIZE", "the most that a packed file may unpack to, such as 20M", "send"},
     {"personal", NULL, "also send rows with accounts, as personal data; needs --purpose and --legal-basis", "send"},

@@ -17,7 +17,9 @@
 #define PIECE_BYTES    (256 * 1024)
 
 static enum outcome text_read(const struct invocation *invocation, const char *path, struct buf *out) {
-    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC), .bytes_max = FILE_BYTES_MAX};
+    struct textfile file = {.fd = open(path, O_RDONLY | O_CLOEXEC),
+                            .bytes_max = FILE_BYTES_MAX,
+                            .encoding_name = command_value(invocation, "encoding")};
     if (file.fd < 0) return command_fail(invocation, OUTCOME_USAGE, "%s: %s", path, strerror(errno));
     buf_init(out, FILE_BYTES_MAX);
     const enum err err = textfile_read_all(&file, out);

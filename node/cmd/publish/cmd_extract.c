@@ -34,7 +34,8 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
     enum outcome outcome = setup_input(invocation, path, &fd);
     if (outcome != OUTCOME_SUCCESS) return outcome == OUTCOME_NOT_FOUND ? OUTCOME_USAGE : outcome;
     struct archive_wish archive = {0};
-    struct textfile file = {.fd = fd, .purpose = CONVERSION_REPORT, .archive = &archive};
+    struct textfile file = {
+        .fd = fd, .purpose = CONVERSION_REPORT, .archive = &archive, .encoding_name = command_value(invocation, "encoding")};
     text->size_max = TEXT_BYTES_MAX;
     enum err err = textfile_read_all(&file, text);
     if (err != OK) outcome = command_fail(invocation, command_outcome(err), "%s: %s", path, file.reason);
@@ -108,9 +109,6 @@ static void rows_json(struct buf *out, const struct report *report, struct bytes
 
 /* What the last line does not tell apart. */
 static void notes_write(const struct invocation *invocation, const struct report *report) {
-    for (size_t i = 0; i < report->left.count; i++)
-        command_fail(invocation, OUTCOME_SUCCESS, "note: left out %" PRIu64 ": %s", report->left.list[i].count,
-                     report->left.list[i].reason);
     for (enum untaken_kind kind = 0; kind < UNTAKEN_KINDS; kind++) {
         const struct untaken_values *values = &report->untaken.kinds[kind];
         char safe[256];
@@ -169,7 +167,7 @@ static struct lists *lists_load(const struct invocation *invocation) {
 }
 
 static enum outcome extract(const struct invocation *invocation) {
-    struct report report = {.all = command_has(invocation, "all"), .harmless = is_harmless};
+    struct report report = {.all = command_has(invocation, "all"), .converted = true, .harmless = is_harmless};
     struct buf text = {0};
     enum outcome outcome = text_read(invocation, invocation->arguments[0], &text, &report.label);
     if (outcome == OUTCOME_SUCCESS) {
@@ -178,8 +176,11 @@ static enum outcome extract(const struct invocation *invocation) {
             command_fail(invocation, OUTCOME_SUCCESS,
                          "note: without a node's never-block list (--dir) popular names are not left out");
         structure_tell(invocation, bytes_of_buf(&text));
-        if (report_read(&report, bytes_of_buf(&text)) != OK)
-            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+        const enum err err = report_read(&report, bytes_of_buf(&text));
+        if (err == ERR_FORMAT)
+            outcome = command_fail(invocation, OUTCOME_REFUSED, "%s, %s", invocation->arguments[0], report.reason);
+        else if (err != OK)
+            outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
         else
             rows_write(invocation, &report);
         if (outcome == OUTCOME_SUCCESS && report.taken == 0) outcome = OUTCOME_NOT_FOUND;
@@ -195,6 +196,7 @@ static enum outcome run(const struct invocation *invocation) { return out_printe
 static const struct command_option options[] = {
     {"all", NULL,
      "also list references, fingerprints, what looks like files or code, and plain values in a report that defangs others"},
+    ENCODING_OPTION(NULL),
     {"out", "FILE", "write the table to FILE instead of standard output; not if it is empty"},
     {0},
 };

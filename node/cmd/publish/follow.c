@@ -117,9 +117,6 @@ static enum outcome waiting_publish(struct follow *follow) {
         case STREAM_BLANK: passed_over(follow, &part, NULL); break;
         case STREAM_TOO_LONG: passed_over(follow, &part, "the line is longer than 16 MiB: publish it as a file"); break;
         case STREAM_CUT: passed_over(follow, &part, "the last line has no line end, so its value may be cut short"); break;
-        case STREAM_WIDE:
-            return command_fail(follow->invocation, OUTCOME_REFUSED,
-                                "%s is in UTF-16: send UTF-8, or pass it through `iconv -f UTF-16 -t UTF-8`", follow->path);
         case STREAM_HEADING:
             return command_fail(follow->invocation, OUTCOME_REFUSED,
                                 "line %" PRIu64 " gives a marking or a kind to the lines after it, but each line of a stream "
@@ -192,6 +189,7 @@ enum outcome follow_run(const struct invocation *invocation, const struct publis
     outcome = marking_talk_open(task->talk, invocation);
     if (stream_lines_init(&follow.lines, format, task->request->tlp) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    follow.lines.encoding.name = command_value(invocation, "encoding");
     signals_take();
     for (bool last = false; outcome == OUTCOME_SUCCESS && !last;) {
         outcome = gather(&follow);

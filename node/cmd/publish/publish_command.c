@@ -5,6 +5,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/history.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/cmd/publish/edition.h"
 #include "node/cmd/publish/follow.h"
 #include "node/cmd/publish/forked_again.h"
@@ -132,6 +133,7 @@ static const struct command_option options_known[] = {
     {"save-layout", "NAME", "lint: save how the table is read, as a layout in DIR/layouts or as this file"},
     SELECTION_OPTIONS,
     SOURCE_OPTIONS,
+    ENCODING_OPTION(NULL),
     {"max-objects", "N", "the most rules that a file of rules may have; 1000000 by default"},
     {"max-work", "SPAN", "the processor time for reading a file of rules; by default 2s, and 1s more for each MiB"},
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},

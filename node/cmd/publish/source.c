@@ -96,8 +96,9 @@ enum outcome source_size_option(const struct invocation *invocation, uint64_t *o
 }
 
 /* Copies the rest of the input's text into the temporary file. */
-static enum err keep(struct source *source, int from, uint64_t bytes_max) {
-    struct textfile input = {.fd = from, .purpose = CONVERSION_TABLES, .bytes_max = bytes_max, .archive = &source->archive};
+static enum err keep(struct source *source, int from, uint64_t bytes_max, const char *encoding) {
+    struct textfile input = {
+        .fd = from, .purpose = CONVERSION_TABLES, .bytes_max = bytes_max, .archive = &source->archive, .encoding_name = encoding};
     uint8_t *piece = malloc(PIECE_BYTES);
     enum err err = piece ? OK : system_fail(source);
     uint64_t at = 0;
@@ -113,20 +114,21 @@ static enum err keep(struct source *source, int from, uint64_t bytes_max) {
 }
 
 enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation) {
+    const char *encoding = command_value(invocation, "encoding");
     uint64_t bytes_max = SOURCE_UNPACKED_MAX;
     *source = (struct source){.fd = fd, .data = data, .archive.member = command_value(invocation, "member")};
     if (source_size_option(invocation, &bytes_max) != OUTCOME_SUCCESS) {
         snprintf(source->reason, sizeof source->reason, "it was not read");
         return ERR_RANGE;
     }
-    if (fd < 0 || ((source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first))) return OK;
+    if (fd < 0 || (!encoding && (source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first))) return OK;
     source->first = 0;
     source->fd = temporary(invocation->dir);
     if (source->fd < 0) return system_fail(source);
     source->sealed = true;
     randombytes_buf(source->key, sizeof source->key);
     randombytes_buf(source->nonce, sizeof source->nonce);
-    enum err err = keep(source, fd, bytes_max);
+    enum err err = keep(source, fd, bytes_max, encoding);
     if (err != OK) source_close(source);
     return err;
 }

@@ -28,8 +28,9 @@ struct source {
 #define SOURCE_SIZE_MAX     (UINT64_C(2) << 30) /* that --max-size may give */
 #define SOURCE_UNPACKED_MAX (4ull << 30)        /* the most bytes that gzip input may expand to */
 
-/* Opens an input so that it can be read more than once. A pipe or a compressed file is first read to its end, into a temporary file
-   in the node's directory. The options --member and --max-size apply. After any error, source->reason has the message. */
+/* Opens an input so that it can be read more than once. A pipe, a compressed file or one in a named encoding is first read to
+   its end, into a temporary file in the node's directory. The options --member, --max-size and --encoding apply.
+   After any error, source->reason has the message. */
 enum err source_open(struct source *source, int fd, struct bytes data, const struct invocation *invocation) MUST_USE;
 /* Call before the input at `path` is read. Counts an archive's other files as left out, and applies the label that stands outside
    the text, with the results of outer_label_apply; source->reason has the refusal. Tells `choices` the input's name. */

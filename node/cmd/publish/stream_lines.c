@@ -15,11 +15,14 @@ enum err stream_lines_init(struct stream_lines *lines, enum intake_format format
 
 void stream_lines_free(struct stream_lines *lines) {
     buf_free(&lines->text);
+    encoding_free(&lines->encoding);
     jsontree_free(&lines->tree);
 }
 
 enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk) {
     struct buf *text = &lines->text;
+    lines->ended = chunk.size == 0;
+    chunk = lines->ended ? encoding_end(&lines->encoding) : encoding_read(&lines->encoding, chunk);
     if (lines->taken > 0) {
         memmove(text->data, text->data + lines->taken, text->size - lines->taken);
         text->size -= lines->taken;
@@ -33,10 +36,9 @@ enum err stream_lines_feed(struct stream_lines *lines, struct bytes chunk) {
     const uint8_t *end = chunk.size > 0 ? memrchr(chunk.data, '\n', chunk.size) : NULL;
     const size_t before = text->size;
     buf_put(text, chunk);
-    if (text->failed) return ERR_MEMORY;
+    if (text->failed || lines->encoding.text.failed) return ERR_MEMORY;
     if (end) lines->open = before + (size_t)(end - chunk.data) + 1;
-    if (chunk.size == 0) lines->open = text->size;
-    lines->ended = chunk.size == 0;
+    if (lines->ended) lines->open = text->size;
     return OK;
 }
 
@@ -58,13 +60,6 @@ static bool json_begins(struct bytes line) {
     return line.data[0] == '{' || (line.data[0] == '[' && rest.size > 0 && strchr("{]", rest.data[0]));
 }
 
-/* Does the text begin with a byte order mark of UTF-16, or with two of its Latin letters? */
-static bool wide(struct bytes text) {
-    const uint8_t *c = text.data;
-    if (text.size >= 2 && (get_be16(c) == 0xfffe || get_be16(c) == 0xfeff)) return true;
-    return text.size >= 4 && ((c[0] && !c[1] && c[2] && !c[3]) || (!c[0] && c[1] && !c[2] && c[3]));
-}
-
 /* Classifies one line of the stream, and sets its *format. `whole` includes the line end, if there is one. */
 static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, enum intake_format *format) {
     const struct bytes line = trimmed(whole);
@@ -74,7 +69,6 @@ static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, 
     *format = lines->format;
     if (whole.size > STREAM_LINE_BYTES_MAX) return STREAM_TOO_LONG;
     if (line.size == 0) return STREAM_BLANK;
-    if (lines->lines_before == 0 && whole.data == lines->text.data && wide(whole)) return STREAM_WIDE;
     if (*format == INTAKE_AUTO) *format = !json_begins(line) ? INTAKE_LIST : misp_likely(line, &more) ? INTAKE_MISP : INTAKE_STIX;
     if (*format == INTAKE_MISP) return STREAM_MISP;
     if (*format == INTAKE_LIST && list_heads(line, lines->tlp)) return STREAM_HEADING;

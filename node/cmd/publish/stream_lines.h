@@ -3,6 +3,7 @@
 #define NODE_STREAM_LINES_H
 
 #include "node/formats/json/jsontree.h"
+#include "node/formats/text/encoding.h"
 #include "node/formats/text/input.h"
 
 #define STREAM_LINE_BYTES_MAX (16 * 1024 * 1024)
@@ -15,7 +16,6 @@ enum stream_kind {
     STREAM_BROKEN,   /* one line of faulty JSON; it is a part of its own, so that the following lines do not fail with it */
     STREAM_TOO_LONG, /* one line; its text is not kept */
     STREAM_CUT,      /* a last line of values without a line end: its writer may have died inside a value */
-    STREAM_WIDE,     /* the first line of a stream in UTF-16 */
     STREAM_HEADING   /* a heading line, which in a file would set the marking or the kind of the lines after it */
 };
 
@@ -28,6 +28,7 @@ struct stream_part {
 };
 
 struct stream_lines {
+    struct encoding encoding;  /* the caller may set its name before the first chunk */
     enum intake_format format; /* of all lines; INTAKE_AUTO: each line shows its own */
     enum tlp tlp;              /* the least label of all lines; a heading that says no more is a comment */
     struct buf text;

@@ -5,6 +5,7 @@
 #include "node/base/clock.h"
 #include "node/base/fields.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/textfile.h"
 #include "node/cmd/query/search_many.h"
 #include "node/cmd/query/search_sum.h"
 #include "node/cmd/query/search_texts.h"
@@ -317,6 +318,7 @@ static const struct command_option options[] = {
     {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
     {"wait", "SPAN", "if no object has the value yet, wait so long for one to arrive, such as 30s or 1m"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
+    ENCODING_OPTION(NULL),
     {"cases", NULL,
      "with --stdin: also compare with the own records of all cases, which count as found; adds TAB RECORDS TAB CASES"},
     {0},

@@ -318,7 +318,7 @@ static enum outcome lines_ask(struct many *many, struct textfile *file, struct b
 
 enum outcome search_many(struct client *client) {
     struct many many = {.client = client, .own = command_has(client->invocation, "cases"), .cases.client = client};
-    struct textfile file = {.fd = STDIN_FILENO};
+    struct textfile file = {.fd = STDIN_FILENO, .encoding_name = command_value(client->invocation, "encoding")};
     struct buf text = {0};
     if (!many.own) match_cases_left_out(client, "--cases compares them");
     enum outcome outcome = many.own ? match_cases_read(&many.cases, true) : OUTCOME_SUCCESS;

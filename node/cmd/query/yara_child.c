@@ -1,43 +1,33 @@
 #define _GNU_SOURCE /* memmem */
 #include "node/cmd/query/yara_child.h"
 
+#include "node/base/library.h"
 #include "node/cmd/cli/confined.h"
 
 #include <ctype.h>
-#include <dlfcn.h>
 #include <fcntl.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
+#include <yara.h>
 
 #define COMPILE_SECONDS          20
 #define EXTERNALS_MAX            64
 #define NAME_BYTES               129
 #define COMPILE_BYTES_PER_SECOND 50000 /* beyond those */
 
-/* These functions are the same in all versions 4, and their compiler and rules are opaque. */
-static struct {
-    int (*initialize)(void);
-    int (*compiler_create)(void **compiler);
-    void (*compiler_set_include_callback)(void *compiler, void *callback, void *release, void *context);
-    int (*compiler_define_string_variable)(void *compiler, const char *name, const char *value);
-    int (*compiler_define_integer_variable)(void *compiler, const char *name, int64_t value);
-    int (*compiler_define_float_variable)(void *compiler, const char *name, double value);
-    int (*compiler_define_boolean_variable)(void *compiler, const char *name, int value);
-    int (*compiler_add_string)(void *compiler, const char *text, const char *space);
-    char *(*compiler_get_error_message)(void *compiler, char *out, int size);
-    int (*compiler_get_rules)(void *compiler, void **rules);
-    void (*compiler_destroy)(void *compiler);
-    int (*rules_get_stats)(void *rules, void *stats);
-    int (*rules_destroy)(void *rules);
-} yara;
-
-/* YR_RULES_STATS, which has less than 500 bytes. */
-struct stats {
-    uint32_t rules, others[1023];
-};
+/* clang-format off */
+#define YARA_FUNCTIONS(X) \
+    X(yr_initialize) X(yr_compiler_create) X(yr_compiler_set_include_callback) \
+    X(yr_compiler_define_string_variable) X(yr_compiler_define_integer_variable) X(yr_compiler_define_float_variable) \
+    X(yr_compiler_define_boolean_variable) X(yr_compiler_add_string) X(yr_compiler_get_error_message) \
+    X(yr_compiler_get_rules) X(yr_compiler_destroy) X(yr_rules_get_stats) \
+    X(yr_rules_destroy)
+/* clang-format on */
+#define YARA_FOUND(name) &&LIBRARY_FOUND(LIBRARY_YARA, name)
+static struct { YARA_FUNCTIONS(LIBRARY_MEMBER) } loaded;
 
 static struct external {
     char name[NAME_BYTES];
@@ -59,60 +49,43 @@ const char *yara_child_declare(const char *definition) {
     return NULL;
 }
 
-static int external_define(void *compiler, const struct external *external) {
+static int external_define(YR_COMPILER *compiler, const struct external *external) {
     const char *digits = external->value + (external->value[0] == '-'), *behind = digits + strspn(digits, "0123456789");
-    if (behind > digits && !*behind) return yara.compiler_define_integer_variable(compiler, external->name, 0);
+    if (behind > digits && !*behind) return loaded.yr_compiler_define_integer_variable(compiler, external->name, 0);
     if (behind > digits && *behind == '.' && behind[1] && !behind[1 + strspn(behind + 1, "0123456789")])
-        return yara.compiler_define_float_variable(compiler, external->name, 0);
+        return loaded.yr_compiler_define_float_variable(compiler, external->name, 0);
     if (strcmp(external->value, "true") == 0 || strcmp(external->value, "false") == 0)
-        return yara.compiler_define_boolean_variable(compiler, external->name, 0);
-    return yara.compiler_define_string_variable(compiler, external->name, "");
-}
-
-static bool find(void *function, void *library, const char *name) {
-    void *address = dlsym(library, name);
-    memcpy(function, &address, sizeof address);
-    return address != NULL;
-}
-
-static bool library_load(void) {
-    static const char *const names[] = {"libyara.so.10", "libyara.so.9", "libyara.so.8"};
-    void *library = NULL;
-    for (size_t i = 0; i < sizeof names / sizeof *names && !library; i++) library = dlopen(names[i], RTLD_NOW | RTLD_LOCAL);
-#define FIND(name) find(&yara.name, library, "yr_" #name)
-    return library && FIND(initialize) && FIND(compiler_create) && FIND(compiler_set_include_callback) &&
-           FIND(compiler_define_string_variable) && FIND(compiler_define_integer_variable) &&
-           FIND(compiler_define_float_variable) && FIND(compiler_define_boolean_variable) && FIND(compiler_add_string) &&
-           FIND(compiler_get_error_message) && FIND(compiler_get_rules) && FIND(compiler_destroy) && FIND(rules_get_stats) &&
-           FIND(rules_destroy) && yara.initialize() == 0;
+        return loaded.yr_compiler_define_boolean_variable(compiler, external->name, 0);
+    return loaded.yr_compiler_define_string_variable(compiler, external->name, "");
 }
 
 void yara_child_begin(int output) {
     confined_enter(open("/dev/null", O_RDONLY | O_CLOEXEC), output);
-    if (!library_load()) _exit(CONFINED_NOT_INSTALLED);
+    if (!(true YARA_FUNCTIONS(YARA_FOUND)) || loaded.yr_initialize() != 0) _exit(CONFINED_NOT_INSTALLED);
     confined_write(bytes_of_text("\n"));
 }
 
 /* Returns the number of rules that the terminated text defines; 0: it does not compile. */
 static size_t compile(const struct buf *text, struct rule_fault *fault) {
     char message[RULE_WHY_BYTES] = "";
-    struct stats stats = {0};
-    void *compiler, *rules = NULL;
+    YR_RULES_STATS stats = {0};
+    YR_COMPILER *compiler;
+    YR_RULES *rules = NULL;
     alarm(COMPILE_SECONDS + (unsigned)(text->size / COMPILE_BYTES_PER_SECOND));
-    if (text->failed || yara.compiler_create(&compiler) != 0) _exit(EXIT_FAILURE);
-    yara.compiler_set_include_callback(compiler, NULL, NULL, NULL);
+    if (text->failed || loaded.yr_compiler_create(&compiler) != 0) _exit(EXIT_FAILURE);
+    loaded.yr_compiler_set_include_callback(compiler, NULL, NULL, NULL);
     for (size_t i = 0; i < external_count; i++)
         if (external_define(compiler, &externals[i]) != 0) _exit(EXIT_FAILURE);
-    if (yara.compiler_add_string(compiler, (const char *)text->data, NULL) != 0) {
-        (void)yara.compiler_get_error_message(compiler, message, sizeof message);
+    if (loaded.yr_compiler_add_string(compiler, (const char *)text->data, NULL) != 0) {
+        (void)loaded.yr_compiler_get_error_message(compiler, message, sizeof message);
         rule_broken(fault, "YARA says: %s%s", message,
                     strstr(message, "undefined identifier") ? "; --external declares a variable" : "");
-    } else if (yara.compiler_get_rules(compiler, &rules) != 0 || yara.rules_get_stats(rules, &stats) != 0) {
+    } else if (loaded.yr_compiler_get_rules(compiler, &rules) != 0 || loaded.yr_rules_get_stats(rules, &stats) != 0) {
         rule_broken(fault, "YARA cannot finish compiling it");
     }
-    if (rules) yara.rules_destroy(rules);
-    yara.compiler_destroy(compiler);
-    return stats.rules;
+    if (rules) loaded.yr_rules_destroy(rules);
+    loaded.yr_compiler_destroy(compiler);
+    return stats.num_rules;
 }
 
 /* Appends a rule that compiles only if each expected rule is defined, and a terminator. Returns their number. */

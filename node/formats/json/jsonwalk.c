@@ -1,6 +1,7 @@
 #include "node/formats/json/jsonwalk.h"
 
 #include "gossip/codec/pack.h"
+#include "node/formats/text/advice.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -282,7 +283,9 @@ enum err jsonwalk_run(struct jsonwalk *walk, struct bytes text, void *context, s
     fault->malformed = false;
     if (!pack_utf8_valid(text)) {
         fault->offset = utf8_fault(text);
-        snprintf(fault->reason, sizeof fault->reason, "invalid UTF-8 (byte 0x%02x); save it as UTF-8", text.data[fault->offset]);
+        snprintf(fault->reason, sizeof fault->reason,
+                 ADVISED("invalid UTF-8 (byte 0x%02x); save it as UTF-8", ", or name its encoding with --encoding"),
+                 text.data[fault->offset]);
         return ERR_UTF8;
     }
     text = end_trimmed(text);

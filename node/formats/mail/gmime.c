@@ -1,24 +1,12 @@
 #include "node/formats/mail/gmime.h"
 
-#include <dlfcn.h>
-#include <string.h>
-
-#define LIBRARY "libgmime-3.0.so.0"
-
-static bool find(void *function, void *library, const char *name) {
-    void *address = dlsym(library, name);
-    memcpy(function, &address, sizeof address);
-    return address != NULL;
-}
+#define GMIME_FOUND(name) &&LIBRARY_FOUND(LIBRARY_GMIME, name)
 
 const struct gmime *gmime_load(void) {
-    static struct gmime gmime;
-    static bool loaded;
-    if (loaded) return &gmime;
-    void *library = dlopen(LIBRARY, RTLD_NOW | RTLD_LOCAL);
-    loaded = library != NULL;
-#define GMIME_FIND(name) loaded = loaded && find(&gmime.name, library, #name);
-    GMIME_FUNCTIONS(GMIME_FIND)
-    if (loaded) gmime.g_mime_init();
-    return loaded ? &gmime : NULL;
+    static struct gmime loaded;
+    static bool started;
+    if (started) return &loaded;
+    started = true GMIME_FUNCTIONS(GMIME_FOUND);
+    if (started) loaded.g_mime_init();
+    return started ? &loaded : NULL;
 }

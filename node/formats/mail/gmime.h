@@ -3,6 +3,8 @@
 #ifndef NODE_GMIME_H
 #define NODE_GMIME_H
 
+#include "node/base/library.h"
+
 #include <gmime/gmime.h>
 #include <stdbool.h>
 
@@ -24,9 +26,7 @@
 /* clang-format on */
 
 struct gmime {
-#define GMIME_MEMBER(name) __typeof__(name) *(name);
-    GMIME_FUNCTIONS(GMIME_MEMBER)
-#undef GMIME_MEMBER
+    GMIME_FUNCTIONS(LIBRARY_MEMBER)
 };
 
 /* Loads and starts the library at the first call. Null: it is not installed. Not for several threads. */

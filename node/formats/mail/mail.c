@@ -1,5 +1,6 @@
 #include "node/formats/mail/mail.h"
 
+#include "gossip/codec/pack.h"
 #include "node/formats/mail/gmime.h"
 #include "node/formats/mail/mail_sides.h"
 #include "node/formats/text/encoding.h"
@@ -55,16 +56,19 @@ static bool is_page(const char *name) {
 }
 
 static void body_put(struct reading *reading, GMimeObject *part, struct bytes body) {
-    struct buf windows = {0}, *text = &reading->text;
+    struct encoding encoding = {.name = reading->out->encoding};
+    struct buf *text = &reading->text;
     const size_t start = text->size;
-    body = encoding_utf8(&windows, body);
+    if (!pack_utf8_valid(body)) body = encoding_whole(&encoding, body);
     /* RFC 3676: the space before a line's end was put in to break a long word, such as a link. */
     const bool broken = has_parameter(reading, part, "format", "flowed") && has_parameter(reading, part, "delsp", "yes");
     const bool page =
         is_a(reading, part, reading->g->g_mime_part_get_type()) && is_page(reading->g->g_mime_part_get_filename((GMimePart *)part));
     if (page || has_type(reading, part, "text", "html") || (!has_type(reading, part, "text", "plain") && html_likely(body))) {
         const char *base = reading->base ? reading->base : "";
-        html_text(text, body, (struct html_reading){true, searches(reading), bytes_of_text(base), &reading->out->left});
+        const enum err err =
+            html_text(text, body, (struct html_reading){true, searches(reading), bytes_of_text(base), &reading->out->left, NULL});
+        if (reading->err == OK && (err != ERR_UTF8 || !searches(reading))) reading->err = err;
         if (!searches(reading)) body.size = 0;
     }
     for (size_t at = 0; at < body.size; at++) {
@@ -77,8 +81,8 @@ static void body_put(struct reading *reading, GMimeObject *part, struct bytes bo
     for (size_t at = start; at < text->size; at++)
         if (text->data[at] == '\v') text->data[at] = ' '; /* no mail can end its enclosure */
     buf_put_text(text, "\n\n");
-    text->failed |= windows.failed;
-    buf_free(&windows);
+    text->failed |= encoding.text.failed;
+    encoding_free(&encoding);
 }
 
 static void digest_put(struct buf *text, const char *name, const uint8_t *digest, size_t size) {
@@ -132,9 +136,8 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
     if (!body && (!wrapping || searches(reading))) hashes_put(reading, name, content);
     struct encoding encoding = {0};
     /* A browser goes by the bytes, whatever the part's type and charset say. */
-    const bool wide = encoding_find(&encoding, content) && encoding.form != ENCODING_PLAIN;
-    if (wide) content = encoding_read(&encoding, content);
-    if (text && !wide) {
+    content = encoding_whole(&encoding, content);
+    if (text && !encoding.converts) {
         char *decoded = g->g_mime_text_part_get_text((GMimeTextPart *)part);
         body_put(reading, object, decoded ? bytes_of_text(decoded) : content);
         g->g_free(decoded);

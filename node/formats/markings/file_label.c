@@ -26,7 +26,14 @@ void file_label_read(struct outer_label *label, struct bytes name, struct bytes 
     struct encoding encoding = {0};
     struct textlabel said = {0};
     struct bytes head = bytes_of(content.data, MIN(content.size, HEAD_BYTES));
-    if (encoding_find(&encoding, head)) head = encoding_read(&encoding, head);
+    uint8_t narrow[HEAD_BYTES];
+    if (encoding_unmarked_wide(head)) { /* its zeros would hide a marking */
+        size_t size = 0;
+        for (size_t at = 0; at < head.size; at++)
+            if (head.data[at] != 0) narrow[size++] = head.data[at];
+        head = bytes_of(narrow, size);
+    }
+    head = encoding_read(&encoding, head);
     head_read(&said, content.size > HEAD_BYTES ? whole_words(head) : head);
     encoding_free(&encoding);
     outer_label_path(label, name);

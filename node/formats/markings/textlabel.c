@@ -6,6 +6,7 @@
 #include "node/formats/markings/markline.h"
 #include "node/formats/markings/unknown_markings.h"
 #include "node/formats/text/blanks.h"
+#include "node/formats/text/encoding.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/html.h"
@@ -115,16 +116,31 @@ static bool levels_read(struct textlabel *label, struct bytes line, bool banner)
     return said;
 }
 
+/* A marking that is understood counts more than one that only looks like one. */
+static size_t markings_count(struct bytes line, void *context) {
+    struct textlabel label = {0};
+    (void)context;
+    (void)tags_read(&label, line);
+    (void)levels_read(&label, line, true);
+    return 2 * (label.marks.level_count + label.tlp + label.marks.pap) + (label.unknown[0] != 0);
+}
+
+struct bytes textlabel_legible(struct buf *room, struct bytes line) {
+    return encoding_legible(room, line, markings_count, NULL);
+}
+
 static bool lines_read(struct textlabel *label, struct bytes text, bool banner) {
+    struct buf room = {0};
     bool said = false;
     for (size_t at = 0, size; at < text.size; at += size + 1) {
         const uint8_t *newline = memchr(text.data + at, '\n', text.size - at);
         size = newline ? (size_t)(newline - text.data) - at : text.size - at;
-        struct bytes line = bytes_of(text.data + at, size);
+        struct bytes line = textlabel_legible(&room, bytes_of(text.data + at, size));
         while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
         said |= tags_read(label, line);
         said |= levels_read(label, line, banner);
     }
+    buf_free(&room);
     return said;
 }
 
@@ -182,7 +198,7 @@ bool textlabel_readme(struct textlabel *label, struct bytes text) {
     bool said = readme_read(label, text);
     if (text.size == 0 || !memchr(text.data, '<', text.size)) return said;
     /* Tags may stand inside a marking: "<b>TLP:</b> RED". */
-    html_text(&shown, text, (struct html_reading){.struck = true});
+    html_untagged(&shown, text);
     if (shown.failed) unknown_note(label, bytes_of_text("too large to read"));
     said |= shown.failed || readme_read(label, bytes_of_buf(&shown));
     buf_free(&shown);
@@ -273,8 +289,11 @@ static void part_read(struct textlabel *label, enum scheme_name scheme, struct b
 bool textlabel_value(struct textlabel *label, enum scheme_name scheme, struct bytes name, struct bytes value) {
     /* A URL may have a comma in it. */
     const bool url = scheme == SCHEME_NAME_NONE && bytes_begins_any_case(value, "http") && !memchr(value.data, ' ', value.size);
+    struct buf room = {0};
+    value = textlabel_legible(&room, value);
     for (struct bytes part; !url && scheme_part(&value, &part);)
         if (part.size > 0) part_read(label, scheme, name, part);
+    buf_free(&room);
     return textlabel_said(label);
 }
 

@@ -21,7 +21,7 @@ bool textlabel_read(struct textlabel *label, struct bytes text);
 /* The same for a place where labels are expected, such as a page's header. There, such a word counts in any case. */
 bool textlabel_banner(struct textlabel *label, struct bytes text);
 
-/* The same for a read-me in UTF-8. Its sentences count only near its beginning, and a legend of all colours does not. */
+/* The same for a read-me. Its sentences count only near its beginning, and a legend of all colours does not. */
 bool textlabel_readme(struct textlabel *label, struct bytes text);
 /* The same for the name of one file or folder, in which only a complete marking counts: "iocs_TLP-RED.csv". */
 bool textlabel_name(struct textlabel *label, struct bytes name);
@@ -41,5 +41,9 @@ bool textlabel_beyond(const struct textlabel *label, enum tlp tlp);
 
 /* Writes "TLP:RED; PAP:AMBER", which textlabel_read and a table's column of markings read back. */
 void textlabel_put(struct buf *out, const struct textlabel *label);
+
+/* A marking binds in whatever code page it was saved. Returns the line so that one in it can be read (encoding_legible). The functions
+   above do that themselves. */
+struct bytes textlabel_legible(struct buf *room, struct bytes line);
 
 #endif

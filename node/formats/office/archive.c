@@ -197,12 +197,12 @@ static enum err member_read(struct archive *archive, const struct member *member
     return err == OK ? OK : package_fail(archive->package, err, err == ERR_TOO_BIG ? ARCHIVE_TOO_BIG : err_text(err));
 }
 
-/* Converts the text from `start` on to UTF-8, if it is UTF-16. */
-static enum err text_decode(struct buf *text, size_t start) {
-    struct encoding encoding = {0};
-    if (text->size > start && encoding_find(&encoding, bytes_of(text->data + start, text->size - start)) &&
-        encoding.form != ENCODING_PLAIN) {
-        const struct bytes converted = encoding_read(&encoding, bytes_of(text->data + start, text->size - start));
+/* Converts the text from `start` on to UTF-8. `name`: its encoding unless it has a byte order mark; may be null. */
+static enum err text_decode(struct buf *text, size_t start, const char *name) {
+    struct encoding encoding = {.name = name};
+    const struct bytes converted =
+        encoding_whole(&encoding, bytes_of(text->size > start ? text->data + start : NULL, text->size - start));
+    if (encoding.converts) {
         text->size = start;
         buf_put(text, converted);
     }
@@ -219,7 +219,7 @@ static enum err member_join(struct archive *archive, const struct member *member
     const size_t start = text->size;
     enum err err = member_read(archive, member, text);
     if (err != OK) return err;
-    if ((err = text_decode(text, start)) != OK)
+    if ((err = text_decode(text, start, archive->wish->encoding)) != OK)
         return package_fail(archive->package, err, err == ERR_TOO_BIG ? ARCHIVE_TOO_BIG : err_text(err));
     if (text->size - start >= 3 && memcmp(text->data + start, "\xef\xbb\xbf", 3) == 0) {
         text->size -= 3;
@@ -232,13 +232,12 @@ static enum err member_join(struct archive *archive, const struct member *member
 
 /* --- read-mes --- */
 
-/* Reads the beginning of a file as UTF-8, whatever its encoding. *readable: it is a text. */
+/* Reads the beginning of a file so that its markings show, whatever its encoding. *readable: it is a text. */
 static enum err paper_read(struct archive *archive, const struct member *member, struct buf *text, bool *readable) {
     enum err err = member_read(archive, member, text);
     if (text->size > README_BYTES) text->size = README_BYTES;
-    const bool wide = text->size >= 4 && (memcmp(text->data, "\xff\xfe\0\0", 4) == 0 || memcmp(text->data, "\0\0\xfe\xff", 4) == 0);
-    *readable = text->size == 0 || wide || !foreign_binary(bytes_of_buf(text));
-    if (err == OK && (err = text_decode(text, 0)) != OK) return package_fail(archive->package, err, err_text(err));
+    *readable = text->size == 0 || !foreign_binary(bytes_of_buf(text));
+    if (err == OK && (err = text_decode(text, 0, NULL)) != OK) return package_fail(archive->package, err, err_text(err));
     *readable = *readable && !foreign_noise(bytes_of_buf(text));
     /* Markings are ASCII, which only zeros hide in any other wide encoding. */
     size_t size = 0;
@@ -322,6 +321,7 @@ static enum err member_take(struct archive *archive, const struct member *member
     /* Joined rules and JSON are one text, so the label of each file covers all. */
     if (count == 1 || member->sort != SORT_LIST || member->path.size >= NAME_BYTES)
         outer_label_path(&archive->wish->label, member->path);
+    archive->wish->joined = count > 1;
     if (count > 1) return member_join(archive, member, number, text);
     memcpy(archive->wish->name, member->name, sizeof member->name);
     return member_read(archive, member, text);

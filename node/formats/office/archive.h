@@ -11,12 +11,14 @@
 
 struct archive_wish {
     const char *member; /* a pattern of fnmatch(3) for the files to take, with or without their folders; null: their names decide */
+    const char *encoding; /* of the files that are joined; may be null */
     /* What was passed over: */
     uint64_t others;
     char reason[PACKAGE_REASON_BYTES];
     char unread[ARCHIVE_NAME_BYTES]; /* the first read-me that is no text, so that its label is not known; "": there is none */
     /* What was taken: */
     char name[ARCHIVE_NAME_BYTES]; /* the file's, if it is only one */
+    bool joined;                   /* there are several, and each was converted to UTF-8 */
     struct outer_label label;      /* covers all of the text; each of several lists also has the label of its own path */
 };
 

@@ -13,6 +13,7 @@ enum conversion_purpose {
 
 struct conversion {
     enum conversion_purpose purpose;
+    const char *encoding;   /* of a mail's parts that are not UTF-8 and name none; may be null */
     struct buf text;        /* UTF-8 */
     struct textlabel label; /* that the document names outside `text`; the reader adds it at last */
     struct left_out left;

@@ -1,5 +1,6 @@
 #include "node/formats/reports/findings_file.h"
 
+#include "gossip/codec/pack.h"
 #include "node/base/texts.h"
 #include "node/formats/office/workbook.h"
 #include "node/formats/reports/finding_cells.h"
@@ -160,6 +161,17 @@ static enum err head_make(struct file *file, bool named) {
     return err;
 }
 
+/* Refuses the file unless all that goes out of these names or cells is UTF-8. */
+static enum err kept_check(struct file *file, const struct bytes *cells) {
+    for (size_t i = 0; i < file->head.count; i++) {
+        const enum cells_use use = file->head.columns[i].use;
+        if ((use == CELLS_KEPT || use == CELLS_TAXONOMY || (use == CELLS_FLAG && cells == file->head_cells)) &&
+            !pack_utf8_valid(cells[i]))
+            return fail(file, &file->place, ENCODING_REFUSAL);
+    }
+    return OK;
+}
+
 /* The header is the first line that names a host and a time. It may be written as a comment. A table without a header begins at
    its first row, unless a line above it may be a row too, or a header that was not understood. *is_row: the line is that row. */
 static enum err header_try(struct file *file, struct bytes line, bool *is_row) {
@@ -167,7 +179,7 @@ static enum err header_try(struct file *file, struct bytes line, bool *is_row) {
     if (blanks_off(line).size == 0) return OK;
     const size_t sign = line.data[0] == '#';
     header_split(row, bytes_of(line.data + sign, line.size - sign));
-    if (row->fault == CSVROW_GOOD && csvrow_decode(row)) {
+    if (row->fault == CSVROW_GOOD) {
         const size_t count = row->field_count;
         row_cells(row, file->head_cells, count);
         const enum cells_line kind = cells_line_of(&file->reader, file->head_cells, count);
@@ -179,8 +191,8 @@ static enum err header_try(struct file *file, struct bytes line, bool *is_row) {
         if (first || (kind == CELLS_NAMES && count != file->doubted_width)) {
             if (head_make(file, !first) != OK) return ERR_MEMORY;
             *is_row = first && file->headed;
-            if (file->headed) return OK;
-            fault = file->head.fault;
+            if (file->headed) return kept_check(file, file->head_cells);
+            fault = pack_utf8_valid(line) ? file->head.fault : ENCODING_REFUSAL;
         }
         if (count > file->fault_width || first) {
             snprintf(file->fault, sizeof file->fault, "%s", fault);
@@ -279,14 +291,13 @@ static enum err row_take(struct file *file) {
         fault = ROW_FAULTS[row->text.size > CSV_ROW_BYTES_MAX ? CSVROW_TOO_LONG : row->fault];
     else if (count != file->head.count)
         fault = "the row has more or fewer fields than the header; quote fields that hold the delimiter";
-    else if (!csvrow_decode(row))
-        fault = "invalid UTF-8; save the table as UTF-8";
     if (fault && count <= 2) (void)textlabel_read(&file->reader.summary->label, row->text); /* a footer */
     if (fault) {
         cells_skip(&file->reader, &file->place, fault);
         return OK;
     }
     row_cells(row, cells, count);
+    if (!pack_utf8_valid(row->text) && kept_check(file, cells) != OK) return ERR_SYNTAX;
     return file->extra ? extra_take(file, cells) : cells_row(&file->reader, &file->head, cells, &file->place);
 }
 
@@ -341,12 +352,8 @@ static enum err table_feed(struct file *file, struct bytes piece, bool last) {
 /* Finds out what the file is from its first piece, which becomes UTF-8 without a byte order mark. */
 static enum err begin(struct file *file, struct bytes *piece) {
     const struct json_handlers handlers = {.context = file, .value = on_value, .shell = on_shell, .refuse = on_refuse};
-    struct encoding probe = {0};
     file->begun = true;
-    if (encoding_find(&probe, *piece)) file->encoding.form = probe.form;
-    encoding_find_lines(&file->encoding, encoding_read(&probe, *piece), piece->size < PIECE_BYTES);
-    encoding_free(&probe);
-    *piece = encoding_read(&file->encoding, *piece);
+    *piece = encoding_lines(&file->encoding, encoding_read(&file->encoding, *piece), piece->size < PIECE_BYTES);
     const size_t mark = bytes_begins(*piece, "\xef\xbb\xbf") ? 3 : 0;
     *piece = bytes_of(piece->data + mark, piece->size - mark);
     file->workbook = bytes_begins(*piece, WORKBOOK_BEGIN);
@@ -360,6 +367,7 @@ static enum err begin(struct file *file, struct bytes *piece) {
 static enum err feed(struct file *file, struct bytes piece, bool last) {
     enum err err = OK;
     if (!last && file->begun) piece = encoding_read(&file->encoding, piece);
+    if (last) piece = encoding_end(&file->encoding);
     if (!last && !file->begun) err = begin(file, &piece);
     if (err == OK && file->encoding.text.failed) err = ERR_MEMORY;
     if (err != OK || !file->json) return err == OK ? table_feed(file, piece, last) : err;

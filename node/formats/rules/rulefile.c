@@ -9,6 +9,7 @@
 #include "node/formats/rules/suricata_text.h"
 #include "node/formats/rules/yara_text.h"
 #include "node/formats/table/made.h"
+#include "node/formats/text/encoding.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -89,7 +90,8 @@ static enum err deliver(struct reading *reading, struct bytes key, struct bytes 
     textlabel_merge(&label, &reading->label);
     snprintf(reason, sizeof reason, "the marking \"%.200s\" is not understood", label.unknown);
     if (label.unknown[0]) return refuse(reading, reason);
-    if (!pack_utf8_valid(pattern) || memchr(pattern.data, 0, pattern.size)) return refuse(reading, "the rule is not UTF-8 text");
+    if (!pack_utf8_valid(pattern)) return refuse(reading, ENCODING_REFUSAL);
+    if (memchr(pattern.data, 0, pattern.size)) return refuse(reading, "the rule is not UTF-8 text");
     if (!rule_names_take(&reading->keys, key))
         return reading->keys.failed ? ERR_MEMORY : refuse(reading, "an earlier rule of the file has this id");
     buf_put_format(&whole_key, "%s:", language);

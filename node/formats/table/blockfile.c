@@ -6,6 +6,7 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/table/blockrule.h"
 #include "node/formats/table/generate.h"
+#include "node/formats/table/survey.h"
 #include "node/formats/markings/markline.h"
 #include "node/formats/values/reading.h"
 #include "node/formats/markings/scheme.h"
@@ -188,7 +189,10 @@ static enum err line_read(struct blockfile *file, struct bytes line) {
         generate_comment(&file->generate, line);
         return OK;
     }
-    if (!pack_utf8_valid(line)) return refuse(file, "invalid UTF-8");
+    if (!pack_utf8_valid(line)) {
+        survey_undecoded(file->generate.options, &file->place);
+        return OK;
+    }
     if (file->grammar == GRAMMAR_NONE) file->grammar = grammar_of(line);
     switch (file->grammar) {
     case GRAMMAR_ZONE: return zone_read(file, line);

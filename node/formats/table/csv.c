@@ -34,7 +34,7 @@ struct csv {
     struct csvrow row;
     bool gave, garbled; /* the row has given something; it has a cell that is no value of any kind */
     bool holds;         /* the row was not refused or left out as a whole */
-    bool windows_told, context_told, victims_told;
+    bool context_told, victims_told;
     enum tlp label_told; /* the strictest label whose unusual place the operator knows */
     bool marks_told;
     struct csvleft left;
@@ -127,15 +127,12 @@ static bool row_sound(struct csv *csv) {
         refuse(csv, reason);
         return false;
     }
-    csv->source.windows = !pack_utf8_valid(row->text);
-    if (!csvrow_decode(&csv->row)) {
-        refuse(csv, "invalid UTF-8; save the table as UTF-8");
+    if (pack_utf8_valid(row->text)) return true;
+    for (size_t i = 0; i < csv->table.count; i++) {
+        if (!csvsource_reads(&csv->source, i) || pack_utf8_valid(row->fields[i])) continue;
+        survey_undecoded(csv->options, &csv->place);
         return false;
     }
-    if (csv->source.windows && !csv->windows_told && csv->options->note)
-        csv->options->note(csv->options->context, &csv->place,
-                           "this is not UTF-8 and is read as Windows-1252; if letters come out wrong, save the table as UTF-8");
-    csv->windows_told = csv->windows_told || csv->source.windows;
     return true;
 }
 
@@ -382,7 +379,7 @@ static void comment_check(struct csv *csv, struct bytes line) {
     if (line.size < 2 || line.data[0] != '#' || csv->table.count < 2) return;
     const bool spaced = line.data[1] == ' ' || csv->table.columns[0].column.use == COLUMN_VALUE;
     (void)csvrow_read(row, bytes_of(line.data + 1, line.size - 1), true);
-    if (row->fault != CSVROW_GOOD || fields_said(row, csv->table.count) != csv->table.count || !csvrow_decode(row)) return;
+    if (row->fault != CSVROW_GOOD || fields_said(row, csv->table.count) != csv->table.count) return;
     arena_reset(&csv->source.arena);
     for (size_t i = 0; i < csv->source.value_count && !valued; i++)
         valued = csvsource_values(&csv->source, row, i, &csv->values) == CSVSOURCE_VALUES;

@@ -43,7 +43,10 @@ void csvmarks_read(struct csvmarks *marks, const struct csvrow *row, struct aren
     if (marks->count > 0) marks->marks = (struct marks){0};
     for (size_t i = 0; i < marks->count; i++) {
         const struct csvmarks_column *column = &marks->columns[i];
-        struct bytes list = csvrow_field(row, column->field), part;
+        struct buf room = {0};
+        struct bytes list = textlabel_legible(&room, csvrow_field(row, column->field)), part;
+        if (room.data) list = arena_copy(arena, list);
+        buf_free(&room);
         if (unreadable(list)) {
             unknown_add(column, list, arena, source);
             continue;

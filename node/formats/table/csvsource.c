@@ -73,6 +73,13 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
 
 void csvsource_free(struct csvsource *reader) { arena_free(&reader->arena); }
 
+bool csvsource_reads(const struct csvsource *reader, size_t field) {
+    const struct table_column *column = &reader->table->columns[field];
+    const bool url_part = (int)field == reader->scheme || (int)field == reader->port || (int)field == reader->query;
+    if (column->column.use == COLUMN_MARKING) return column->by != TABLE_BY_CELLS;
+    return column->column.use != COLUMN_LEFT_OUT || (url_part && reader->fields[COLUMN_PATH] >= 0);
+}
+
 bool csvsource_needs_value(const struct csvsource *reader) {
     return reader->fields[COLUMN_PERSON] >= 0 ? reader->value_count == 0 || intake_personal(reader->options)
                                               : reader->value_count == 1 && reader->values[0].kinds == KINDS_ANY;
@@ -433,12 +440,6 @@ static enum csvsource_said parts_read(struct csvsource *reader, size_t field, st
     return CSVSOURCE_REFUSED;
 }
 
-static bool ascii(struct bytes text) {
-    for (size_t i = 0; i < text.size; i++)
-        if (text.data[i] >= 0x80) return false;
-    return true;
-}
-
 /* In a table of fields and values ("File name | a.zip", "JA3 | e7d7..."), the cell that says what the value is; else empty. */
 static struct bytes label_of(const struct csvsource *reader, const struct csvrow *row, const struct csvsource_column *column) {
     const struct table_column *columns = reader->table->columns;
@@ -472,10 +473,6 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     out->count = 0;
     reader->garbled = reader->retracted = reader->other_kind = false;
     if (tablecells_empty(cell) || (reader->spared && !victims_meant(reader->table, column->field))) return CSVSOURCE_NOTHING;
-    if (reader->windows && !ascii(cell)) {
-        csvsource_refuse(reader, column->field, cell, "invalid UTF-8; save the table as UTF-8");
-        return CSVSOURCE_REFUSED;
-    }
     if (column->typed && type.size > 0) {
         const uint8_t *bar = memchr(cell.data, '|', cell.size);
         if (bar && memchr(type.data, '|', type.size)) return parts_read(reader, column->field, type, cell, out);

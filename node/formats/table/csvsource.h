@@ -39,9 +39,6 @@ struct csvsource {
     enum prose_heading section; /* what the heading above the table announced */
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
-    /* the row was not UTF-8 and was read as Windows-1252; its non-ASCII letters are a guess, so a value that contains one is
-       refused */
-    bool windows;
     bool garbled;     /* the cell that was refused last is no value of any kind */
     bool retracted;   /* the row or cell that was refused last says that it is no indicator, or no longer one */
     bool victim;      /* the row is about a victim */
@@ -60,6 +57,9 @@ void csvsource_free(struct csvsource *reader);
    False: the row is refused, and `reason` says why. `objection`: why the caller knows it to be no indicator; may be null. */
 bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const char *objection,
                    struct generate_source *source) MUST_USE;
+
+/* Is the column read? In the others only known words count, such as markings, whatever their code page. */
+bool csvsource_reads(const struct csvsource *reader, size_t field);
 
 /* Writes `reason` for a cell of the column `field`. Returns false. */
 bool csvsource_refuse(struct csvsource *reader, size_t field, struct bytes cell, const char *why);

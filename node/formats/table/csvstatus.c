@@ -1,5 +1,6 @@
 #include "node/formats/table/csvstatus.h"
 
+#include "node/formats/text/encoding.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/advice.h"
@@ -40,11 +41,20 @@ static bool tag_objects(struct bytes cell) {
     return false;
 }
 
+static size_t reading_objects(struct bytes cell, void *reading) { return rowstatus_objects(*(enum rowstatus *)reading, cell); }
+
+static bool cell_objects(enum rowstatus reading, struct bytes cell) {
+    struct buf room = {0};
+    const bool objects = rowstatus_objects(reading, encoding_legible(&room, cell, reading_objects, &reading));
+    buf_free(&room);
+    return objects;
+}
+
 const struct csvstatus_column *csvstatus_objects(const struct csvstatus *statuses, const struct csvrow *row) {
     for (const struct csvstatus_column *status = statuses->columns; status < statuses->columns + statuses->count; status++) {
         const struct bytes cell = csvrow_field(row, status->field);
         if (cell.size == 0) continue;
-        if (status->use == COLUMN_LABELS ? tag_objects(cell) : rowstatus_objects(status->reading, cell)) return status;
+        if (status->use == COLUMN_LABELS ? tag_objects(cell) : cell_objects(status->reading, cell)) return status;
         if (is_formula(status, cell) || (status->reading == ROWSTATUS_DATED && rowstatus_objects(ROWSTATUS_NONE, cell)))
             return status;
     }

@@ -4,7 +4,6 @@
 #include "node/base/fields.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/markings/conditions.h"
-#include "node/formats/text/encoding.h"
 #include "node/formats/markings/marklabel.h"
 #include "node/formats/markings/markrefs.h"
 #include "node/formats/text/input.h"
@@ -300,7 +299,7 @@ static bool only_in_values(struct bytes text) {
 }
 
 void generate_comment(struct generate *generate, struct bytes text) {
-    text = encoding_utf8(&generate->scratch, text);
+    text = textlabel_legible(&generate->scratch, text);
     while (text.size > 0 && strchr("#;/*=- \t", text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
     while (text.size > 0 && strchr("#*=- \t\r", text.data[text.size - 1])) text.size--;
     if (text.size == 0) return;

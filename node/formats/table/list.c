@@ -477,6 +477,12 @@ static struct bytes unhashed(struct bytes line) {
     return line;
 }
 
+/* For a part of the line that may be a marking. */
+static struct bytes legible(struct list *list, struct bytes part) {
+    const struct bytes text = textlabel_legible(&list->generate.scratch, part);
+    return text.data == part.data ? part : arena_copy(&list->arena, text);
+}
+
 static enum err line_read(struct list *list, struct bytes line) {
     struct bytes text = bared(line);
     survey_line(list->options->survey, &list->place);
@@ -487,8 +493,12 @@ static enum err line_read(struct list *list, struct bytes line) {
     }
     list->place.index++;
     list->indented = blank(line.data[0]);
+    const uint8_t *end = text.data + text.size;
+    arena_reset(&list->arena);
+    list->written = legible(list, text);
+    list->remark = legible(list, bytes_of(end, (size_t)(line.data + line.size - end)));
     if (!pack_utf8_valid(text)) {
-        unreadable(list, text, "invalid UTF-8; save the list as UTF-8");
+        if (!marking_line(list)) survey_undecoded(list->options, &list->place);
         return OK;
     }
     if (prose_struck_size(text) > 0) {
@@ -496,14 +506,10 @@ static enum err line_read(struct list *list, struct bytes line) {
         return OK;
     }
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
-    const uint8_t *end = text.data + text.size;
-    arena_reset(&list->arena);
-    list->written = text;
-    list->remark = bytes_of(end, (size_t)(line.data + line.size - end));
     list->labelled = prose_fingerprint_note(list->remark);
     list->bulleted = text.data != trimmed(line).data;
     list->marks = (struct marks){0};
-    if (pack_utf8_valid(line)) comment_read(list, list->remark, &source);
+    comment_read(list, list->remark, &source);
     return text_read(list, &source, text);
 }
 

@@ -1,10 +1,14 @@
 #include "node/formats/table/report.h"
 
+#include "gossip/codec/pack.h"
+#include "node/base/fields.h"
 #include "node/formats/text/csvcell.h"
 #include "node/formats/text/encoding.h"
 #include "node/formats/text/html.h"
 #include "node/formats/values/observable.h"
 
+#include <inttypes.h>
+#include <stdio.h>
 #include <stdlib.h>
 
 static void on_found(void *context, const struct extract_value *found) {
@@ -37,21 +41,48 @@ static void links_settle(struct report *report) {
     report->aside[EXTRACT_LINKED] = 0;
 }
 
+static void on_counted(void *count, const struct extract_value *found) {
+    (void)found;
+    ++*(size_t *)count;
+}
+
+static size_t values_count(struct bytes line, void *total) {
+    size_t count = 0;
+    if (extract_text(line, on_counted, &count) != OK) count++;
+    *(size_t *)total += count;
+    return count;
+}
+
+/* The first line that is not UTF-8, and in which some code page shows a value; 0: there is none. */
+static uint64_t undecoded_line(struct bytes text) {
+    struct buf room = {0};
+    uint64_t line = 0;
+    size_t values = 0;
+    if (encoding_unmarked_wide(text)) return 1;
+    for (; text.size > 0 && values == 0; line++) (void)encoding_legible(&room, fields_split(&text, '\n'), values_count, &values);
+    buf_free(&room);
+    return values > 0 ? line : 0;
+}
+
+static enum err refuse(struct report *report, uint64_t line, const char *reason) {
+    snprintf(report->reason, sizeof report->reason, "line %" PRIu64 ": %s", line, reason);
+    report->count = report->taken = 0;
+    return ERR_FORMAT;
+}
+
 enum err report_read(struct report *report, struct bytes text) {
-    struct buf windows = {0}, page = {0};
-    text = encoding_utf8(&windows, text);
-    if (html_likely(text)) {
-        (void)textlabel_read(&report->label, html_title(text));
-        html_text(&page, text, (struct html_reading){.left = &report->left});
-        text = bytes_of_buf(&page);
-    }
+    if (!report->converted && html_likely(text))
+        return refuse(report, 1, "this is the source of a web page: paste the text that the page shows");
+    const uint64_t line = undecoded_line(text);
+    if (line > 0) return refuse(report, line, ENCODING_REFUSAL);
     (void)textlabel_read(&report->label, text);
-    const bool good = !windows.failed && !page.failed && extract_text(text, on_found, report) == OK && !report->texts.failed;
+    if (extract_text(text, on_found, report) != OK || report->texts.failed) return ERR_MEMORY;
+    /* A value's sentence may begin in another line. */
+    for (size_t i = 0; i < report->count; i++)
+        if (!pack_utf8_valid(report_sentence(report, &report->rows[i]))) report->rows[i].sentence_size = 0;
     links_settle(report);
     untaken_find(&report->untaken, text);
-    buf_free(&windows);
-    buf_free(&page);
-    return good ? OK : ERR_MEMORY;
+    return OK;
 }
 
 void report_free(struct report *report) {

@@ -1,11 +1,11 @@
-/* report: a running text or web page becomes a table of its indicators, under the label that the text gives itself. Every door that
+/* report: a running text becomes a table of its indicators, under the label that the text gives itself. Every door that
    takes prose reads it here. Pure. */
 #ifndef NODE_REPORT_H
 #define NODE_REPORT_H
 
 #include "node/formats/markings/textlabel.h"
 #include "node/formats/table/untaken.h"
-#include "node/formats/text/left_out.h"
+#include "node/formats/text/input.h"
 #include "node/formats/values/extract.h"
 
 struct report_row {
@@ -16,9 +16,10 @@ struct report_row {
     size_t at, value_size, sentence_size; /* in `texts`, where the sentence follows the value */
 };
 
-/* The caller may set the first three fields and a label to begin with, zeroes the others, and calls report_free. */
+/* The caller may set the first four fields and a label to begin with, zeroes the others, and calls report_free. */
 struct report {
-    bool all; /* the table also has the values that were set aside */
+    bool all;       /* the table also has the values that were set aside */
+    bool converted; /* the text has come through textfile.h, which reads web pages; otherwise one is refused */
     /* Is the value known to be harmless? It is then only counted. Null: none is. */
     bool (*harmless)(void *context, struct observable value, struct bytes text);
     void *context;
@@ -28,11 +29,11 @@ struct report {
     size_t count, capacity;
     struct buf texts;
     uint64_t taken, harmless_count, aside[EXTRACT_ASIDE_COUNT]; /* every value is counted in one of these */
-    struct left_out left;                                       /* what could not be read of a page */
     struct untaken untaken;
+    char reason[INTAKE_REASON_BYTES];
 };
 
-/* `text` is UTF-8 or Windows-1252. Fails only with ERR_MEMORY. */
+/* ERR_FORMAT, with `reason`: it is a web page, or a line with a value is not UTF-8. ERR_MEMORY. */
 enum err report_read(struct report *report, struct bytes text) MUST_USE;
 void report_free(struct report *report);
 

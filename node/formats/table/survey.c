@@ -1,5 +1,6 @@
 #include "node/formats/table/survey.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/encoding.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -53,6 +54,11 @@ void survey_unreadable(struct survey *survey, struct bytes line) {
     const enum foreign_shape shape = foreign_shape(line);
     survey->shapes[shape]++;
     survey->unreadable += shape != FOREIGN_INDICATOR;
+}
+
+void survey_undecoded(const struct intake_options *options, const struct intake_place *place) {
+    if (runs(options->survey) && options->survey->undecoded.line == 0) options->survey->undecoded = *place;
+    options->refuse(options->context, place, NULL, ENCODING_REFUSAL);
 }
 
 void survey_cancel(struct survey *survey, struct observable value) {

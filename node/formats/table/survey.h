@@ -16,6 +16,7 @@ struct survey {
     char refusal[INTAKE_REASON_BYTES]; /* why nothing is published, unless the operator names the format; may be empty */
     struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
     bool cancels;
+    struct intake_place undecoded; /* of the first bytes that are not UTF-8 and would be stored; line 0: there are none */
 
     /* The rows of JSON that bring columns which its first rows lack (jsonrows.c). If there are any, the survey is made `again`. */
     struct buf late;
@@ -41,6 +42,9 @@ void survey_sentence(struct survey *survey, struct bytes text); /* a text outsid
 void survey_unreadable(struct survey *survey, struct bytes line);
 void survey_cancel(struct survey *survey, struct observable value);
 void survey_sheet_end(struct survey *survey);
+
+/* Refuses a line whose bytes are not UTF-8. After a survey, that refuses the whole input. */
+void survey_undecoded(const struct intake_options *options, const struct intake_place *place);
 
 void survey_end(struct survey *survey); /* ends the first reading */
 

@@ -158,8 +158,8 @@ static bool names_in_comment(struct table *table, const struct tablerows *walk, 
     if (walk->names.size == 0) return false;
     csvrow_init(&row, table->delimiter);
     (void)csvrow_read(&row, walk->names, true);
-    if (row.fault == CSVROW_GOOD && csvrow_decode(&row) && row.field_count == fields &&
-        names_row(&row, NULL, cells, &known, &values) && known > 0) {
+    tablerows_legible(&row);
+    if (row.fault == CSVROW_GOOD && row.field_count == fields && names_row(&row, NULL, cells, &known, &values) && known > 0) {
         names_take(table, &row, walk->names_line, arena);
         taken = true;
     }

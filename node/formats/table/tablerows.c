@@ -1,6 +1,9 @@
 #include "node/formats/table/tablerows.h"
 
+#include "node/base/fields.h"
 #include "node/formats/markings/markline.h"
+#include "node/formats/table/column.h"
+#include "node/formats/text/encoding.h"
 
 #include <string.h>
 
@@ -47,6 +50,17 @@ static struct bytes uncommented(struct bytes text) {
     return text;
 }
 
+static size_t names_known(struct bytes line, void *row) {
+    size_t known = 0;
+    while (line.size > 0) known += column_of_name(fields_split(&line, ((struct csvrow *)row)->delimiter)).use != COLUMN_LEFT_OUT;
+    return known;
+}
+
+void tablerows_legible(struct csvrow *row) {
+    const struct bytes text = row->fault == CSVROW_GOOD ? encoding_legible(&row->utf8, row->text, names_known, row) : row->text;
+    if (text.data != row->text.data) (void)csvrow_read(row, text, true);
+}
+
 bool tablerows_next(struct tablerows *rows) {
     for (;;) {
         rows->at = rows->next;
@@ -68,7 +82,7 @@ bool tablerows_next(struct tablerows *rows) {
         size_t size = csvrow_read(&rows->row, rest, rows->last);
         if (size == 0) return false;
         rows->next = rows->at + size;
-        if (rows->row.fault == CSVROW_GOOD) (void)csvrow_decode(&rows->row);
+        tablerows_legible(&rows->row);
         if (!csvrow_blank(&rows->row)) return true;
     }
 }

@@ -26,4 +26,7 @@ void tablerows_from(struct tablerows *rows, size_t at, uint64_t line);
 /* True if a comment begins here. A semicolon starts a comment only at the very start of a line. */
 bool tablerows_comment(struct bytes text, char delimiter);
 
+/* A row that is not UTF-8 is read again so that the names of columns in it are known (encoding_legible). It must not be stored. */
+void tablerows_legible(struct csvrow *row);
+
 #endif

@@ -5,6 +5,7 @@
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/encoding.h"
 
 #include <stdio.h>
 
@@ -110,12 +111,24 @@ static bool flags_victim(const struct table_column *column, struct bytes cell) {
            says_victim(bytes_of_text(strncmp(word, "is ", 3) == 0 ? word + 3 : word)) && !fold_find(word, "victims");
 }
 
+static size_t reading_says_victim(struct bytes cell, void *context) {
+    (void)context;
+    return says_victim(cell);
+}
+
+static bool cell_says_victim(struct bytes cell) {
+    struct buf room = {0};
+    const bool says = says_victim(encoding_legible(&room, cell, reading_says_victim, NULL));
+    buf_free(&room);
+    return says;
+}
+
 size_t victims_row(const struct table *table, const struct csvrow *row) {
     for (size_t i = 0; i < table->count; i++) {
         if (!table->columns[i].tells) continue;
         const struct bytes cell = csvrow_field(row, i);
         if (table->fit.rows == AFFECTED_IF_SAID) {
-            if (says_victim(cell) || flags_victim(&table->columns[i], cell)) return i;
+            if (cell_says_victim(cell) || flags_victim(&table->columns[i], cell)) return i;
             continue;
         }
         const struct affected_said said = affected_said(&table->fit, cell);

@@ -1,9 +1,7 @@
 #include "node/formats/text/csvrow.h"
 
-#include "gossip/codec/pack.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/csvcell.h"
-#include "node/formats/text/encoding.h"
 
 void csvrow_init(struct csvrow *row, char delimiter) {
     row->delimiter = delimiter;
@@ -106,15 +104,6 @@ size_t csvrow_read(struct csvrow *row, struct bytes text, bool last) {
     if (end > CSV_ROW_BYTES_MAX) return fail(row, text, CSVROW_TOO_LONG);
     row->text = bytes_of(text.data, end);
     return end < text.size ? end + 1 : end;
-}
-
-bool csvrow_decode(struct csvrow *row) {
-    struct bytes text = encoding_utf8(&row->utf8, row->text);
-    size_t lines = row->lines;
-    if (text.data == row->text.data) return pack_utf8_valid(text);
-    (void)csvrow_read(row, text, true);
-    row->lines = lines;
-    return row->fault == CSVROW_GOOD;
 }
 
 size_t csvrow_first_line(struct csvrow *row) {

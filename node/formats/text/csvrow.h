@@ -23,7 +23,7 @@ struct csvrow {
     size_t field_count;
     size_t lines;    /* that it takes: more than 1 where a quoted field has line ends in it */
     struct buf data; /* fields that had doubled quotes */
-    struct buf utf8; /* the text, when csvrow_decode() made it */
+    struct buf utf8; /* the text, when tablerows_legible() made it */
 };
 
 void csvrow_init(struct csvrow *row, char delimiter);
@@ -32,9 +32,6 @@ void csvrow_free(struct csvrow *row);
 /* Reads the row that `text` begins with, and returns how many bytes it takes, its line end included; 0: the end of the row is still to come, which
    it never is when this is the `last` of the input. A row with a fault takes one line. Views are into `text` and the row. */
 size_t csvrow_read(struct csvrow *row, struct bytes text, bool last);
-
-/* A row without fault is read again as UTF-8, when a spreadsheet saved it as Windows-1252. False: it is neither. */
-bool csvrow_decode(struct csvrow *row);
 
 /* The row turns out to be none, although its quotes fit: it becomes its first line, with the fault OPEN_QUOTE. Returns the bytes that takes. */
 size_t csvrow_first_line(struct csvrow *row);

@@ -1,121 +1,224 @@
 #include "node/formats/text/encoding.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/fields.h"
+#include "node/base/texts.h"
 
-#define REPLACEMENT 0xfffd
+#include <errno.h>
+#include <pthread.h>
+
+#define NO_CHARACTER 0xff /* stands in no UTF-8 */
+#define NAME_SIGNS   "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_.:"
+
+/* Those of the languages whose markings and column names are known. */
+static const char *const code_pages[] = {"windows-1252", "windows-1250", "ISO-8859-2", "windows-1251",
+                                         "windows-1253", "windows-1256", "IBM850",     NULL};
+
+static const char *const common_names[] = {
+    "UTF-16",      "UTF-32",      "windows-1254", "windows-1255", "windows-1257", "windows-1258", "windows-874", "ISO-8859-1",
+    "ISO-8859-3",  "ISO-8859-4",  "ISO-8859-5",   "ISO-8859-6",   "ISO-8859-7",   "ISO-8859-8",   "ISO-8859-9",  "ISO-8859-13",
+    "ISO-8859-15", "ISO-8859-16", "KOI8-R",       "KOI8-U",       "IBM437",       "IBM852",       "IBM866",      "macintosh",
+    "Shift_JIS",   "CP932",       "EUC-JP",       "EUC-KR",       "CP949",        "GBK",          "GB18030",     "Big5",
+    NULL};
+
+/* --- names --- */
+
+static bool converter_open(iconv_t *out, const char *name) {
+    *out = iconv_open("UTF-8", name);
+    return (intptr_t)*out != -1;
+}
+
+/* For iconv an empty name is the locale's, and "//IGNORE" drops bytes. */
+bool encoding_known(const char *name) {
+    const size_t size = strlen(name);
+    iconv_t converter;
+    if (size == 0 || size >= ENCODING_NAME_BYTES || strspn(name, NAME_SIGNS) < size || !converter_open(&converter, name))
+        return false;
+    iconv_close(converter);
+    return true;
+}
+
+bool encoding_choose(struct encoding *encoding, char room[static ENCODING_NAME_BYTES], struct bytes name) {
+    if (name.size == 0) return true;
+    text_cut_copy(room, ENCODING_NAME_BYTES, name);
+    encoding->name = room;
+    return strlen(room) == name.size && encoding_known(room);
+}
+
+bool encoding_declared(char out[static ENCODING_NAME_BYTES], struct bytes text) {
+    for (; text.size > 0; text = bytes_of(text.data + 1, text.size - 1)) {
+        size_t at = bytes_begins_any_case(text, "charset=") ? 8 : bytes_begins_any_case(text, "encoding=") ? 9 : 0;
+        if (at == 0 || at == text.size) continue;
+        at += text.data[at] == '"' || text.data[at] == '\'';
+        text_cut_copy(out, ENCODING_NAME_BYTES, bytes_of(text.data + at, text.size - at));
+        out[strspn(out, NAME_SIGNS)] = 0;
+        if (encoding_known(out)) return true;
+    }
+    out[0] = 0;
+    return false;
+}
+
+/* A converter's code stays loaded while one of them is open, and so these are never closed. */
+static iconv_t held[sizeof code_pages / sizeof *code_pages + sizeof common_names / sizeof *common_names];
+
+static void code_pages_load(void) {
+    for (size_t i = 0; code_pages[i]; i++) (void)converter_open(&held[i], code_pages[i]);
+}
+
+void encoding_load(bool common) {
+    static pthread_once_t once = PTHREAD_ONCE_INIT;
+    pthread_once(&once, code_pages_load);
+    for (size_t i = 0; common && common_names[i]; i++)
+        (void)converter_open(&held[sizeof code_pages / sizeof *code_pages + i], common_names[i]);
+}
+
+/* --- converting --- */
 
 void encoding_free(struct encoding *encoding) {
+    if (encoding->converts) iconv_close(encoding->converter);
+    buf_free(&encoding->kept);
     buf_free(&encoding->text);
     *encoding = (struct encoding){0};
 }
 
-bool encoding_find(struct encoding *encoding, struct bytes head) {
-    const uint8_t *at = head.data;
-    if (head.size < 2 || (head.size == 2 && at[0] == 0xef)) return false; /* UTF-8's byte order mark has three bytes */
-    if (at[0] == 0xff && at[1] == 0xfe) encoding->form = ENCODING_UTF16_LITTLE;
-    if (at[0] == 0xfe && at[1] == 0xff) encoding->form = ENCODING_UTF16_BIG;
-    if (encoding->form != ENCODING_PLAIN || (at[0] && at[1])) return true;
-    if (head.size < 4) return false;
-    /* The input has no byte order mark, so recognise UTF-16 by its zero bytes: UTF-8 text has none, but in UTF-16 every other byte
-       of ASCII characters is zero. */
-    if (at[0] && at[2] && !at[3]) encoding->form = ENCODING_UTF16_LITTLE;
-    if (at[1] && at[3] && !at[2]) encoding->form = ENCODING_UTF16_BIG;
-    return true;
-}
-
-void encoding_find_lines(struct encoding *encoding, struct bytes text, bool last) {
-    const uint8_t *carriage = text.size > 0 ? memchr(text.data, '\r', text.size) : NULL;
-    /* a carriage return that is the last byte so far proves nothing, because a line feed may follow in the next chunk */
-    bool followed = carriage && (last || carriage + 1 < text.data + text.size);
-    encoding->carriage = followed && !memchr(text.data, '\n', text.size);
-}
-
-static void put_character(struct buf *out, uint32_t character) {
-    if (character < 0x80) {
-        buf_put_u8(out, (uint8_t)character);
-    } else if (character < 0x800) {
-        buf_put_u8(out, (uint8_t)(0xc0 | character >> 6));
-        buf_put_u8(out, (uint8_t)(0x80 | (character & 0x3f)));
-    } else if (character < 0x10000) {
-        buf_put_u8(out, (uint8_t)(0xe0 | character >> 12));
-        buf_put_u8(out, (uint8_t)(0x80 | (character >> 6 & 0x3f)));
-        buf_put_u8(out, (uint8_t)(0x80 | (character & 0x3f)));
-    } else {
-        buf_put_u8(out, (uint8_t)(0xf0 | character >> 18));
-        buf_put_u8(out, (uint8_t)(0x80 | (character >> 12 & 0x3f)));
-        buf_put_u8(out, (uint8_t)(0x80 | (character >> 6 & 0x3f)));
-        buf_put_u8(out, (uint8_t)(0x80 | (character & 0x3f)));
+/* Appends as much as can be converted, and takes that off `input`; null flushes the converter. Returns why it stopped, or 0. */
+static int convert(iconv_t converter, struct bytes *input, struct buf *out) {
+    char *from = input ? (char *)(uintptr_t)input->data : NULL;
+    size_t left = input ? input->size : 0;
+    int error = E2BIG;
+    while (error == E2BIG && buf_reserve(out, 2 * left + 64)) {
+        char *const start = (char *)out->data + out->size, *to = start;
+        size_t room = 2 * left + 64;
+        error = iconv(converter, input ? &from : NULL, &left, &to, &room) == (size_t)-1 ? errno : 0;
+        out->size += (size_t)(to - start);
     }
+    if (input) *input = bytes_of(from, left);
+    return error;
 }
 
-static uint32_t unit_at(const struct encoding *encoding, const uint8_t *at) {
-    return encoding->form == ENCODING_UTF16_LITTLE ? at[0] | (uint32_t)at[1] << 8 : at[1] | (uint32_t)at[0] << 8;
+static void converter_begin(struct encoding *encoding, const char *name) {
+    struct bytes zeros = bytes_of("\0\0\0\0", 4);
+    encoding->begun = true;
+    if (!name || strcasecmp(name, "UTF-8") == 0 || strcasecmp(name, "UTF8") == 0) return;
+    encoding->converts = converter_open(&encoding->converter, name);
+    encoding->text.failed |= !encoding->converts;
+    if (!encoding->converts) return;
+    /* Four zero bytes are four characters, two, or one. */
+    (void)convert(encoding->converter, &zeros, &encoding->text);
+    encoding->unit = encoding->text.size > 0 && encoding->text.size <= 4 ? 4 / encoding->text.size : 1;
+    (void)iconv(encoding->converter, NULL, NULL, NULL, NULL);
+    encoding->text.size = 0;
 }
 
-/* Decodes one UTF-16 character from the `left` bytes at `at`, and appends it to encoding->text as UTF-8. Returns the number of
-   bytes read; 0 if the character is incomplete. */
-static size_t character_take(struct encoding *encoding, const uint8_t *at, size_t left) {
-    if (left < 2) return 0;
-    uint32_t first = unit_at(encoding, at);
-    if (first >= 0xd800 && first < 0xdc00) {
-        if (left < 4) return 0;
-        uint32_t second = unit_at(encoding, at + 2);
-        if (second >= 0xdc00 && second < 0xe000) {
-            put_character(&encoding->text, 0x10000 + ((first - 0xd800) << 10) + (second - 0xdc00));
-            return 4;
-        }
+/* Does nothing if the input may yet turn out to begin with a byte order mark. */
+static void begin(struct encoding *encoding, struct bytes head, bool last) {
+    static const struct {
+        const char *mark, *name;
+        size_t size;
+    } marks[] = {{"\xef\xbb\xbf", "UTF-8", 3},
+                 {"\xff\xfe\0\0", "UTF-32LE", 4},
+                 {"\0\0\xfe\xff", "UTF-32BE", 4},
+                 {"\xff\xfe", "UTF-16LE", 2},
+                 {"\xfe\xff", "UTF-16BE", 2}};
+    for (size_t i = 0; i < sizeof marks / sizeof *marks; i++) {
+        const bool whole = head.size >= marks[i].size;
+        if ((!whole && last) || memcmp(head.data, marks[i].mark, whole ? marks[i].size : head.size) != 0) continue;
+        if (whole) converter_begin(encoding, marks[i].name);
+        return;
     }
-    put_character(&encoding->text, first >= 0xd800 && first < 0xe000 ? REPLACEMENT : first);
-    return 2;
+    converter_begin(encoding, encoding->name);
 }
 
-static void utf16_read(struct encoding *encoding, struct bytes piece) {
-    uint8_t joined[8];
-    size_t at = 0, taken;
-    while (encoding->kept_size > 0 && at < piece.size) {
-        memcpy(joined, encoding->kept, encoding->kept_size);
-        joined[encoding->kept_size++] = piece.data[at++];
-        /* An unpaired UTF-16 surrogate is recognised only once the character after it is complete, so one more byte can yield two
-           characters. */
-        size_t used = 0;
-        while ((taken = character_take(encoding, joined + used, encoding->kept_size - used)) > 0) used += taken;
-        encoding->kept_size -= used;
-        memcpy(encoding->kept, joined + used, encoding->kept_size);
+static void carriages_replace(struct buf *text) {
+    for (size_t i = 0; i < text->size; i++)
+        if (text->data[i] == '\r') text->data[i] = '\n';
+}
+
+static struct bytes piece_read(struct encoding *encoding, struct bytes piece, bool last) {
+    struct buf *text = &encoding->text, joined = encoding->kept;
+    encoding->kept = (struct buf){0};
+    text->size = 0;
+    if (joined.size > 0) {
+        buf_put(&joined, piece);
+        piece = bytes_of_buf(&joined);
     }
-    while ((taken = character_take(encoding, piece.data + at, piece.size - at)) > 0) at += taken;
-    if (encoding->kept_size > 0 || at == piece.size) return;
-    encoding->kept_size = piece.size - at;
-    memcpy(encoding->kept, piece.data + at, encoding->kept_size);
+    if (!encoding->begun && piece.size > 0) begin(encoding, piece, last);
+    if (encoding->begun && !encoding->converts) {
+        if (!encoding->carriage && !joined.data) return piece;
+        buf_put(text, piece);
+        piece.size = 0;
+    }
+    while (encoding->converts && piece.size > 0 && !text->failed) {
+        const int error = convert(encoding->converter, &piece, text);
+        if (error == 0 || (error == EINVAL && !last)) break;
+        const size_t bad = encoding->unit < piece.size ? encoding->unit : piece.size;
+        buf_put_u8(text, NO_CHARACTER);
+        piece = bytes_of(piece.data + bad, piece.size - bad);
+    }
+    if (encoding->converts && last) (void)convert(encoding->converter, NULL, text);
+    if (piece.size > 0) buf_put(&encoding->kept, piece);
+    text->failed |= joined.failed || encoding->kept.failed;
+    buf_free(&joined);
+    if (encoding->carriage) carriages_replace(text);
+    return bytes_of_buf(text);
 }
 
 struct bytes encoding_read(struct encoding *encoding, struct bytes piece) {
-    if (encoding->form == ENCODING_PLAIN && !encoding->carriage) return piece;
-    buf_clear(&encoding->text);
-    if (encoding->form == ENCODING_PLAIN)
-        buf_put(&encoding->text, piece);
-    else
-        utf16_read(encoding, piece);
-    for (size_t i = 0; encoding->carriage && i < encoding->text.size; i++)
-        if (encoding->text.data[i] == '\r') encoding->text.data[i] = '\n';
+    return piece_read(encoding, piece, false);
+}
+struct bytes encoding_end(struct encoding *encoding) {
+    return piece_read(encoding, bytes_of("", 0), true);
+}
+struct bytes encoding_whole(struct encoding *encoding, struct bytes input) {
+    return piece_read(encoding, input, true);
+}
+
+struct bytes encoding_lines(struct encoding *encoding, struct bytes start, bool last) {
+    const uint8_t *carriage = start.size > 0 ? memchr(start.data, '\r', start.size) : NULL;
+    /* a carriage return that is the last byte so far proves nothing, because a line feed may follow in the next piece */
+    if (!carriage || (!last && carriage + 1 == start.data + start.size) || memchr(start.data, '\n', start.size)) return start;
+    encoding->carriage = true;
+    if (start.data != encoding->text.data) {
+        encoding->text.size = 0;
+        buf_put(&encoding->text, start);
+    }
+    carriages_replace(&encoding->text);
     return bytes_of_buf(&encoding->text);
 }
 
-bool encoding_windows(struct buf *out, struct bytes text) {
-    /* The code points of Windows-1252's bytes 0x80 to 0x9f. All other bytes equal their Unicode code points. */
-    static const uint16_t characters[32] = {0x20ac, 0,      0x201a, 0x0192, 0x201e, 0x2026, 0x2020, 0x2021, 0x02c6, 0x2030, 0x0160,
-                                            0x2039, 0x0152, 0,      0x017d, 0,      0,      0x2018, 0x2019, 0x201c, 0x201d, 0x2022,
-                                            0x2013, 0x2014, 0x02dc, 0x2122, 0x0161, 0x203a, 0x0153, 0,      0x017e, 0x0178};
-    for (size_t i = 0; i < text.size; i++) {
-        uint32_t character = text.data[i];
-        if (character >= 0x80 && character < 0xa0) character = characters[character - 0x80];
-        if (character == 0 && text.data[i] != 0) return false;
-        put_character(out, character);
-    }
-    return true;
+/* --- other bytes --- */
+
+uint64_t encoding_fault_line(struct bytes text) {
+    if (pack_utf8_valid(text)) return 0;
+    uint64_t line = 1;
+    while (text.size > 0 && pack_utf8_valid(fields_split(&text, '\n'))) line++;
+    return line;
 }
 
-struct bytes encoding_utf8(struct buf *room, struct bytes text) {
+bool encoding_unmarked_wide(struct bytes text) {
+    const uint8_t *c = text.data;
+    return text.size >= 4 && ((c[0] && !c[1] && c[2] && !c[3]) || (!c[0] && c[1] && !c[2] && c[3]));
+}
+
+struct bytes encoding_legible(struct buf *room, struct bytes text, size_t (*sense)(struct bytes reading, void *context),
+                              void *context) {
+    size_t most = 0;
+    bool chosen = false;
     if (pack_utf8_valid(text)) return text;
-    buf_clear(room);
-    return encoding_windows(room, text) && !room->failed ? bytes_of_buf(room) : text;
+    encoding_load(false);
+    for (const char *const *name = code_pages; *name; name++) {
+        struct encoding encoding = {0};
+        converter_begin(&encoding, *name);
+        const struct bytes reading = encoding_whole(&encoding, text);
+        const size_t made = encoding.text.failed ? 0 : sense(reading, context);
+        if (!encoding.text.failed && (!chosen || made > most)) {
+            buf_clear(room);
+            buf_put(room, reading);
+            most = made;
+            chosen = true;
+        }
+        encoding_free(&encoding);
+    }
+    /* It may be UTF-8 after all, with a stray byte. */
+    return !chosen || room->failed || sense(text, context) > most ? text : bytes_of_buf(room);
 }

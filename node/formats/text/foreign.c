@@ -4,6 +4,7 @@
 #include "node/base/texts.h"
 #include "node/formats/text/decompress.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/encoding.h"
 
 #include <ctype.h>
 #include <string.h>
@@ -36,8 +37,6 @@ static const struct {
     {START("LPKSHHRH"), "this is a systemd journal: print it with journalctl --file FILE"},
     {START("\xd4\xc3\xb2\xa1"), "this is a packet capture: make logs of it with Zeek or Suricata"},
     {START("\x0a\x0d\x0d\x0a"), "this is a packet capture: make logs of it with Zeek or Suricata"},
-    {START("\xff\xfe\0\0"), "this is UTF-32: convert it first (iconv -f UTF-32 -t UTF-8 FILE)"},
-    {START("\0\0\xfe\xff"), "this is UTF-32: convert it first (iconv -f UTF-32 -t UTF-8 FILE)"},
 #undef START
 };
 
@@ -68,6 +67,9 @@ static bool holds(struct bytes head, const char *text) { return memmem(head.data
 
 const char *foreign_file(struct bytes head) {
     if (foreign_binary(head)) return foreign_binary(head);
+    if (encoding_unmarked_wide(head))
+        return FOR_SHELL("this seems to be UTF-16 without a byte order mark: say --encoding utf-16le or --encoding utf-16be",
+                         "this seems to be UTF-16 without a byte order mark: name the encoding, utf-16le or utf-16be");
     while (head.size > 0 && head.data[0] <= ' ') head = bytes_of(head.data + 1, head.size - 1);
     if (bytes_begins_any_case(head, "{\\rtf")) return "this is a rich text document: save it as plain text";
     if (bytes_begins_any_case(head, "{") && holds(head, "\"csaf_version\"") && holds(head, "\"document\""))

@@ -1,144 +1,92 @@
-#define _GNU_SOURCE /* memmem, strcasestr */
+#define _GNU_SOURCE /* strcasestr */
 #include "node/formats/text/html.h"
 
+#include "gossip/codec/pack.h"
+#include "node/base/library.h"
 #include "node/base/texts.h"
+#include "node/formats/text/encoding.h"
+#include "node/formats/text/fold.h"
 #include "node/formats/text/link.h"
 #include "node/formats/text/unescape.h"
 
 #include <ctype.h>
-#include <strings.h>
+#include <libxml/HTMLparser.h>
+#include <sys/param.h>
 
-static bool is_blank(uint8_t byte) { return byte <= ' '; }
+#define HEAD_BYTES  1024
+#define INLINE_TAGS "a b i u em strong code span wbr sub sup mark font tt small s del strike"
 
-bool html_likely(struct bytes text) {
-    char head[1025];
-    size_t size = text.size < sizeof head - 1 ? text.size : sizeof head - 1;
-    if (size > 0) memcpy(head, text.data, size);
-    head[size] = 0;
-    return strcasestr(head, "<html") || strcasestr(head, "<!doctype html") || strcasestr(head, "<body");
-}
-
-struct bytes html_title(struct bytes page) {
-    for (size_t at = 0; at < page.size; at++) {
-        if (page.data[at] != '<' || !bytes_begins_any_case(bytes_of(page.data + at, page.size - at), "<title")) continue;
-        const uint8_t *end = memchr(page.data + at + 1, '<', page.size - at - 1);
-        return bytes_of(page.data + at + strlen("<title"), (end ? (size_t)(end - page.data) : page.size) - at - strlen("<title"));
-    }
-    return bytes_of(NULL, 0);
-}
-
-static bool named(struct bytes tag, const char *name) {
-    size_t size = strlen(name);
-    return tag.size >= size && strncasecmp((const char *)tag.data, name, size) == 0 &&
-           (tag.size == size || is_blank(tag.data[size]) || tag.data[size] == '/');
-}
-
-static bool is_inline(struct bytes tag) {
-    static const char *const names[] = {"a",   "b",   "i",    "u",    "em", "strong", "code", "span", "wbr",
-                                        "sub", "sup", "mark", "font", "tt", "small",  "s",    "del",  "strike"};
-    if (tag.size > 0 && tag.data[0] == '/') tag = bytes_of(tag.data + 1, tag.size - 1);
-    for (size_t i = 0; i < sizeof names / sizeof *names; i++)
-        if (named(tag, names[i])) return true;
-    return false;
-}
-
-static struct bytes name_at(struct bytes page, size_t at) {
-    size_t end = at;
-    while (end < page.size && page.data[end] != '>' && !is_blank(page.data[end])) end++;
-    return bytes_of(page.data + at, end - at);
-}
+#define XML_FUNCTIONS(X) X(htmlNewParserCtxt) X(htmlCtxtReadMemory) X(htmlFreeParserCtxt)
+#define XML_FOUND(name)  &&LIBRARY_FOUND(LIBRARY_XML, name)
+static struct { XML_FUNCTIONS(LIBRARY_MEMBER) } loaded;
 
 struct walking {
     struct html_reading how;
-    struct bytes page;
     struct buf *out;
-    struct buf targets, base, value;
-    size_t shown;         /* where the open link's text begins in `out`; SIZE_MAX: none is open */
-    size_t struck;        /* likewise for text that is struck through, */
-    struct bytes striker; /* and the name of the element that does it */
+    struct buf targets, base;
+    bool in_title;
+    size_t depth;
+    size_t shown;        /* where the open link's text begins in `out`; SIZE_MAX: none is open */
+    size_t struck;       /* likewise for text that is struck through, */
+    size_t struck_depth; /* and the depth of the element that does it */
     uint64_t relative, struck_count;
 };
 
-/* --- tags --- */
+static bool among(const char *name, const char *names) { return name[0] && fold_find(names, name); }
 
-/* The offset of the ">" that ends the tag at `at`, or the page's size. One inside a quoted value ends nothing. */
-static size_t tag_end(struct bytes page, size_t at) {
-    for (bool value = false; at < page.size && page.data[at] != '>'; at++) {
-        const uint8_t c = page.data[at];
-        const uint8_t *quote = value && (c == '"' || c == '\'') ? memchr(page.data + at + 1, c, page.size - at - 1) : NULL;
-        if (quote) at = (size_t)(quote - page.data);
-        value = c == '=' || (value && is_blank(c));
+bool html_likely(struct bytes text) {
+    char head[HEAD_BYTES + 1];
+    text_cut_copy(head, sizeof head, text);
+    return strcasestr(head, "<html") || strcasestr(head, "<!doctype html") || strcasestr(head, "<body");
+}
+
+void html_untagged(struct buf *out, struct bytes text) {
+    for (size_t taken; text.size > 0; text = bytes_of(text.data + taken, text.size - taken)) {
+        char name[8] = "";
+        const size_t first = 1 + bytes_begins(text, "</");
+        if (text.data[0] != '<' || first == text.size || !isalpha(text.data[first])) {
+            taken = text.data[0] == '&' ? unescape_entity(out, text) : 0;
+            if (taken == 0) buf_put_u8(out, text.data[taken++]);
+            continue;
+        }
+        const uint8_t *end = memchr(text.data, '>', text.size);
+        taken = end ? (size_t)(end - text.data) + 1 : text.size;
+        for (size_t i = 0; i + 1 < sizeof name && first + i < taken && isalnum(text.data[first + i]); i++)
+            name[i] = (char)tolower(text.data[first + i]);
+        if (!among(name, INLINE_TAGS)) buf_put_u8(out, '\n');
     }
-    return at;
 }
 
-/* For an element whose content is no text, the offset of its end tag; otherwise `at`. */
-static size_t content_skip(struct bytes page, struct bytes tag, size_t at) {
-    static const char *const silent[] = {"script", "style", "title"};
-    for (size_t i = 0; i < sizeof silent / sizeof *silent; i++) {
-        if (!named(tag, silent[i])) continue;
-        for (const uint8_t *end = page.data + at; (end = memmem(end, (size_t)(page.data + page.size - end), "</", 2)) != NULL;
-             end += 2)
-            if (named(name_at(page, (size_t)(end - page.data) + 2), silent[i])) return (size_t)(end - page.data);
-        return page.size;
-    }
-    return at;
-}
+/* --- elements --- */
 
-/* Appends the character or entity at the front of the text, and returns its size there. */
-static size_t character_put(struct buf *out, struct bytes text) {
-    const size_t taken = text.data[0] == '&' ? unescape_entity(out, text) : 0;
-    if (taken == 0) buf_put_u8(out, text.data[0]);
-    return taken > 0 ? taken : 1;
-}
-
-/* Takes the next attribute off a tag, and decodes its value. The tag's own name counts as the first. */
-static bool attribute_next(struct bytes *tag, struct bytes *name, struct buf *value) {
-    size_t at = 0;
-    while (at < tag->size && (is_blank(tag->data[at]) || tag->data[at] == '/')) at++;
-    if (at == tag->size) return false;
-    *name = bytes_of(tag->data + at++, 1);
-    for (; at < tag->size && !is_blank(tag->data[at]) && tag->data[at] != '/' && tag->data[at] != '='; at++) name->size++;
-    while (at < tag->size && is_blank(tag->data[at])) at++;
-    buf_clear(value);
-    if (at < tag->size && tag->data[at] == '=') {
-        while (++at < tag->size && is_blank(tag->data[at])) continue;
-        const uint8_t quote = at < tag->size && (tag->data[at] == '"' || tag->data[at] == '\'') ? tag->data[at++] : 0;
-        while (at < tag->size && (quote ? tag->data[at] != quote : !is_blank(tag->data[at])))
-            at += character_put(value, bytes_of(tag->data + at, tag->size - at));
-        at += at < tag->size;
-    }
-    *tag = bytes_of(tag->data + at, tag->size - at);
-    return true;
-}
-
-/* The rest of the text behind the word, in any case; null data: the text lacks it. */
-static struct bytes behind(struct bytes text, const char *word) {
-    for (size_t at = 0; at < text.size; at++)
-        if (bytes_begins_any_case(bytes_of(text.data + at, text.size - at), word))
-            return bytes_of(text.data + at + strlen(word), text.size - at - strlen(word));
-    return bytes_of(NULL, 0);
-}
+static struct walking *walking_of(void *parser) { return ((htmlParserCtxtPtr)parser)->_private; }
 
 /* The address that an attribute has; empty: none. "0; url='...'" sends the browser on. */
-static struct bytes target_of(const struct walking *walking, struct bytes tag, struct bytes name, struct bytes value) {
-    const bool loads = named(name, "src") || named(name, "background") || named(name, "poster") || named(name, "data");
-    if (named(tag, "meta") && named(name, "content") && value.size > 0 && isdigit(value.data[0])) {
-        value = behind(value, "url");
-        while (value.size > 0 && (is_blank(value.data[0]) || strchr("='\"", value.data[0])))
-            value = bytes_of(value.data + 1, value.size - 1);
-        while (value.size > 0 && strchr("'\"", value.data[value.size - 1])) value.size--;
-        return value;
+static struct bytes target_of(const struct walking *walking, const char *tag, const char *name, const char *value) {
+    const bool loads = among(name, "src background poster data");
+    if (among(tag, "meta") && among(name, "content") && isdigit((uint8_t)value[0]) && strcasestr(value, "url")) {
+        value = strcasestr(value, "url") + strlen("url");
+        struct bytes target = bytes_of_text(value + strspn(value, " \t\r\n='\""));
+        while (target.size > 0 && strchr("'\"", target.data[target.size - 1])) target.size--;
+        return target;
     }
-    if (!walking->how.mail && (named(tag, "link") || (loads && !named(tag, "iframe") && !named(tag, "frame"))))
-        return bytes_of(NULL, 0);
-    const bool leads = named(name, "href") || named(name, "xlink:href") || named(name, "action") || named(name, "formaction");
-    return loads || leads ? value : bytes_of(NULL, 0);
+    const bool passed = !walking->how.mail && (among(tag, "link") || (loads && !among(tag, "iframe frame")));
+    return !passed && (loads || among(name, "href xlink:href action formaction")) ? bytes_of_text(value) : bytes_of(NULL, 0);
+}
+
+static void target_put(struct walking *walking, const char *tag, struct bytes target) {
+    const size_t start = walking->targets.size;
+    buf_put_text(&walking->targets, walking->how.mail ? "" : LINK_BEHIND_TEXT);
+    const enum link_said said = link_resolve(&walking->targets, bytes_of_buf(&walking->base), target);
+    buf_put_text(&walking->targets, "\n\n");
+    if (said != LINK_WRITTEN) walking->targets.size = start;
+    walking->relative += said == LINK_RELATIVE;
+    if (said == LINK_WRITTEN && walking->how.mail && among(tag, "a")) walking->shown = walking->out->size;
 }
 
 /* Takes back a link's text, which began at `from`, if it is a web address. */
 static void disguise_drop(struct buf *out, size_t from) {
-    while (from < out->size && is_blank(out->data[from])) from++;
+    while (from < out->size && out->data[from] <= ' ') from++;
     if (from >= out->size) return;
     const struct bytes shown = bytes_of(out->data + from, out->size - from);
     const bool address =
@@ -146,74 +94,120 @@ static void disguise_drop(struct buf *out, size_t from) {
     if (address && !memchr(shown.data, '[', shown.size)) out->size = from;
 }
 
-static void tag_read(struct walking *walking, struct bytes tag) {
-    struct buf *out = walking->out;
-    struct bytes name;
-    bool strikes = named(tag, "s") || named(tag, "del") || named(tag, "strike");
-    /* put a space before a superscript, so that a footnote's number does not join the value before it */
-    if (named(tag, "sup")) buf_put_u8(out, ' ');
-    if (named(tag, "/a")) disguise_drop(out, walking->shown);
-    if (named(tag, "/a")) walking->shown = SIZE_MAX;
-    if (walking->struck <= out->size && tag.size > 0 && tag.data[0] == '/' && bytes_equal(name_at(tag, 1), walking->striker)) {
-        walking->struck_count += out->size > walking->struck;
-        out->size = walking->struck;
-        walking->struck = SIZE_MAX;
-    }
-    if (!is_inline(tag)) buf_put_u8(out, '\n');
-    for (struct bytes rest = tag; attribute_next(&rest, &name, &walking->value);) {
-        const struct bytes value = bytes_of_buf(&walking->value), target = target_of(walking, tag, name, value);
-        strikes = strikes || (named(name, "style") && behind(value, "line-through").data);
-        if (target.size == 0 || named(tag, "base")) continue;
-        const size_t start = walking->targets.size;
-        buf_put_text(&walking->targets, walking->how.mail ? "" : LINK_BEHIND_TEXT);
-        const enum link_said said = link_resolve(&walking->targets, bytes_of_buf(&walking->base), target);
-        buf_put_text(&walking->targets, "\n\n");
-        if (said != LINK_WRITTEN) walking->targets.size = start;
-        walking->relative += said == LINK_RELATIVE;
-        if (said == LINK_WRITTEN && walking->how.mail && named(tag, "a")) walking->shown = out->size;
+static void on_start(void *parser, const xmlChar *element, const xmlChar **attributes) {
+    struct walking *walking = walking_of(parser);
+    const char *tag = (const char *)element;
+    bool strikes = among(tag, "s del strike");
+    walking->depth++;
+    walking->in_title = among(tag, "title");
+    if (among(tag, "sup")) buf_put_u8(walking->out, ' '); /* a footnote's number must not join the value before it */
+    if (!among(tag, INLINE_TAGS)) buf_put_u8(walking->out, '\n');
+    for (; attributes && attributes[0] && !among(tag, "base"); attributes += 2) {
+        const char *name = (const char *)attributes[0], *value = attributes[1] ? (const char *)attributes[1] : "";
+        const struct bytes target = target_of(walking, tag, name, value);
+        strikes = strikes || (among(name, "style") && strcasestr(value, "line-through"));
+        if (target.size > 0) target_put(walking, tag, target);
     }
     if (!strikes || walking->how.struck || walking->struck != SIZE_MAX) return;
-    walking->struck = out->size;
-    walking->striker = name_at(tag, 0);
+    walking->struck = walking->out->size;
+    walking->struck_depth = walking->depth;
+}
+
+static void on_end(void *parser, const xmlChar *element) {
+    struct walking *walking = walking_of(parser);
+    struct buf *out = walking->out;
+    walking->in_title = false;
+    if (among((const char *)element, "a")) {
+        disguise_drop(out, walking->shown);
+        walking->shown = SIZE_MAX;
+    }
+    if (walking->depth-- == walking->struck_depth && walking->struck != SIZE_MAX) {
+        walking->struck_count += out->size > walking->struck;
+        out->size = MIN(out->size, walking->struck);
+        walking->struck = SIZE_MAX;
+    }
+    if (!among((const char *)element, INLINE_TAGS)) buf_put_u8(out, '\n');
+}
+
+static void on_text(void *parser, const xmlChar *text, int size) {
+    struct walking *walking = walking_of(parser);
+    struct buf *out = walking->in_title ? walking->how.title : walking->out;
+    for (int i = 0; out && i < size; i++) {
+        const bool unbroken_space = text[i] == 0xc2 && i + 1 < size && text[i + 1] == 0xa0;
+        buf_put_u8(out, unbroken_space ? ' ' : text[i]);
+        i += unbroken_space;
+    }
+}
+
+/* Without it, the parser would hand scripts and styles to on_text. */
+static void on_script(void *parser, const xmlChar *text, int size) {
+    (void)parser;
+    (void)text;
+    (void)size;
 }
 
 /* The first base with an address counts, wherever it stands. */
-static void base_read(struct walking *walking, struct bytes tag) {
-    struct bytes name;
-    for (struct bytes rest = tag; named(tag, "base") && walking->base.size == 0 && attribute_next(&rest, &name, &walking->value);)
-        if (named(name, "href")) (void)link_resolve(&walking->base, walking->how.base, bytes_of_buf(&walking->value));
+static void on_base(void *parser, const xmlChar *element, const xmlChar **attributes) {
+    struct walking *walking = walking_of(parser);
+    for (; attributes && attributes[0] && walking->base.size == 0 && among((const char *)element, "base"); attributes += 2)
+        if (attributes[1] && among((const char *)attributes[0], "href"))
+            (void)link_resolve(&walking->base, walking->how.base, bytes_of_text((const char *)attributes[1]));
 }
 
-/* Hands each tag to `visit`, and appends the text if `out` is not null. Outlook shows what stands in "<!--[if mso]>". */
-static void page_walk(struct walking *walking, struct buf *out, void (*visit)(struct walking *walking, struct bytes tag)) {
-    const struct bytes page = walking->page;
-    for (size_t at = 0; at < page.size;) {
-        const struct bytes rest = bytes_of(page.data + at, page.size - at);
-        if (rest.data[0] != '<' || rest.size == 1 || !(isalpha(rest.data[1]) || strchr("/!?", rest.data[1]))) {
-            at += out ? character_put(out, rest) : 1;
-        } else if (bytes_begins_any_case(rest, "<!--") && !(walking->how.mail && bytes_begins_any_case(rest, "<!--[if"))) {
-            const uint8_t *end = memmem(rest.data + 2, rest.size - 2, "-->", 3);
-            at = end ? (size_t)(end - page.data) + 3 : page.size;
-        } else {
-            const size_t end = tag_end(page, at);
-            const struct bytes tag = bytes_of(rest.data + 1, end - at - 1);
-            visit(walking, tag);
-            at = end < page.size ? content_skip(page, tag, end + 1) : end;
-        }
+/* --- the page --- */
+
+/* libxml2 reads HTML 4. This rewrites what browsers and Outlook ("<!--[if mso]>") also show, and lures use to hide a link. */
+static void page_mend(struct buf *out, struct bytes page, bool mail) {
+    static const char *const pairs[][2] = {{"&colon;", ":"}, {"&period;", "."}, {"&sol;", "/"}, {"&commat;", "@"},
+                                           {"<a/", "<a "},   {"<![", "<if "},   {"<!-->", ""},  {"<!--[if", "<if "}};
+    const size_t count = sizeof pairs / sizeof *pairs - !mail;
+    for (size_t taken; page.size > 0; page = bytes_of(page.data + taken, page.size - taken)) {
+        size_t i = page.data[0] == '&' || page.data[0] == '<' ? 0 : count;
+        while (i < count && !bytes_begins_any_case(page, pairs[i][0])) i++;
+        taken = i < count ? strlen(pairs[i][0]) : 1;
+        if (i < count) buf_put_text(out, pairs[i][1]);
+        if (i == count && page.data[0] != 0) buf_put_u8(out, page.data[0]);
     }
 }
 
-void html_text(struct buf *out, struct bytes page, struct html_reading how) {
-    struct walking walking = {.how = how, .page = page, .out = out, .shown = SIZE_MAX, .struck = SIZE_MAX};
-    page_walk(&walking, NULL, base_read);
+static bool parse(struct walking *walking, struct bytes page, htmlSAXHandler handler) {
+    enum { OPTIONS = HTML_PARSE_RECOVER | HTML_PARSE_NOERROR | HTML_PARSE_NOWARNING | HTML_PARSE_NONET | HTML_PARSE_IGNORE_ENC };
+    htmlParserCtxtPtr parser = page.size <= INT_MAX ? loaded.htmlNewParserCtxt() : NULL;
+    if (!parser) return false;
+    *parser->sax = handler;
+    parser->_private = walking;
+    (void)loaded.htmlCtxtReadMemory(parser, (const char *)page.data, (int)page.size, NULL, "UTF-8", OPTIONS | XML_PARSE_HUGE);
+    const bool whole = parser->errNo != XML_ERR_NO_MEMORY;
+    loaded.htmlFreeParserCtxt(parser);
+    return whole;
+}
+
+enum err html_text(struct buf *out, struct bytes page, struct html_reading how) {
+    const htmlSAXHandler all = {.startElement = on_start,
+                                .endElement = on_end,
+                                .characters = on_text,
+                                .ignorableWhitespace = on_text,
+                                .cdataBlock = on_script};
+    struct walking walking = {.how = how, .out = out, .shown = SIZE_MAX, .struck = SIZE_MAX};
+    char declared[ENCODING_NAME_BYTES];
+    struct encoding encoding = {.name = declared};
+    struct buf mended = {0};
+    if (!(true XML_FUNCTIONS(XML_FOUND))) return ERR_NOT_FOUND;
+    if (!pack_utf8_valid(page) && encoding_declared(declared, bytes_of(page.data, MIN(page.size, 4 * HEAD_BYTES))))
+        page = encoding_whole(&encoding, page);
+    const bool valid = pack_utf8_valid(page);
+    page_mend(&mended, page, how.mail);
+    bool good = parse(&walking, bytes_of_buf(&mended), (htmlSAXHandler){.startElement = on_base});
     if (walking.base.size == 0) buf_put(&walking.base, how.base);
-    page_walk(&walking, out, tag_read);
+    good = good && parse(&walking, bytes_of_buf(&mended), all);
     if (walking.targets.size > 0) buf_put_text(out, "\n\n");
     buf_put(out, bytes_of_buf(&walking.targets));
     if (how.left) left_out_add(how.left, LINK_UNRESOLVED, walking.relative);
     if (how.left) left_out_add(how.left, "passages that are struck through", walking.struck_count);
-    out->failed |= walking.targets.failed || walking.base.failed || walking.value.failed;
+    good = good && !encoding.text.failed && !mended.failed && !walking.targets.failed && !walking.base.failed;
+    encoding_free(&encoding);
+    buf_free(&mended);
     buf_free(&walking.targets);
     buf_free(&walking.base);
-    buf_free(&walking.value);
+    return !good ? ERR_MEMORY : !valid ? ERR_UTF8 : buf_result(out);
 }

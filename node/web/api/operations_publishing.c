@@ -5,6 +5,7 @@
 #include "node/formats/cover.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/text/encoding.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/uuid.h"
 #include "node/web/api/api_objects.h"
@@ -49,6 +50,11 @@ static const struct api_field publish_in_fields[] = {
          "workbooks or documents (422 `api.not-text`): unpack them, save a sheet as CSV, or send a document's text with the "
          "format `text`.",
          "ZXZpbC5leGFtcGxlCg==", OPTIONAL, .least = 1, .most = WEB_BODY_BYTES_MAX),
+    TEXT("encoding",
+         "Of `content_base64`, if it is not UTF-8 and has no byte order mark: one of Windows, ISO 8859, KOI8, DOS, UTF-16 or East "
+         "Asia. "
+         "Without it, other bytes that would be stored refuse the input.",
+         "windows-1250", OPTIONAL, .most = ENCODING_NAME_BYTES - 1),
     TEXT("format", "By default it is recognised. `text` takes the indicators out of prose, and publishes only them.", "auto",
          OPTIONAL, .word = format_word),
     LABEL("The label. An object with a stricter one of its own keeps that; one without any needs this.", OPTIONAL),
@@ -113,8 +119,18 @@ static bool base64_read(struct buf *out, struct bytes text) {
                                                             &out->size, NULL, sodium_base64_VARIANT_ORIGINAL) == 0;
 }
 
+static void converted_share(struct api_call *call, struct encoding *encoding, struct bytes input, bool listed) {
+    const struct bytes text = encoding_whole(encoding, input);
+    if (encoding->text.failed)
+        (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
+    else
+        api_share(call, text, listed ? bytes_of_text("list") : api_text(call, "format"), "");
+}
+
 static void publish(struct api_call *call) {
     const struct bytes content = api_text(call, "content"), encoded = api_text(call, "content_base64");
+    char name[ENCODING_NAME_BYTES];
+    struct encoding encoding = {0};
     struct buf text = {0};
     api_joined(&text, call, "values", '\n');
     const bool listed = text.size > 0;
@@ -127,11 +143,14 @@ static void publish(struct api_call *call) {
     else if (encoded.size > 0 && !base64_read(&text, encoded))
         (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-invalid", WITH(member, "content_base64"),
                          WITH(wanted, "base64"));
+    else if (!encoding_choose(&encoding, name, api_text(call, "encoding")) || (encoding.name && encoded.size == 0))
+        (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-invalid", WITH(member, "encoding"),
+                         WITH(wanted, "a name such as windows-1250, given with content_base64"));
     else if (!listed && foreign_binary(content.size > 0 ? content : bytes_of_buf(&text)))
         (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.not-text");
     else
-        api_share(call, content.size > 0 ? content : bytes_of_buf(&text), listed ? bytes_of_text("list") : api_text(call, "format"),
-                  "");
+        converted_share(call, &encoding, content.size > 0 ? content : bytes_of_buf(&text), listed);
+    encoding_free(&encoding);
     buf_free(&text);
 }
 

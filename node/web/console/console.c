@@ -6,6 +6,7 @@
 #include "node/web/console/console_act.h"
 #include "node/web/console/console_dossiers.h"
 #include "node/web/console/console_report.h"
+#include "node/formats/text/encoding.h"
 
 #include <stdlib.h>
 
@@ -183,6 +184,22 @@ void console_body_take(struct web_request *request, struct bytes piece) {
     buf_put(&request->body, piece);
 }
 
+/* The field "text" of any form may be a file's bytes, whose encoding the field "encoding" names. */
+static void converted_answer(struct console_ask *ask, struct buf *out, void (*answer)(struct console_ask *ask, struct buf *out)) {
+    char name[ENCODING_NAME_BYTES];
+    struct encoding encoding = {0};
+    struct console_field *text = ask->fields;
+    while (text < ask->fields + ask->field_count && !bytes_equal_text(text->name, "text")) text++;
+    if (!encoding_choose(&encoding, name, console_field(ask, "encoding"))) {
+        console_refuse_as(ask, out, MHD_HTTP_BAD_REQUEST, ERR_FORMAT, "console.encoding");
+        return;
+    }
+    if (encoding.name && text < ask->fields + ask->field_count) text->value = encoding_whole(&encoding, text->value);
+    out->failed |= encoding.text.failed;
+    if (!encoding.text.failed) answer(ask, out);
+    encoding_free(&encoding);
+}
+
 static enum MHD_Result question(struct web_request *request, const char *name) {
     struct console_ask ask = {.request = request, .web = request->web};
     struct buf out = {0};
@@ -205,7 +222,7 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
         console_refuse(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
     } else {
         console_fields_read(&ask, &request->body);
-        questions[at].answer(&ask, &out);
+        converted_answer(&ask, &out, questions[at].answer);
         if (ask.logged_in && ask.status == 0) web_request_known(request, key_of(&ask));
     }
     return console_json_answer(&ask, &out);

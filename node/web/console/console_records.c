@@ -131,7 +131,7 @@ static void values_offer(struct console_ask *ask, struct buf *out) {
     struct json_out json = json_out_of(out);
     json_out_object(&json);
     if (problem) {
-        out->failed |= report_read(&report, console_field(ask, "text")) != OK;
+        out->failed |= report_read(&report, console_field(ask, "text")) == ERR_MEMORY;
         textlabel_put(&label, &report.label);
         console_offers_put(&json, &report, console_field(ask, "text"));
         json_out_keys(&json, KEY("label", bytes_of_buf(&label)), KEY("problem", adding.count > 0 ? problem : ""));

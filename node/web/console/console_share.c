@@ -155,7 +155,10 @@ static struct bytes input_of(struct sharing *sharing) {
     sharing->options.format = INTAKE_CSV;
     const enum err err = report_read(&sharing->report, text);
     if (err == OK) report_table(&sharing->table, &sharing->report, false);
-    if (err != OK || sharing->table.failed) refuse(sharing, ERR_MEMORY, err_text(ERR_MEMORY));
+    if (err == ERR_FORMAT)
+        refuse(sharing, err, sharing->report.reason);
+    else if (err != OK || sharing->table.failed)
+        refuse(sharing, ERR_MEMORY, err_text(ERR_MEMORY));
     return bytes_of_buf(&sharing->table);
 }
 
@@ -395,7 +398,7 @@ static enum err context_read(struct sharing *sharing, struct bytes context) {
 
 static enum intake_format input_read(struct sharing *sharing, struct bytes input) {
     enum intake_format format = INTAKE_AUTO;
-    sharing->account = (struct account){.left = sharing->report.left};
+    sharing->account = (struct account){0};
     buf_clear(&sharing->notes);
     console_table_begin(&sharing->columns, &sharing->options);
     const struct bytes context = console_field(sharing->ask, "context");

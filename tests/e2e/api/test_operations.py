@@ -183,6 +183,12 @@ def every_operation(place):
         sent = ours.publish(tlp=GREEN, to=["b"], **members)
         check_equal((sent["format"], sent["accepted"]), (form, 1),
                     "it publishes %s" % list(members.values())[0][:20].split("\n")[0])
+    greek = base64.b64encode("domain,note\ngreek.example,Ελένη\n".encode("cp1253")).decode()
+    table = {"content_base64": greek, "tlp": GREEN, "to": ["b"]}
+    answer = ours.ask("publish", **table)
+    check(answer.status == 422 and "not UTF-8" in str(answer.value), "a code page is not guessed", answer.value)
+    check_equal(ours.refusal("publish", **table, encoding="morse"), (422, "api.member-invalid"), "its name must be known")
+    check("Ελένη" in str(ours.get_object(ours.publish(**table, encoding="windows-1253")["entries"][0]["id"])), "then it is read")
 
     objections(ours, theirs)
     check_equal(ours.list_partners()["items"], [{"agency": "b", "linked": True}], "the partners")

@@ -83,7 +83,7 @@ def lines_stand_alone(place):
     check_equal([each["tlp"] for each in a.feed() if "twice.example" in json.dumps(each)], ["TLP:AMBER"],
                 "a value that comes again with a stricter label is published under that", result)
     result = a(*WORDS, input="wide.example\n".encode("utf-16"))
-    check(result.code == REFUSED and b"UTF-16" in result.err and not result.values, "UTF-16 is refused as a whole", result)
+    check(result.code == 0 and "wide.example" in json.dumps(a.feed()), "a byte order mark names a stream's encoding", result)
     result = a(*WORDS, input=b"# a remark\n" + b"x" * (17 << 20) + b"\nthree.example\n[2001:db8::7]\ncut.example.co")
     check_equal(refused_lines(result.values), [2, 5], "a line past the limit and a value without an end are refused", result)
     check(a.finds("three.example") and a.finds("2001:db8::7") and not a.finds("cut.example.co"), "those between them go")

@@ -192,6 +192,21 @@ def three_commands(place):
 
 
 @story
+def encodings(place):
+    """A list's encoding is the one that the operator names, or else the server, unless the list is UTF-8."""
+    node = fresh(place)
+    for name, saved, charset, words in (("header", "cp1251", "; charset=windows-1251", ()),
+                                        ("sloppy", "utf-8", "; charset=latin1", ()),
+                                        ("option", "koi8-r", "; charset=windows-1251", ("--encoding", "koi8-r")),
+                                        ("silent", "cp1251", "", ())):
+        answer = (200, {"Content-Type": "text/csv" + charset}, f"domain,note\n{name}.example,Ольга {name}\n".encode(saved))
+        with server(lambda request: answer) as url:
+            code, row = fetch(node, "add", name, url, *words)
+        kept = "Ольга " + name in str(node.feed())
+        check((code, kept) == (OK, True) if charset else code == REFUSED and "--encoding" in str(row), name, row)
+
+
+@story
 def kinds_of_input(place):
     """A packed table behind a redirect, and a MISP feed of which only changed events are downloaded."""
     node = fresh(place)

@@ -2,7 +2,7 @@
 // report, to which report.js adds context. With the field `answer`, the objects answer that request for information; `id`
 // continues that report; `case` files what was sent, and `records` has the ids of that case's records to begin with.
 import { lacking, may, reasoned, request, told } from "./act.js";
-import { area, button, check, dialog, field, toast, values_of } from "./forms.js";
+import { area, button, check, choice, dialog, field, toast, values_of } from "./forms.js";
 import { corrections } from "./layout.js";
 import { never_block_note } from "./lookup.js";
 import { patch } from "./patch.js";
@@ -24,8 +24,13 @@ const ANSWERED = 5, // enum inquiry_state
 /** @type {Values} */
 const TONES = { goes: "good", refused: "bad" };
 
+// The node knows further ones, which programs can name.
+const ENCODINGS = `windows-1250 windows-1251 windows-1252 windows-1253 windows-1254 windows-1255 windows-1256 windows-1257 ISO-8859-2
+  ISO-8859-5 ISO-8859-7 ISO-8859-15 KOI8-R KOI8-U IBM850 IBM852 IBM866 macintosh Shift_JIS EUC-KR GB18030 Big5`.split(/\s+/);
+
 // --- files ---
 
+// A file that is not UTF-8 and has no byte order mark also gives its bytes, which only the node converts.
 /** @param {File} file */
 async function text_of(file) {
   const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
@@ -37,14 +42,16 @@ async function text_of(file) {
   const bytes = new Uint8Array(await new Blob(pieces).arrayBuffer());
   const coding =
     bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
-  let text;
+  let text,
+    raw = null;
   try {
     text = new TextDecoder(coding, { fatal: true }).decode(bytes);
   } catch {
-    text = new TextDecoder("windows-1252").decode(bytes);
+    text = new TextDecoder(coding).decode(bytes);
+    raw = bytes;
   }
   if (text.includes("\0") || text.startsWith("%PDF")) throw new Error(t("share.file.binary"));
-  return text;
+  return { text, raw };
 }
 
 // The field for the text. A file takes its place, because a text area is slow with megabytes.
@@ -52,18 +59,23 @@ async function text_of(file) {
 function source(label, first, changed) {
   const props = { rows: 7, class: "value", spellcheck: "false", placeholder: t("share.hint"), value: first, oninput: changed };
   const pasted = area(label, props),
-    named = el("div", { class: "buttons" });
-  let content = /** @type {string | null} */ (null),
+    named = el("div", { class: "buttons" }),
+    names = [["", t("share.encoding.none")], ...ENCODINGS.map((each) => [each, each])],
+    encoding = choice(t("share.encoding"), "encoding", names, "", t("share.encoding.note")),
+    encoded = el("div", { onchange: changed });
+  let content = /** @type {Awaited<ReturnType<typeof text_of>> | null} */ (null),
     name = "";
   const take = async (/** @type {File | null} */ file) => {
     content = file ? await text_of(file) : null;
     name = file?.name ?? "";
     pasted.hidden = Boolean(file);
+    part_of(encoding, "select").value = "";
+    put(encoded, content?.raw ? encoding : null);
     put(named, file ? [el("strong", {}, foreign(file.name, 80)), button(t("share.file.drop"), () => take(null), "link")] : null);
     changed();
   };
   const picker = el("input", { type: "file", onchange: (event) => take(event.target.files?.[0] ?? null).catch(toast) });
-  const node = card(pasted, named, el("label", { class: "file" }, el("span", {}, t("share.file")), picker));
+  const node = card(pasted, named, encoded, el("label", { class: "file" }, el("span", {}, t("share.file")), picker));
   node.addEventListener("dragover", (event) => sure(event.dataTransfer).types.includes("Files") && event.preventDefault());
   node.addEventListener("drop", (event) => {
     if (sure(event.dataTransfer).files.length === 0) return;
@@ -74,7 +86,9 @@ function source(label, first, changed) {
     part_of(pasted, "textarea").value = text;
     return take(null);
   };
-  return { node, take, replace, name: () => name, text: () => content ?? part_of(pasted, "textarea").value };
+  const text = () => content?.text ?? part_of(pasted, "textarea").value,
+    sent = () => (content?.raw ? { text: content.raw, encoding: part_of(encoding, "select").value } : { text: text() });
+  return { node, take, replace, name: () => name, text, sent };
 }
 
 // With a title, the node adds a report that names all the objects.
@@ -322,7 +336,7 @@ function reading(label, first, report, changed) {
     return false;
   };
   const fields = () => ({
-    text: input.text(),
+    ...input.sent(),
     name: input.name(),
     ...columns.fields(),
     prose: prose ? "yes" : "",

@@ -99,10 +99,6 @@ static void test_bad_rows(void **state) {
         {"evil.example", "the row has 1 fields and the header 6"},
         {"evil.example,,,,,,x", "the row has 7 fields and the header 6"},
         {"\"evil.example\"x,,,,,", "text follows a closing quote"},
-        {"evil.example,,,,,\x81", "invalid UTF-8"},
-        {"b\xfc"
-         "cher.example,,,,,",
-         "invalid UTF-8"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char input[512];

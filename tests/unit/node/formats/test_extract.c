@@ -72,10 +72,37 @@ static void test_html(void **state) {
     const char *page = "<!DOCTYPE html><html><head><title>x</title></head><body><script>a<b</script><p>evil<b>[.]</b>com&#46; "
                        "&lt;x&gt;</p><!-- <p> -->end<br"
                        "/>&unknown; & <unclosed";
-    html_text(&out, bytes_of_text(page), (struct html_reading){0});
+    assert_int_equal(html_text(&out, bytes_of_text(page), (struct html_reading){0}), OK);
     buf_put_u8(&out, 0);
-    assert_non_null(strstr((const char *)out.data, "evil[.]com. <x>\nend\n&unknown; & "));
+    assert_non_null(strstr((const char *)out.data, "evil[.]com. <x>\nend\n\n&unknown; & "));
     assert_null(strstr((const char *)out.data, "a<b"));
+    buf_free(&out);
+}
+
+/* What a mail program shows is found, however the page is written. The third text must not be. */
+static void test_html_lures(void **state) {
+    (void)state;
+    static const char *const cases[][3] = {
+        {"<p>http://a.example/gr&uuml;n.php?x&euro;</p>", "http://a.example/grün.php?x€"},
+        {"<a href='http://a.example/?a=1&copy=2&amp;b'>x</a>", "http://a.example/?a=1&copy=2&b"},
+        {"<a/href=https&colon;//b&period;example/in>x</a>", "https://b.example/in"},
+        {"<html><body></body></html><a href=http://c.example/late>x</a>", "http://c.example/late"},
+        {"<!--[if mso]><v:rect href='http://d.example/o'></v:rect><![endif]-->", "http://d.example/o"},
+        {"<a href=in.php>x</a><base href=http://e.example/a/>", "http://e.example/a/in.php"},
+        {"<meta charset=windows-1251><p>\xc8\xe2\xe0\xed</p>", "Иван"},
+        {"<meta charset=windows-1251><p>Иван</p>", "Иван"},
+        {"<p>kept <s>old.example</s> too</p>", "kept  too", "old.example"},
+        {"<script>'</p>hidden.example'</script><style>x{}</style>shown", "shown", "hidden.example"},
+        {"<a href=http://f.example/>https://bank.example</a>", "http://f.example/", "bank.example"},
+    };
+    struct buf out = {0};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++, buf_clear(&out)) {
+        assert_int_equal(html_text(&out, bytes_of_text(cases[i][0]), (struct html_reading){.mail = true}), OK);
+        buf_put_u8(&out, 0);
+        const char *text = (const char *)out.data;
+        if (!strstr(text, cases[i][1]) || (cases[i][2] && strstr(text, cases[i][2]))) fail_msg("%s gives %s", cases[i][0], text);
+    }
+    assert_int_equal(html_text(&out, bytes_of_text("<p>\xc8\xe2\xe0\xed</p>"), (struct html_reading){0}), ERR_UTF8);
     buf_free(&out);
 }
 
@@ -207,8 +234,9 @@ static void test_masked_contact(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports),        cmocka_unit_test(test_text),
-                                       cmocka_unit_test(test_long),           cmocka_unit_test(test_html),
-                                       cmocka_unit_test(test_masked_contact), cmocka_unit_test(test_prose)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_reports),    cmocka_unit_test(test_text),
+                                       cmocka_unit_test(test_long),       cmocka_unit_test(test_html),
+                                       cmocka_unit_test(test_html_lures), cmocka_unit_test(test_masked_contact),
+                                       cmocka_unit_test(test_prose)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

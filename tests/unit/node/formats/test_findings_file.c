@@ -193,8 +193,12 @@ static void test_files_as_people_save_them(void **state) {
     for (const char *letter = table; *letter; letter++) buf_put_u16(&text, (uint16_t)(*letter << 8));
     assert_int_equal(read_bytes((struct findings_options){0}, bytes_of_buf(&text)), OK);
     has((const char *)out.data, "note=a\r\nb\r\n");
-    has(rows(NULL, "\xef\xbb\xbfsep=;\ntime;ip;Ort\n" AT ";192.0.2[.]1:8080;K\xf6ln\n"),
+    has(rows(NULL, "\xef\xbb\xbfsep=;\ntime;ip;Ort\n" AT ";192.0.2[.]1:8080;Köln\n"),
         "192.0.2.1,8080,,,,,other,undetermined,Ort=Köln");
+    refused((struct findings_options){0}, "time;ip;Ort\n" AT ";192.0.2.1;Bonn\n" AT ";192.0.2.2;K\xf6ln\n", "--encoding");
+    assert_int_equal(summary.place.line, 3);
+    has(rows(NULL, "# f\xfcr alle: TLP:RED\ntime;ip;password\n" AT ";192.0.2.1;gr\xfcn\n"), "192.0.2.1");
+    assert_int_equal(summary.label.tlp, TLP_RED);
     has(rows(NULL, "\fW0 workbook\n\fS1 Cover\nRead this\n\fS2 Hosts\ntime,ip\n" AT ",192.0.2.1\n"), "192.0.2.1");
     assert_int_equal(summary.skipped, 1);
     has(rows(NULL, "time,ip,a,b\n" AT ",192.0.2.1,\"realm=\\\"\\\"x, y\\\"\\\"\",z\n" AT ",192.0.2.2,\"x\"y,z\n"),

@@ -35,8 +35,7 @@ static void test_label_covers_all(void **state) {
         {"Subject: [TLP:AMBER+STRICT] harbour\n" STORY, TLP_AMBER_STRICT},
         {"TLP:CLEAR\n" STORY "Please treat all of this as TLP\u00a0Red, as agreed.\n", TLP_RED},
         {"Traffic Light Protocol (TLP): Amber\n" STORY, TLP_AMBER},
-        {"<html><body><p>" STORY "</p><footer>TLP:<b>RED</b></footer></body></html>", TLP_RED},
-        {"<html><head><title>TLP:AMBER</title></head><body>" STORY, TLP_AMBER},
+        {"F\xfcr alle gilt TLP:\xa0RED\n" STORY, TLP_RED},
         {"TLP:CLEAR\n" STORY, TLP_GREEN},
         {"Red\n" STORY "It kept a secret. We use the TLP: see our terms.\n", TLP_GREEN},
     };
@@ -49,6 +48,20 @@ static void test_label_covers_all(void **state) {
         assert_int_equal(taking.items[0].marks.size, 0);
     }
     taking_free(&taking);
+}
+
+/* A code page would garble a value or its sentence. Only the confined child reads a page. */
+static void test_refused_texts(void **state) {
+    (void)state;
+    static const char *const cases[][2] = {{STORY "Sie nutzten gr\xfcn[.]example.\n", "line 2: this is not UTF-8"},
+                                           {"\n\n\xc8\xe2\xe0\xed: 203.0.113[.]5\n", "line 3: this is not UTF-8"},
+                                           {"<html><body>" STORY, "web page"}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct report report = {0};
+        assert_int_equal(report_read(&report, bytes_of_text(cases[i][0])), ERR_FORMAT);
+        assert_non_null(strstr(report.reason, cases[i][1]));
+        report_free(&report);
+    }
 }
 
 /* Other markings travel too, and so do those that are not understood. */
@@ -111,7 +124,8 @@ static void test_untaken(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_label_covers_all), cmocka_unit_test(test_other_markings),
-                                       cmocka_unit_test(test_account), cmocka_unit_test(test_untaken)};
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_label_covers_all), cmocka_unit_test(test_refused_texts),
+                                       cmocka_unit_test(test_other_markings), cmocka_unit_test(test_account),
+                                       cmocka_unit_test(test_untaken)};
     return cmocka_run_group_tests_name("report", tests, NULL, NULL);
 }
