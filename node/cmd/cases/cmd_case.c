@@ -2,6 +2,7 @@
 #include "node/cmd/cases/case_add.h"
 #include "node/cmd/cases/case_roles.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/file_parts.h"
 #include "node/cmd/cli/own_records.h"
@@ -43,9 +44,32 @@ static enum outcome close_run(const struct invocation *invocation) {
     return client_print(invocation, QUESTION(CASE, ask_named, asked_text("close"), name_of(invocation)), NULL);
 }
 
+/* Not by "show", which would mark the case's meetings as seen. */
+static enum outcome erase_foresee(const struct invocation *invocation, struct buf *out) {
+    struct client client = {.link.channel.fd = -1};
+    struct document_rows rows = {0};
+    struct buf document = {0};
+    if (name_of(invocation).size == 0) return command_usage(invocation, "the case's name is empty, or not UTF-8");
+    enum outcome outcome = client_open(&client, invocation);
+    if (outcome == OUTCOME_SUCCESS) outcome = own_records_rows(&client, name_of(invocation), bytes_of(NULL, 0), &rows);
+    client_close(&client);
+    document_map(&document, KEY("records", &rows));
+    print_table(out, bytes_of_buf(&document), "records", "record: id, label: tlp, about: title, role", NULL);
+    buf_put_format(out, "The case would be erased at all nodes of this agency, with its %" PRIu32 " record%s.\n", rows.count,
+                   rows.count == 1 ? "" : "s");
+    buf_free(&rows.values);
+    buf_free(&document);
+    return outcome;
+}
+
 static enum outcome erase_run(const struct invocation *invocation) {
     const struct bytes reason = asked_text(command_value(invocation, "reason"));
+    struct buf outlook = {0};
     if (reason.size == 0) return command_usage(invocation, "give a reason: --reason TEXT; the ledger records it");
+    enum outcome outcome = consent_wanted(invocation) ? erase_foresee(invocation, &outlook) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = consent_ask(invocation, bytes_of_buf(&outlook), "Erase the case for good?");
+    buf_free(&outlook);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
     return client_print(invocation, QUESTION(CASE, ask_noted, asked_text("erase"), name_of(invocation), reason), NULL);
 }
 
@@ -160,6 +184,7 @@ static const struct command_option options[] = {
     TABLE_OPTIONS,
     MARKING_OPTIONS,
     {"reason", "TEXT", "the reason, which the ledger records", "erase, list, show, find, export"},
+    CONSENT_OPTION("erase"),
     {"out", "FILE", "another way to name the FILE to write", "export"},
     {0},
 };

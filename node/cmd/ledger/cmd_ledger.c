@@ -4,6 +4,7 @@
 
 #include "node/cmd/cli/agency_nodes.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/engine/ledger/ledger_check.h"
 #include "node/formats/json/document.h"
 #include "node/base/log.h"
@@ -190,6 +191,8 @@ static const struct command_option options[] = {
     {"objects", NULL, "disclosures with their objects; objects that are no longer stored are only counted", "show"},
     {"reason", "TEXT", "the reason, which the ledger records", "erase, subject, show, transfers"},
     {"similar", NULL, "also objects that have the name only in another spelling, on this node; read them first", "erase"},
+    {"dry-run", NULL, "list what would be erased at all nodes of this agency, and erase nothing", "erase"},
+    CONSENT_OPTION("erase"),
     {"answer", "FILE", "write the answer to the person as HTML; passages that may have to be withheld are marked", "subject"},
     {"neutral", NULL, "with --answer, write a letter that neither confirms nor denies that data are held", "subject"},
     {"passphrase-file", "FILE", "for a stopped node: take the passphrase from FILE instead of the terminal"},
@@ -204,7 +207,7 @@ static const struct command_form forms[] = {
     {"verify", "", ""},
     {"export", "[FILE]", "[--out FILE] [--since TIME] [--until TIME]", export_out},
     {"subject", "VALUE", "[--answer FILE [--neutral]]", .marks = FORM_LOOKS},
-    {"erase", "VALUE", "--reason TEXT [--similar]", .marks = FORM_WEIGHTY | FORM_LOOKS, .means = "remove"},
+    {"erase", "VALUE", "--reason TEXT [--similar] [--dry-run]", .marks = FORM_WEIGHTY | FORM_LOOKS, .means = "remove"},
     {"transfers", "", "[--since TIME] [--until TIME] [--to NAME]", .marks = FORM_LOOKS},
     {0},
 };
@@ -223,7 +226,8 @@ const struct command cmd_ledger = {
         "basis. It exits with 3 if a node did not answer.\n"
         "`export` writes a signed file for an audit; verify_ledger.py (/usr/share/doc/comity/audit/) checks it without a\n"
         "node. `subject` lists the stored and disclosed data about a value, and who searched for the value. `erase` removes\n"
-        "the stored data about the value and leaves a record.",
+        "the stored data about the value and leaves a record. It refuses a name that fits several dates of birth. At a terminal\n"
+        "it lists what would go, and asks.",
     .prints_json = true,
     .options = options,
     .run = run,

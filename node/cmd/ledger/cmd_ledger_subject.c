@@ -1,7 +1,8 @@
 /* comity ledger subject, erase: what is held and was disclosed about a value, and its removal. */
 #include "node/cmd/ledger/cmd_ledger.h"
 #include "node/formats/json/document_map.h"
-#include "node/cmd/ledger/subject.h"
+#include "node/cmd/cli/consent.h"
+#include "node/cmd/ledger/erase_outlook.h"
 
 #include "gossip/records/marks.h"
 #include "node/control/requests_ledger.h"
@@ -136,32 +137,34 @@ static void nodes_text(struct buf *out, const struct agency_nodes *nodes) {
     buf_put_text(out, "\n");
 }
 
-static void answer_put_text(struct buf *out, const struct subject *subject) {
+static void held_text(struct buf *out, const struct subject *subject, const struct subject_object *held) {
     struct item item;
-    char moment[MOMENT_TEXT_BYTES], place[SUBJECT_PLACE_BYTES];
+    char moment[MOMENT_TEXT_BYTES];
+    if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) return;
+    moment_text(moment, held->arrived_ms);
+    buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
+                   held->kept ? "KEPT BY A COURT'S ORDER " : "",
+                   held->named                           ? ""
+                   : subject->data.meanings.wanted.named ? "SIMILAR NAME "
+                                                         : "SIMILAR ",
+                   (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
+    if (held->own_record)
+        buf_put_format(out, "%sown record of the case %.*s\n", held->earlier ? "earlier text of an " : "", (int)case_of(&item).size,
+                       (const char *)case_of(&item).data);
+    else
+        buf_put_format(out, "entry %" PRIu64 "%s%.8s\n", held->seq, held->at[0] ? ", at node " : "", held->at);
+    if (!held->named)
+        buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
+                       particular_birth_text(held->match.birth));
+}
+
+static void answer_put_text(struct buf *out, const struct subject *subject) {
+    char place[SUBJECT_PLACE_BYTES];
     if (subject->data.count > 0)
         buf_put_format(out, "held: %zu\n", subject->data.count);
     else
         buf_put_text(out, "held: none was found in what was searched\n");
-    for (size_t i = 0; i < subject->data.count; i++) {
-        const struct subject_object *held = &subject->data.held[i];
-        if (item_decode(&item, bytes_of_buf(&held->encoded)) != OK) continue;
-        moment_text(moment, held->arrived_ms);
-        buf_put_format(out, "  %s%s%s%.*s\t%s\t%s\t%s, ", held->personal ? "PERSONAL " : "",
-                       held->kept ? "KEPT BY A COURT'S ORDER " : "",
-                       held->named                           ? ""
-                       : subject->data.meanings.wanted.named ? "SIMILAR NAME "
-                                                             : "SIMILAR ",
-                       (int)item.id.size, (const char *)item.id.data, tlp_name(item.tlp), moment, held->author);
-        if (held->own_record)
-            buf_put_format(out, "%sown record of the case %.*s\n", held->earlier ? "earlier text of an " : "",
-                           (int)case_of(&item).size, (const char *)case_of(&item).data);
-        else
-            buf_put_format(out, "entry %" PRIu64 "%s%.8s\n", held->seq, held->at[0] ? ", at node " : "", held->at);
-        if (!held->named)
-            buf_put_format(out, "    %s%s%s\n", person_closeness_text(held->match.closeness), held->match.birth ? "; " : "",
-                           particular_birth_text(held->match.birth));
-    }
+    for (size_t i = 0; i < subject->data.count; i++) held_text(out, subject, &subject->data.held[i]);
     if (subject->data.more)
         buf_put_text(out, "  and more, which are not listed: ask for more of the name, or erase and ask again\n");
     buf_put_format(out, "searched: the index of values, and %" PRIu64 " texts of objects, alerts, requests and their answers\n",
@@ -280,16 +283,13 @@ static void erased_nodes_json(struct buf *out, const struct agency_nodes *nodes)
     buf_put_text(out, "}\n");
 }
 
-enum outcome ledger_erase(const struct invocation *invocation, const char *value) {
+static enum outcome erase_all(const struct invocation *invocation, const char *value, const char *reason) {
     struct subject subject;
     struct buf out = {0};
-    const char *reason = command_value(invocation, "reason");
     struct erased erased = {0};
     struct agency_nodes nodes = {0};
     const bool all = command_has(invocation, "similar");
     uint64_t rows = 0, kept = 0, similar = 0;
-    if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
-        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
     enum outcome outcome = subject_open(&subject, invocation, value, false);
     for (size_t i = 0; i < subject.found_count; i++) rows += row_erased(&subject.found[i], all);
     for (size_t i = 0; i < subject.data.count; i++) kept += subject.data.held[i].on_hold && subject.data.held[i].named;
@@ -331,4 +331,67 @@ enum outcome ledger_erase(const struct invocation *invocation, const char *value
     subject_close(&subject);
     buf_free(&out);
     return outcome;
+}
+
+static void outlook_json(struct buf *out, const struct subject *subject, bool similar) {
+    struct json_out json = json_out_of(out);
+    json_out_object(&json);
+    json_out_keys(&json, KEY("dry_run", (bool)true), KEY("value", subject->value), KEY("more", subject->data.more));
+    json_out_key(&json, "goes");
+    json_out_array(&json);
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (erase_outlook_takes(&subject->data.held[i], similar)) held_json(&json, &subject->data.held[i]);
+    json_out_array_end(&json);
+    agency_nodes_json(&json, &subject->nodes);
+    json_out_object_end(&json);
+    json_out_line(&json);
+}
+
+static void outlook_text(struct buf *out, const struct subject *subject, bool similar) {
+    char name[AGENCY_NODE_TEXT_BYTES];
+    size_t count = 0;
+    for (size_t i = 0; i < subject->data.count; i++) count += erase_outlook_takes(&subject->data.held[i], similar);
+    buf_put_format(out, "would be erased: %zu%s\n", count, subject->data.more ? ", and more that are not listed" : "");
+    for (size_t i = 0; i < subject->data.count; i++)
+        if (erase_outlook_takes(&subject->data.held[i], similar)) held_text(out, subject, &subject->data.held[i]);
+    buf_put_text(out,
+                 "with them go their earlier versions and attachments, what waits in the outbox with this value, and the value "
+                 "in the ledger's searches\n");
+    if (count < subject->data.count)
+        buf_put_format(out, "would stay: %zu, similar or kept by a court's order (`comity ledger subject`)\n",
+                       subject->data.count - count);
+    for (size_t i = 0; i < subject->nodes.count; i++) {
+        const struct bytes why = agency_node_silent(&subject->nodes.list[i]);
+        agency_node_name(name, &subject->nodes.list[i]);
+        if (why.size > 0)
+            buf_put_format(out, "not listed: what %s would erase: %.*s\n", name, (int)why.size, (const char *)why.data);
+    }
+}
+
+/* A search of its own, since it leaves ledger rows with the value, which the erasure's search has to find. */
+static enum outcome erase_foresee(const struct invocation *invocation, const char *value) {
+    const bool similar = command_has(invocation, "similar"), dry = command_has(invocation, "dry-run");
+    struct person_wanted wanted;
+    struct subject subject;
+    struct buf out = {0};
+    person_wanted_of(&wanted, bytes_of_text(value));
+    if (!wanted.named && !dry && !consent_wanted(invocation)) return OUTCOME_SUCCESS;
+    enum outcome outcome = subject_open(&subject, invocation, value, false);
+    if (outcome == OUTCOME_SUCCESS) outcome = subject_nodes(&subject);
+    if (outcome == OUTCOME_SUCCESS && wanted.named) outcome = erase_outlook_one_person(&subject, similar);
+    if (outcome == OUTCOME_SUCCESS) (invocation->json ? outlook_json : outlook_text)(&out, &subject, similar);
+    subject_close(&subject);
+    if (outcome == OUTCOME_SUCCESS && dry) command_print_buf(&out);
+    if (outcome == OUTCOME_SUCCESS && !dry) outcome = consent_ask(invocation, bytes_of_buf(&out), "Erase this for good?");
+    buf_free(&out);
+    return outcome;
+}
+
+enum outcome ledger_erase(const struct invocation *invocation, const char *value) {
+    const char *reason = command_value(invocation, "reason");
+    if (command_has(invocation, "dry-run")) return erase_foresee(invocation, value);
+    if (!reason || !*reason || strlen(reason) > REASON_MAX || !pack_utf8_valid(bytes_of_text(reason)))
+        return command_usage(invocation, "give --reason TEXT, of at most %d bytes: the ledger records it", REASON_MAX);
+    const enum outcome outcome = erase_foresee(invocation, value);
+    return outcome == OUTCOME_SUCCESS ? erase_all(invocation, value, reason) : outcome;
 }

@@ -10,6 +10,7 @@
 #include "node/formats/stix/subject.h"
 #include "node/formats/values/stixid.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/terminal.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
@@ -26,6 +27,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#define SHOWN_MAX 20 /* objects that a person sees before a recall by a filter */
+
 struct recalling {
     struct client client;
     struct filter *filter;
@@ -35,6 +38,8 @@ struct recalling {
     struct inflight seen;
     uint32_t id_count;
     struct buf last;
+    struct buf shown; /* a line for each of the first that are stored */
+    uint32_t shown_count;
 };
 
 /* --- which objects --- */
@@ -60,7 +65,11 @@ static bool takes(struct recalling *recalling, const struct answer *answer) {
 static enum err answer_take(void *context, const struct answer *answer) {
     struct recalling *recalling = context;
     bool own = memcmp(answer->agency_id.data, recalling->agency_id, AGENCY_ID_BYTES) == 0 || list_is_author(answer->agency_id.data);
+    const uint32_t count = recalling->id_count;
     if (own && takes(recalling, answer)) id_add(recalling, answer->item.id);
+    if (recalling->id_count == count || recalling->shown_count == SHOWN_MAX) return OK;
+    answer_line(&recalling->shown, answer);
+    recalling->shown_count++;
     return OK;
 }
 
@@ -131,6 +140,13 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     if (outcome == OUTCOME_SUCCESS && recalling->id_count == 0)
         outcome = command_fail(invocation, OUTCOME_NOT_FOUND, "no object of this agency matches; nothing was recalled");
     return outcome;
+}
+
+static enum outcome filtered_confirm(struct recalling *recalling) {
+    const uint32_t count = recalling->id_count;
+    if (count > recalling->shown_count) buf_put_format(&recalling->shown, "and %" PRIu32 " more\n", count - recalling->shown_count);
+    buf_put_format(&recalling->shown, "%" PRIu32 " object%s would be erased at all readers.\n", count, count == 1 ? "" : "s");
+    return consent_ask(recalling->client.invocation, bytes_of_buf(&recalling->shown), "Recall for good?");
 }
 
 /* --- the recall --- */
@@ -358,6 +374,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (!recalling) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     enum outcome outcome = recalling_open(&recalling->client, invocation);
     if (outcome == OUTCOME_SUCCESS && filter) outcome = query(recalling, filter);
+    if (outcome == OUTCOME_SUCCESS && filter && !command_has(invocation, "dry-run")) outcome = filtered_confirm(recalling);
     if (outcome == OUTCOME_SUCCESS && !filter)
         id_add(recalling, bytes_of_text(object_id((char[REQUEST_ID_BYTES]){0}, invocation->arguments[0])));
     if (outcome == OUTCOME_SUCCESS) outcome = recall(recalling, reason);
@@ -367,6 +384,7 @@ static enum outcome run(const struct invocation *invocation) {
     buf_free(&recalling->ids);
     inflight_free(&recalling->seen);
     buf_free(&recalling->last);
+    buf_free(&recalling->shown);
     free(recalling);
     return outcome;
 }
@@ -376,6 +394,7 @@ static const struct command_option options[] = {
     {"reason", "TEXT", "the reason; sealed to the readers, like the objects"},
     {"erasure", NULL, "state that the law requires the recall: a duty to erase, not a mistake"},
     {"dry-run", NULL, "count the objects that would be recalled, and change nothing; `comity feed --filter` shows objects"},
+    CONSENT_OPTION(NULL),
     {0},
 };
 
@@ -392,6 +411,7 @@ const struct command cmd_recall = {
     .summary = "recall objects that this agency published, and see which readers complied",
     .details =
         "Every version of the object is recalled. A request for information that this agency sent is recalled in the same way.\n"
+        "With --filter, a person at a terminal sees the objects first, and is asked.\n"
         "A report is one object: its parts remain, and `comity publication recall` takes them too.\n"
         "A node that receives the recall stops showing the object (withdrawn), and soon afterwards removes it from all its files\n"
         "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency that has the object\n"

@@ -8,11 +8,10 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/setup.h"
 #include "node/control/requests_sharing.h"
-#include "node/identity/passphrase.h"
+#include "node/cmd/cli/consent.h"
 
 #include <stdio.h>
 #include <string.h>
-#include <unistd.h>
 
 /* --- for people --- */
 
@@ -124,15 +123,12 @@ static enum outcome one_run(const struct invocation *invocation) {
 static enum outcome terminate_run(const struct invocation *invocation) {
     const struct link_question *question = QUESTION(GUARD, ask_named, asked_text("outlook"), asked_text(invocation->arguments[1]));
     struct buf outlook = {0}, words = {0};
-    char answer[16] = "";
     if (command_has(invocation, "dry-run")) return client_print(invocation, question, outlook_words);
     enum outcome outcome = client_fetch(invocation, question, &outlook);
     if (outcome == OUTCOME_SUCCESS && outlook_words(&words, bytes_of_buf(&outlook)) == OK)
         (void)fprintf(stderr, "%.*s", (int)words.size, (const char *)words.data);
-    const bool asks = outcome == OUTCOME_SUCCESS && opens_more(bytes_of_buf(&outlook)) && !invocation->json &&
-                      !command_has(invocation, "yes") && isatty(STDIN_FILENO) && isatty(STDERR_FILENO);
-    if (asks && (terminal_ask("End the agreement? [y/N] ", answer, sizeof answer) != OK || (answer[0] != 'y' && answer[0] != 'Y')))
-        outcome = command_fail(invocation, OUTCOME_REFUSED, "the agreement was not ended");
+    if (outcome == OUTCOME_SUCCESS && opens_more(bytes_of_buf(&outlook)))
+        outcome = consent_ask(invocation, bytes_of(NULL, 0), "End the agreement?");
     buf_free(&outlook);
     buf_free(&words);
     return outcome == OUTCOME_SUCCESS ? one_run(invocation) : outcome;
@@ -153,7 +149,7 @@ static const struct command_form forms[] = {
 
 static const struct command_option options[] = {
     {"dry-run", NULL, "only say for whom the agreement would end, and what could be sent afterwards", "terminate"},
-    {"yes", NULL, "do not ask at a terminal", "terminate"},
+    CONSENT_OPTION("terminate"),
     {0},
 };
 

@@ -1,6 +1,7 @@
 /* comity group: groups of agencies and joint operations: made, changed, shown and closed. PROTOCOL.md 5.7 */
 #include "node/cmd/cli/client_objects.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/publish/audience.h"
 #include "node/cmd/sharing/group_conflict.h"
@@ -125,9 +126,10 @@ static enum outcome close_foresee(const struct invocation *invocation) {
         outcome = client_objects(invocation, QUESTION_OF(FEED, ask_feed, &ask), answer_line_marked, &count, 1);
     if (outcome == OUTCOME_SUCCESS)
         command_fail(invocation, outcome,
-                     "nothing was changed. `comity group close %s` deletes %llu object%s here, and the group's objects at all "
-                     "members and former members",
-                     name, (unsigned long long)count, count == 1 ? "" : "s");
+                     "%s`comity group close %s` deletes %llu object%s here, and the group's objects at all members and former "
+                     "members",
+                     command_has(invocation, "dry-run") ? "nothing was changed. " : "", name, (unsigned long long)count,
+                     count == 1 ? "" : "s");
     buf_free(&document), buf_free(&filter);
     return outcome;
 }
@@ -253,7 +255,10 @@ static enum outcome community_run(const struct invocation *invocation) {
 }
 
 static enum outcome close_run(const struct invocation *invocation) {
-    return command_has(invocation, "dry-run") ? close_foresee(invocation) : change_run(invocation);
+    if (command_has(invocation, "dry-run")) return close_foresee(invocation);
+    enum outcome outcome = consent_wanted(invocation) ? close_foresee(invocation) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS) outcome = consent_ask(invocation, bytes_of(NULL, 0), "Close the group for good?");
+    return outcome == OUTCOME_SUCCESS ? change_run(invocation) : outcome;
 }
 
 static enum outcome invite_out(const struct invocation *invocation) { return out_printed_public(invocation, community_run); }
@@ -326,6 +331,7 @@ static const struct command_option options[] = {
     {"verbose", NULL, "list all refusals", "task, done"},
     {"quiet", NULL, "print no notes", "task, done"},
     {"dry-run", NULL, "list the objects that would be deleted, and change nothing", "close"},
+    CONSENT_OPTION("add, remove, admins, close"),
     {"out", "FILE", "write the invitation to FILE instead of standard output", "invite"},
     {0},
 };

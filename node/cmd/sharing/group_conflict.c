@@ -1,14 +1,10 @@
 #include "node/cmd/sharing/group_conflict.h"
 
 #include "node/cmd/cli/cmd.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/control/bodies.h"
 #include "node/formats/json/document.h"
-#include "node/identity/passphrase.h"
-
-#include <unistd.h>
-
-#define ANSWER_BYTES 16
 
 static void member_look(void *context, struct bytes member) {
     struct buf *names = context;
@@ -18,12 +14,7 @@ static void member_look(void *context, struct bytes member) {
 }
 
 enum outcome group_change_confirm(const struct invocation *invocation) {
-    char answer[ANSWER_BYTES] = "";
-    if (invocation->json || !isatty(STDIN_FILENO) || !isatty(STDERR_FILENO)) return OUTCOME_SUCCESS;
-    if (terminal_ask("Make this change to the group? (yes/no) ", answer, sizeof answer) == OK &&
-        (answer[0] == 'y' || answer[0] == 'Y'))
-        return OUTCOME_SUCCESS;
-    return command_fail(invocation, OUTCOME_REFUSED, "nothing was changed");
+    return consent_ask(invocation, bytes_of(NULL, 0), "Make this change to the group?");
 }
 
 enum outcome group_conflict(const struct invocation *invocation) {
