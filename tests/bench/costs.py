@@ -1,5 +1,5 @@
 """costs: what a store of reports costs as it grows, beside 178df0a8: processor time and disk for an object, `restSearch`, a day
-without changes, start and lists, a search during background work, and TLP:RED behind bulk on a thin line.
+without changes, start and lists, a search during background work, judging all text, and TLP:RED behind bulk on a thin line.
 
 BENCH_COST_OBJECTS gives the sizes, with commas between them. BENCH_OLD names the program to compare with; by default 178df0a8 is
 built. The figure `sizing` fills one store of BENCH_SIZING_OBJECTS with this program alone, for the manual's table of sizes."""
@@ -34,6 +34,8 @@ LINE_BYTES = 256_000 // 8
 URGENT_TURNS = 5
 SEARCHES = 200
 VOCABULARY, DESCRIPTION_WORDS = 5000, 20
+RESTRICTED = 1000
+PLAIN = functools.partial(campaigns.texts, [])
 Say = Callable[[str], None]
 
 
@@ -207,7 +209,7 @@ def described(numbers: range) -> Iterator[str]:
         yield text
 
 
-def fill(bench: Any, sites: list[Site], texts: Callable[[range], Iterator[str]] = functools.partial(campaigns.texts, [])) -> None:
+def fill(bench: Any, sites: list[Site], texts: Callable[[range], Iterator[str]] = PLAIN) -> None:
     """The sites take turns with each file, and the one that begins changes."""
     count = sites[0].count // campaigns.OBJECTS
     for turn, first in enumerate(range(0, count, FILE_CAMPAIGNS)):
@@ -276,6 +278,30 @@ def described_add(bench: Any, beside: str, count: int) -> None:
     object_rows_add(bench, "%d with descriptions" % count, new.got, old.got)
 
 
+def restrict(bench: Any, site: Site) -> None:
+    """The author gets values under TLP:RED that nothing names, so that it has to read all that it sends."""
+    author, path = site.pair.a, bench.path("restricted.txt")
+    with open(path, "w", encoding="ascii") as file:
+        file.writelines("restricted-%d.example\n" % number for number in range(RESTRICTED))
+    site.reader.must("publish", path, "--tlp", "red", "--to", author.name)
+    if not wait_until(lambda: author.finds("restricted-%d.example" % (RESTRICTED - 1)), 60, 0.1):
+        raise RuntimeError("the restricted values do not arrive: %s" % author.log_tail())
+    for name, node in (("author", author), ("reader", site.reader)):
+        settle(node)
+        site.got[name] = -processor_s(node)
+
+
+def judging_add(bench: Any, count: int) -> None:
+    """What judging all text costs: this program with a partner's restricted values, beside itself without any."""
+    for what, texts in (("without descriptions", PLAIN), ("with descriptions", described)):
+        with Site(bench.comity, bench.path("free"), count) as free, Site(bench.comity, bench.path("held"), count) as held:
+            restrict(bench, held)
+            fill(bench, [free, held], texts)
+        more_us = (held.got["author"] - free.got["author"]) / count * 1e6
+        bench.table.add("judging all text, %d objects %s" % (count, what), "us", [more_us])
+        bench.table.add("an object with that, by one without, %s" % what, "times", [1 + more_us / free.got["object"]], at_most=1.05)
+
+
 def rows_add(bench: Any, count: int, new: dict[str, float], old: dict[str, float]) -> None:
     def add(name: str, unit: str, value: Callable[[dict[str, float]], float], **target: float) -> None:
         bench.table.add("%s, %d objects" % (name, count), unit, [value(new)], beside=[(BESIDE, value(old))], **target)
@@ -327,6 +353,7 @@ def figure(bench: Any, sizes: list[int], say: Say) -> None:
         if count == sizes[0]:
             jetstream_add(bench, count, new.got["seconds"])
             described_add(bench, beside, count)
+            judging_add(bench, count)
     if len(sizes) > 1:
         bench.table.add("memory of the web process, %d objects by %d" % (sizes[-1], sizes[0]), "times", [web[-1][0] / web[0][0]],
                         at_most=1.5, beside=[(BESIDE, web[-1][1] / web[0][1])])
