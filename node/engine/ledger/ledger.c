@@ -150,6 +150,8 @@ enum err ledger_open(struct engine *engine) {
     if (err == OK && !labelled) rows_put_numbers(batch, ROW_KEY(ROW_LEDGER_LABELS), &last, 1);
     if (last == 0) begin_row(engine, batch);
     start_row(engine, batch);
+    /* The setting takes effect here, whoever has changed the file, and however. */
+    if (engine->settings.factor_optional) ledger_act(engine, batch, NULL, "second factor optional", "web.second_factor");
     store_commit(engine->store, batch, 0);
     ledger_of(engine)->signed_ms = engine_monotonic_ms(engine);
     ledger_witness_load(engine);
