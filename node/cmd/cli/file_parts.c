@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memfd_create */
 #include "node/cmd/cli/file_parts.h"
 
 #include "gossip/records/proof.h"
@@ -10,6 +11,7 @@
 #include "node/identity/trust_files.h"
 #include "node/control/answer.h"
 #include "node/control/requests_objects.h"
+#include "node/formats/file_text.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/json/document.h"
 #include "node/control/requests_publications.h"
@@ -19,7 +21,10 @@
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <unistd.h>
+
+#define TEXT_BYTES_MAX (256u * 1024 * 1024)
 
 /* --- splitting a file into objects --- */
 
@@ -28,10 +33,38 @@ static struct bytes name_of(const char *path) {
     return bytes_of_text(slash ? slash + 1 : path);
 }
 
+/* Appends the text, as far as the file has one. True: it is packed, or a document. */
+static bool text_put(struct buf *text, struct outer_label *label, int fd, enum conversion_purpose purpose) {
+    struct archive_wish archive = {0};
+    struct textfile file = {.fd = fd, .purpose = purpose, .archive = &archive};
+    text->failed |= lseek(fd, 0, SEEK_SET) != 0 || textfile_read_all(&file, text) == ERR_MEMORY;
+    outer_label_add(label, &archive.label.label, "the archive", bytes_of(NULL, 0));
+    buf_put_u8(text, '\n');
+    const bool document = file.packed || file.unwrapped;
+    textfile_close(&file);
+    return document;
+}
+
+/* Reads the very bytes that will be sent, whatever becomes of the file meanwhile. */
+static void content_read(struct outer_label *label, struct buf *words, const char *path, struct bytes content) {
+    struct buf text = {.size_max = TEXT_BYTES_MAX};
+    const int fd = memfd_create("file", MFD_CLOEXEC);
+    textfile_path_label(label, path);
+    file_label_read(label, name_of(path), content);
+    words->failed |= fd < 0 || write(fd, content.data, content.size) != (ssize_t)content.size;
+    const bool document = !words->failed && text_put(&text, label, fd, CONVERSION_REPORT);
+    if (document) (void)text_put(&text, label, fd, CONVERSION_SEARCH); /* what is hidden leaves too */
+    words->failed |= text.failed;
+    if (!words->failed) file_text_read(label, words, name_of(path), bytes_of_buf(&text), document);
+    if (fd >= 0) close(fd);
+    buf_free(&text);
+}
+
 static void bundle_put(const struct invocation *invocation, struct buf *out, const char *path, const char *answers,
-                       struct bytes content, char id[static FILE_ID_BYTES]) {
+                       struct bytes content, struct bytes words, char id[static FILE_ID_BYTES]) {
     struct file_bundle file = {.name = name_of(path),
                                .content = content,
+                               .words = words,
                                .about = dealing_value(invocation, "about"),
                                .answers = bytes_of_text(answers ? answers : ""),
                                .now_ms = clock_wall_ms()};
@@ -42,7 +75,7 @@ static void bundle_put(const struct invocation *invocation, struct buf *out, con
 
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) {
-    struct buf content = {0};
+    struct buf content = {0}, words = {0};
     const int fd = strcmp(path, "-") == 0 ? STDIN_FILENO : open(path, O_RDONLY | O_CLOEXEC);
     enum outcome outcome = OUTCOME_SUCCESS;
     ssize_t got = fd < 0 ? -1 : 1;
@@ -58,16 +91,15 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
                                FILE_PARTS_BYTES_MAX >> 20);
     else if (content.size == 0)
         outcome = command_fail(invocation, OUTCOME_REFUSED, "%s is empty", path);
-    else
-        bundle_put(invocation, out, path, answers, bytes_of_buf(&content), id);
-    if (outcome == OUTCOME_SUCCESS && label) {
-        textfile_path_label(label, path);
-        file_label_read(label, name_of(path), bytes_of_buf(&content));
-    }
+    if (outcome == OUTCOME_SUCCESS && label) content_read(label, &words, path, bytes_of_buf(&content));
+    if (outcome == OUTCOME_SUCCESS && words.failed)
+        outcome = command_fail(invocation, OUTCOME_REFUSED, "the text of %s is too long to be checked: send it in pieces", path);
+    if (outcome == OUTCOME_SUCCESS) bundle_put(invocation, out, path, answers, bytes_of_buf(&content), bytes_of_buf(&words), id);
     if (outcome == OUTCOME_SUCCESS && (out->failed || content.failed))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (fd > STDIN_FILENO) close(fd);
     buf_free(&content);
+    buf_free(&words);
     return outcome;
 }
 

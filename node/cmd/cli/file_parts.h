@@ -22,7 +22,7 @@ enum file_source { FILE_STORED, FILE_EVIDENCE, FILE_OWN_RECORD };
 /* Checks the values of --about and --linked-to. */
 enum outcome file_parts_links_check(const struct invocation *invocation) MUST_USE;
 /* Appends a STIX bundle with the objects that represent the file at `path`, and gives the id of the one that names it. Adds
-   the file's marking to `label`, which may be null. */
+   the file's marking to `label`. That is null only for a file that stays in this agency, whose text is not read. */
 enum outcome file_parts_read(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,
                              char id[static FILE_ID_BYTES], struct outer_label *label) MUST_USE;
 /* Refuses a file whose marking is stricter than `tlp`. Otherwise adds its other markings to `marks`. */

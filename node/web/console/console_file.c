@@ -11,6 +11,10 @@
 #include "node/control/items_body.h"
 #include "node/control/requests_cases.h"
 #include "node/control/requests_publish.h"
+#include "node/formats/file_text.h"
+#include "node/formats/office/paragraphs.h"
+#include "node/formats/office/workbook.h"
+#include "node/formats/text/foreign.h"
 #include "node/formats/intake.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/markings/file_label.h"
@@ -20,6 +24,7 @@
 #include <stdio.h>
 
 #define NAME_BYTES_MAX 255
+#define TEXT_BYTES_MAX (64u * 1024 * 1024)
 #define FRAME_BYTES    (768 * 1024)
 
 struct attaching {
@@ -60,7 +65,7 @@ static bool form_take(struct attaching *attaching, struct file_bundle *file) {
                                  .answers = console_text(ask, "answers"),
                                  .now_ms = attaching->options.now_ms};
     if (!tlp_parse(&attaching->options.tlp, console_text(ask, "tlp")) || attaching->options.tlp == TLP_NONE)
-        return refuse(attaching, ERR_RANGE, "choose a label for the file: the node does not read it");
+        return refuse(attaching, ERR_RANGE, "choose a label for the file");
     if (file->name.size == 0 || file->name.size > NAME_BYTES_MAX || file->about.size > FILE_ABOUT_BYTES_MAX)
         return refuse(attaching, ERR_RANGE, "a file's name has 1 to 255 bytes, and the name of the person in it at most 256");
     if (!uuid_parse(file->uuid, console_text(ask, "uuid"))) return refuse(attaching, ERR_FORMAT, "uuid: give a random UUID");
@@ -69,10 +74,39 @@ static bool form_take(struct attaching *attaching, struct file_bundle *file) {
     return marks_take(attaching, file->about.size > 0 || console_field(ask, "personal").size > 0);
 }
 
-static bool label_bind(struct attaching *attaching, const struct file_bundle *file) {
+/* Appends the text of a Word or Excel file. This process can start no program, so it reads no other documents. */
+static void office_read(struct buf *text, struct bytes content, enum conversion_purpose purpose) {
+    struct conversion conversion = {.purpose = purpose, .text.size_max = TEXT_BYTES_MAX};
+    struct package package = {0};
+    enum err err = package_open(&package, content);
+    if (err == OK) err = (package_find(&package, WORKBOOK_PART) ? workbook_read : paragraphs_word)(&conversion, &package);
+    buf_put(text, bytes_of_buf(&conversion.text));
+    buf_put_u8(text, '\n');
+    text->failed |= err == ERR_MEMORY || err == ERR_TOO_BIG;
+    buf_free(&conversion.text);
+    package_close(&package);
+}
+
+static void text_read(struct outer_label *label, struct buf *words, const struct file_bundle *file) {
+    const struct bytes head = bytes_of(file->content.data, file->content.size < 4096 ? file->content.size : 4096);
+    struct buf text = {0};
+    if (head.size > 4 && memcmp(head.data, "PK\x03\x04", 4) == 0) {
+        office_read(&text, file->content, CONVERSION_REPORT);
+        office_read(&text, file->content, CONVERSION_SEARCH);
+        file_text_read(label, words, file->name, bytes_of_buf(&text), true);
+    } else if (!foreign_binary(head)) {
+        file_text_read(label, words, file->name, file->content, false);
+    }
+    words->failed |= text.failed;
+    buf_free(&text);
+}
+
+static bool label_bind(struct attaching *attaching, const struct file_bundle *file, struct buf *words) {
     struct outer_label label = {0};
     char reason[INTAKE_REASON_BYTES];
     file_label_read(&label, file->name, file->content);
+    if (attaching->case_name.size == 0) text_read(&label, words, file);
+    if (words->failed) return refuse(attaching, ERR_RANGE, "the file's text is too long to be checked: send it in pieces");
     if (!file_label_bind(&label, attaching->options.tlp, &attaching->marks, reason)) return refuse(attaching, ERR_DENIED, reason);
     if (!marks_empty(&attaching->marks)) attaching->options.marks = &attaching->marks;
     return true;
@@ -81,7 +115,7 @@ static bool label_bind(struct attaching *attaching, const struct file_bundle *fi
 static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
     const struct bytes text = console_field(attaching->ask, "content");
     const size_t room = text.size / 4 * 3 + 3;
-    struct buf content = {0};
+    struct buf content = {0}, words = {0};
     uint8_t *place = buf_grow(&content, room);
     size_t size = 0;
     if (place && sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL,
@@ -90,7 +124,10 @@ static bool bundle_make(struct attaching *attaching, struct file_bundle file, st
     else if (place && (size == 0 || size > FILE_PARTS_BYTES_MAX))
         refuse(attaching, ERR_RANGE, size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
     file.content = bytes_of(place, size);
-    if (place && attaching->ask->status == 0 && label_bind(attaching, &file)) file_bundle_write(out, &file, id);
+    const bool bound = place && attaching->ask->status == 0 && label_bind(attaching, &file, &words);
+    file.words = bytes_of_buf(&words);
+    if (bound) file_bundle_write(out, &file, id);
+    buf_free(&words);
     buf_free(&content);
     if (!place || out->failed) refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
     return attaching->ask->status == 0;
