@@ -6,6 +6,7 @@
 #include "node/engine/exchange/dialogue.h"
 #include "node/engine/exchange/leaving.h"
 #include "node/engine/objects/ranks.h"
+#include "node/engine/publish/outgoing.h"
 #include "node/engine/trust/introductions.h"
 
 static const struct module *const levels[] = {
@@ -24,4 +25,5 @@ static const struct module *const levels[] = {
 static const struct dialogue *const dialogues[] = {
     &dialogue_permissions, &dialogue_inquiries, &dialogue_sightings, &dialogue_alerts, &dialogue_pins, &dialogue_access, NULL};
 
-const struct modules engine_modules = {levels, engine_messages, dialogues, leaving_judge, introduced_name, ranks_of_statement};
+const struct modules engine_modules = {levels,          engine_messages,    dialogues,          leaving_judge,
+                                       introduced_name, ranks_of_statement, outgoing_statement, outgoing_reason};

@@ -185,19 +185,23 @@ static enum err carry_out(struct engine *engine, struct client *client, const st
     if ((acts || (request->flags & REQUEST_CHANGES)) && client->process != ROLE_FETCH) backups_act(engine);
     if (request->flags & REQUEST_SHOWS) withdraw_retry(engine);
     *acting_of(engine) = (struct acting){.request = request,
+                                         .client = client,
+                                         .body = frame->body,
                                          .alone = (request->flags & REQUEST_MAY_DESTROY) && !first &&
                                                   two_persons_in_force(engine, bytes_of_text("erase")),
                                          .exception = acting_client_of(client)->exception};
     snprintf(acting_of(engine)->first, sizeof acting_of(engine)->first, "%s", first ? first : "");
-    acting_client_of(client)->later = (struct acting){.request = request, .alone = acting_of(engine)->alone, .later = true};
+    acting_client_of(client)->later =
+        (struct acting){.request = request, .client = client, .alone = acting_of(engine)->alone, .later = true};
+    acting_client_of(client)->own_source = bytes_of(NULL, 0);
     client->reads = (struct reply_reads){.whole = (request->flags & (REQUEST_SHOWS | REQUEST_CHANGES)) == REQUEST_SHOWS,
                                          .changes = (request->flags & REQUEST_CHANGES) != 0};
     server_turn_begin(client, engine->store);
-    const enum err err = request->answer(engine, client, frame);
+    enum err err = request->answer(engine, client, frame);
     server_turn_end(client);
     if (err == OK) descent_deed(engine, client, request);
     const bool held = acting_of(engine)->held;
-    *acting_of(engine) = (struct acting){0};
+    err = acting_end(engine, err);
     return held ? second_person_hold(engine, client, frame, request, bytes_of_text("erase")) : err;
 }
 
@@ -286,8 +290,7 @@ void server_progress(struct engine *engine) {
         if (client->go_on) {
             server_turn_begin(client, engine->store);
             *acting_of(engine) = acting_client_of(client)->later;
-            server_end(client, client->tag, client->go_on(engine, client));
-            *acting_of(engine) = (struct acting){0};
+            server_end(client, client->tag, acting_end(engine, client->go_on(engine, client)));
             server_turn_end(client);
         }
         if (!waiting(client)) frames_go_on(engine, client);

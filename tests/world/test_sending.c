@@ -220,6 +220,52 @@ static void no_partner_silences_the_others(void **state) {
     world_close(world);
 }
 
+static void an_ending_goes_without_its_reason(void **state) {
+    char request[40];
+    struct world *world = scene(15, "red", request);
+    (void)state;
+    said_publish(world, A, (struct said){3, "decoy.example", .how = "--tlp green --to c"});
+    said_publish(world, A, (struct said){4, "other-decoy.example", .how = "--tlp green --to c"});
+    world_run(world, SETTLE);
+    world_must(world, A, "recall %s --reason 'it is " SECRET "'", said_id(3));
+    world_must(world, A, "recall %s --reason 'it is plain.example'", said_id(4));
+    world_must(world, A, "request refuse %s --reason 'ask about " SECRET "'", request);
+    assert_true(told(world, "without its reason"));
+    world_run(world, SETTLE);
+    assert_false(world_finds(world, C, "decoy.example"));
+    assert_non_null(strstr(world_must(world, C, "request show %s", request), "its reason was withheld"));
+    assert_non_null(strstr(world_must(world, C, "recall status %s", said_id(3)), "its reason was withheld"));
+    assert_non_null(strstr(world_must(world, C, "recall status %s", said_id(4)), "it is plain.example"));
+    assert_false(world_holds(world, C, "quiet-relay"));
+    world_close(world);
+}
+
+/* No code of this request knows of the judge. */
+static void the_words_of_any_statement_are_judged(void **state) {
+    char request[40];
+    struct world *world = scene(16, "red", request);
+    (void)state;
+    world_refused(world, A, "derived.held", "permission ask %s --to b --reason 'b has " SECRET "'", said_id(2));
+    world_must(world, A, "permission ask %s --to b --reason 'b has more'", said_id(2));
+    world_must(world, A, "permission ask %s --to c --reason 'c may know " SECRET "'", said_id(1));
+    world_run(world, SETTLE);
+    assert_false(world_holds(world, C, "quiet-relay"));
+    world_close(world);
+}
+
+static void a_person_needs_the_terms_of_personal_data(void **state) {
+    struct world *world = world_open(2, 17);
+    const char *path =
+        world_file(world, "person.json",
+                   "{\"type\":\"identity\",\"spec_version\":\"2.1\",\"id\":\"identity--0c7d1e52-3b9a-4f60-8a14-"
+                   "000000000009\",\"created\":\"2024-01-01T00:00:00.000Z\",\"modified\":\"2024-01-01T00:00:00.000Z\","
+                   "\"identity_class\":\"individual\",\"name\":\"Ida Sample\",\"x_date_of_birth\":\"1971-02-03\"}");
+    (void)state;
+    world_refused(world, A, "only with --personal", "publish %s --tlp amber --to b", path);
+    world_must(world, A, "publish %s --tlp amber --to b --personal --purpose inquiry --legal-basis law --retain-until 30d", path);
+    world_close(world);
+}
+
 /* A file in which the indicator of this number names SECRET. */
 static const char *correction_file(struct world *world, unsigned number) {
     char text[500];
@@ -342,6 +388,9 @@ int main(void) {
                                        world_test(a_permission_lets_the_value_go),
                                        world_test(every_field_of_an_object_is_judged),
                                        world_test(no_partner_silences_the_others),
+                                       world_test(an_ending_goes_without_its_reason),
+                                       world_test(the_words_of_any_statement_are_judged),
+                                       world_test(a_person_needs_the_terms_of_personal_data),
                                        world_test(a_correction_needs_and_keeps_its_source_as_a_publication_does),
                                        world_test(a_value_moves_within_its_group),
                                        world_test(a_user_hears_only_of_what_that_user_may_read),

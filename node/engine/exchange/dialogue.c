@@ -256,6 +256,7 @@ enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct d
                                         .uuid = said->uuid,
                                         .modified_ms = said->modified_ms,
                                         .over_link = said->over_link,
+                                        .judged = said->person != NULL,
                                         .cause = said->marks && !said->known_there ? &cause : NULL};
     if (err == OK && said->person) err = dialogue_gate_person(engine, batch, said, statement.schema);
     return err == OK ? statement_publish(engine, batch, &statement) : err;

@@ -180,7 +180,7 @@ void dialogue_foresee(const struct engine *engine, const struct item *item, void
 struct dialogue_person {
     struct client *client;
     struct bytes own_source;
-    char warning[STRICTER_REASON_BYTES]; /* is set if the message goes with one */
+    bool withheld; /* is set if an ending has gone without its reason */
 };
 /* A message that this agency is about to send to another agency as part of an exchange, such as a request for information. */
 struct dialogue_said {
@@ -192,6 +192,7 @@ struct dialogue_said {
     uint64_t modified_ms; /* of a later issue of an item; otherwise 0 */
     /* send the message over the direct link to the recipient, not through this node's log, if the recipient supports that */
     bool over_link;
+    bool of_group; /* it answers the author of a group's object, so a token's groups bind it (publish/addressing.h) */
     /* Handling marks under which the policy checks the message before it is sent. Set them if the message contains free text or
        refers to an object. Null: the policy does not check the message. */
     struct marks *marks;
@@ -217,7 +218,7 @@ enum err dialogue_answer(struct engine *engine, struct store_batch *batch, const
 enum err dialogue_gate(struct engine *engine, struct dialogue_said *said, struct ledger_basis *cause) MUST_USE;
 /* Is the recipient a basic partner, for which such a message is not (ownlog/node_levels.h)? */
 bool dialogue_gate_leaves_out(struct engine *engine, const struct dialogue_said *said);
-/* The same for what the person's words reveal. An own source or a warning gets its row of the ledger in `batch`. */
+/* The same for what the person's words reveal. An own source gets its row of the ledger in `batch`. */
 enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, const struct dialogue_said *said,
                               const struct schema *schema) MUST_USE;
 /* Returns ERR_DENIED, and tells the client which rule refused the last message. */

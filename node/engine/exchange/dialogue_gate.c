@@ -1,6 +1,7 @@
 /* The policy checks messages that contain free text (requests for information and their answers) and messages about an object. It
    treats them as objects with their own marks. */
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/publish/addressing.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/publish/sender.h"
@@ -9,19 +10,16 @@
 #include "node/engine/exchange/leaving.h"
 #include "node/engine/exchange/dialogue.h"
 
-#include <stdio.h>
 #include <string.h>
 
 /* The policy's verdict on the last message checked, and its recipient; static because they are large and there is one thread. */
 static struct verdict verdict;
 static uint8_t reader[AGENCY_ID_BYTES];
-static char refusal[STRICTER_REASON_BYTES]; /* in place of the verdict's reason, if the policy itself allows the message */
 
 static bool allowed(struct engine *engine, const struct dialogue_said *said, struct ledger_basis *cause) {
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .marks = bytes_of_buf(&said->encoded)};
     const struct leaving_question leaving = {.item = &item, .exception = acting_of(engine)->exception, .reply = said->known_there};
     memcpy(reader, said->to, AGENCY_ID_BYTES);
-    refusal[0] = 0;
     if (!leaving_allowed(engine, &leaving, reader, &verdict, cause)) return false;
     if (!said->known_there) acting_undeclared(engine, acting_without(engine, REQUEST_DISCLOSES));
     ledger_basis_add(cause, &item, NULL);
@@ -31,7 +29,6 @@ static bool allowed(struct engine *engine, const struct dialogue_said *said, str
 bool dialogue_gate_leaves_out(struct engine *engine, const struct dialogue_said *said) {
     if (!level_leave_out(engine, said->to, &(struct item){.type = bytes_of_text(said->type)}, &verdict)) return false;
     memcpy(reader, said->to, AGENCY_ID_BYTES);
-    refusal[0] = 0;
     omitted_basic(engine, said->to);
     return true;
 }
@@ -52,26 +49,23 @@ enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, 
     struct dialogue_person *person = said->person;
     struct sender user;
     struct buf text = {0};
+    if (!said->of_group && !addressing_agencies(engine, bytes_of(said->to, AGENCY_ID_BYTES))) return ERR_DENIED;
     struct stricter_answer answer = {.err = sender_of_client(&user, person->client, person->own_source)};
     if (answer.err == OK) answer.err = schema_write(&text, schema, said->message);
     const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .text = bytes_of_buf(&text)};
     const struct stricter_question question = {.user = &user, .item = &item, .readers = bytes_of(said->to, AGENCY_ID_BYTES)};
     if (answer.err == OK) stricter_judge(engine, &question, &answer);
     buf_free(&text);
-    if (answer.err == ERR_DENIED) {
-        memcpy(reader, said->to, AGENCY_ID_BYTES);
-        verdict.rule = answer.rule;
-        snprintf(refusal, sizeof refusal, "%s", answer.reason);
-    }
-    if (answer.warns) {
-        stricter_warned(&user);
-        snprintf(person->warning, sizeof person->warning, "%s", answer.reason);
-    }
+    if (answer.err == ERR_DENIED)
+        return acting_refuse(engine, server_refuse_as(person->client, ERR_DENIED, "message.policy",
+                                                      WITH(agency, engine_agency_name(engine, said->to)), WITH(rule, answer.rule),
+                                                      WITH(reason, answer.reason)));
     if (answer.err == OK) stricter_record(engine, batch, person->client, &user);
     return answer.err;
 }
 
 enum err dialogue_gate_refuse(const struct engine *engine, struct client *client) {
+    if (acting_of(engine)->refused) return ERR_DENIED; /* not by the policy */
     return server_refuse_as(client, ERR_DENIED, "message.policy", WITH(agency, engine_agency_name(engine, reader)),
-                            WITH(rule, verdict.rule), WITH(reason, refusal[0] ? refusal : verdict.reason));
+                            WITH(rule, verdict.rule), WITH(reason, verdict.reason));
 }

@@ -259,9 +259,9 @@ enum err inquiry_answer(const struct engine *engine, const struct dialogue_perso
     const uint64_t kept_ms = inquiry_retention_ms(row.marks);
     const bool cut = row.until_ms != 0 && kept_ms != 0 && kept_ms < row.until_ms && !row.inquiry.movable;
     const bool attaches = !row.head.of_us && row.head.state == INQUIRY_DRAFT && row.inquiry.attached.count > 0;
-    char warning[2 * STRICTER_REASON_BYTES];
-    snprintf(warning, sizeof warning, "%s%s%s", person->warning, cut && person->warning[0] ? "; " : "",
-             cut ? "the request will be erased before this deadline, for its retention does not move: ask for a new one" : "");
+    const char *warning = "";
+    if (cut) warning = "the request will be erased before this deadline, for its retention does not move: ask for a new one";
+    if (person->withheld) warning = "it went without its reason, which names a value that the other agency may not have";
     return reply(person->client, frame, KEY(row.head.of_us ? "asker" : "asked", AGENCY(engine, row.head.other)),
                  KEY_HEX("id", row.inquiry.id, INQUIRY_ID_BYTES),
                  KEY_IF(attaches, KEY_HEX("marks", row.marks.data, row.marks.size)), KEY("state", states[row.head.state].name),
@@ -326,7 +326,7 @@ enum err inquiry_tell(struct engine *engine, struct client *client, const struct
         return server_refuse_as(client, ERR_DENIED, "request.preservation-answer");
     if (!dialogue_follows(&dialogue_inquiries, &row.head, ask->state))
         return server_refuse_as(client, ERR_DENIED, "request.later-state");
-    struct dialogue_person person = {client, ask->own_source, ""};
+    struct dialogue_person person = {client, ask->own_source, false};
     return inquiry_say_for(engine, &person, frame, at, cancel ? INQUIRY_CANCEL_TYPE : INQUIRY_STATE_TYPE, &news);
 }
 

@@ -1,6 +1,8 @@
 
 #include "crypto/units.h"
 #include "node/control/requests_sharing.h"
+#include "node/engine/objects/recall_ground.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/cases/case_show.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/policy_file.h"
@@ -62,7 +64,7 @@ static enum err send(struct engine *engine, struct client *client, const struct 
     struct marks marks;
     const struct inquiry *inquiry = &row->inquiry;
     const struct ask_request_send *ask = frame->record;
-    struct dialogue_person person = {client, ask->own_source, ""};
+    struct dialogue_person person = {client, ask->own_source, false};
     /* Build the message that carries the request for information. Its default retention limit, `kept_until_ms`, is the time after
        which nobody waits for an answer any more, so that the request is no longer needed. */
     struct dialogue_said said = {.type = INQUIRY_TYPE,
@@ -216,6 +218,14 @@ enum err inquiry_say_for(struct engine *engine, struct dialogue_person *person, 
                          const char *type, struct inquiry_news *news) {
     struct store_batch *batch = store_batch_new(engine->store);
     enum err err = news_say(engine, batch, index, type, news, person);
+    /* An ending always goes, if need be without its reason. */
+    const bool ends = strcmp(type, INQUIRY_CANCEL_TYPE) == 0 || news->state == INQUIRY_REFUSED;
+    if (err == ERR_DENIED && ends && acting_of(engine)->refused) {
+        acting_of(engine)->refused = false;
+        news->reason = bytes_of_text(RECALL_REASON_WITHHELD);
+        err = news_say(engine, batch, index, type, news, person);
+        person->withheld = true;
+    }
     err = dialogue_done(engine, person->client, batch, err, "nothing was sent to the other side");
     return err == OK ? inquiry_answer(engine, person, frame, index) : err;
 }
@@ -261,7 +271,7 @@ enum err inquiry_extend(struct engine *engine, struct client *client, const stru
                       : ask->by_ms == 0 || term.until_ms <= now_ms        ? "the request would still be overdue: give more time"
                                                                           : NULL;
     if (why) return server_refuse(client, ERR_DENIED, "%s", why);
-    struct dialogue_person person = {client, ask->own_source, ""};
+    struct dialogue_person person = {client, ask->own_source, false};
     return inquiry_say_for(engine, &person, frame, at, wish ? INQUIRY_LONGER_TYPE : INQUIRY_TERM_TYPE, &term);
 }
 

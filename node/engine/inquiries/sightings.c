@@ -249,6 +249,7 @@ static enum err count_say(struct engine *engine, const struct object_view *view,
                                  .uuid = uuid,
                                  .marks = &marks,
                                  .known_there = true,
+                                 .of_group = marks_decode(&marks, view->item.marks) == OK && marks.group.size > 0,
                                  .stays_inside = true,
                                  .person = person};
     const uint64_t now_ms = engine_wall_ms(engine);

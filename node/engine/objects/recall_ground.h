@@ -5,6 +5,9 @@
 
 #include "node/engine/objects/recall_text.h"
 
+/* Stands in for a reason that names what its readers may not have. */
+#define RECALL_REASON_WITHHELD "its reason was withheld"
+
 enum recall_ground {
     GROUND_OTHER,     /* the reason is only for people to read */
     GROUND_SINGLE,    /* a TAXII client deleted single versions, so an older one may count again */

@@ -318,6 +318,8 @@ void publisher_drop(struct engine *engine, struct publication *publication) {
     buf_free(&publication->omitted);
     buf_free(&publication->owing);
     buf_free(&publication->answers_told);
+    buf_free(&publication->words);
+    buf_free(&publication->wordless);
     *publication = (struct publication){0};
 }
 

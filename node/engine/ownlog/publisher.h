@@ -133,8 +133,6 @@ struct sender {
     /* the source last recorded in the ledger as the place where the agency found published values by itself, although this node
        also holds them under a stricter label */
     const char *told;
-    uint64_t warnings;                  /* accepted items with a warning (publish/stricter.h) that the ledger does not have yet */
-    uint8_t warned_of[AGENCY_ID_BYTES]; /* the partner whose value the last warning was about */
 };
 
 /* True if the publishing user acts through an access token, and so may replace only some stored objects with a newer version. */
@@ -178,7 +176,8 @@ struct publication {
     struct sender user;      /* the user who publishes; unset if the node itself publishes items again that were approved before */
     struct rank rank;        /* of the current item, if that was published before */
     struct bytes references; /* the current item's references to other objects, as the client extracted them */
-    struct bytes answers;    /* the operator's decisions on the item's unknown markings, for the ledger; empty: none were needed */
+    struct buf words, wordless; /* what the current item's file names, and the item without that (formats/stix/file_words.h) */
+    struct bytes answers; /* the operator's decisions on the item's unknown markings, for the ledger; empty: none were needed */
     /* the operator's decisions on unknown markings that were last written to the ledger as a separate row, so that they are not
        written twice */
     struct buf answers_told;

@@ -137,6 +137,7 @@ enum err statement_publish(struct engine *engine, struct store_batch *batch, con
     enum err err = said->schema ? text_write(&text, said) : OK;
     if (said->schema) whole.text = bytes_of_buf(&text);
     if (err == OK && !sound(statement)) err = ERR_RANGE;
+    if (err == OK) err = engine->modules->statement_goes(engine, statement);
     if (err == OK) record_write(engine, &value, statement);
     if (err == OK) err = buf_result(&value);
     if (err == OK && !batch) batch = own = store_batch_new(engine->store);

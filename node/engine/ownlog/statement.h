@@ -56,12 +56,14 @@ struct statement {
     unsigned needs;
     /* for the ledger: why the object in the message may be disclosed; null: it carries no object */
     const struct ledger_basis *cause;
+    bool judged; /* the whole of it has passed publish/stricter.h already */
 };
 
 /* Queues a statement for this node's log. The statement is durable as soon as `batch` is, so it is sent if and only if the data
    that it refers to is stored. With a null batch it is committed at once. Queued statements for the same readers go into one block.
    Agencies that are no longer pinned are left out; if no recipient is left, the statement is dropped. Does not block, and delays no
-   client. Everything is copied. ERR_RANGE (type, record, sizes, label), ERR_FULL (the queue is full), ERR_MEMORY.
+   client. Everything is copied. ERR_RANGE (type, record, sizes, label), ERR_FULL (the queue is full), ERR_MEMORY;
+   ERR_DENIED, with its message, if a text of the running request may not leave (publish/outgoing.h).
    It waits until all its agencies can be sealed to, so use recipients_say for more than one. */
 enum err statement_publish(struct engine *engine, struct store_batch *batch, const struct statement *statement) MUST_USE;
 

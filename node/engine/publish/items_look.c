@@ -1,10 +1,14 @@
 #include "node/engine/publish/items.h"
+#include "node/engine/publish/addressing.h"
 #include "node/engine/publish/rule_identity.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/origin.h"
 #include "node/engine/publish/outdated.h"
 #include "node/engine/publish/stricter.h"
 #include "node/engine/ownlog/exclusion.h"
+#include "node/formats/affected/finding_part.h"
+#include "node/formats/stix/about.h"
+#include "node/formats/text/person.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -15,13 +19,33 @@ static void deny(struct item_verdict *verdict, const char *rule, const char *rea
     *verdict = (struct item_verdict){.err = ERR_DENIED, .rule = rule, .reason = reason};
 }
 
+/* A record with a name and a date of birth is personal data, whether or not its author has said so. */
+static bool is_unmarked_person(const struct publication *publication, const struct item *item) {
+    struct marks marks;
+    return publication->agencies.size > AGENCY_ID_BYTES && person_record_type(item->type) &&
+           (marks_decode(&marks, item->marks) != OK || !marks.personal) && about_person(item->type, item->text);
+}
+
+static void kind_judge(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {
+    const bool shell = publication->user.exit == POLICY_LOCAL;
+    if (is_unmarked_person(publication, item))
+        deny(verdict, "personal.unmarked",
+             shell ? "this is about a person, and is published only with --personal"
+                   : "this is about a person, and is published only as personal data");
+    /* Only there do the routing table and the right `findings` bind them. */
+    if (finding_part_is(item) && !publication->user.notifies && !shell)
+        deny(verdict, FINDING_RULE, "findings are sent as a notification, and not as objects");
+}
+
 void items_look(struct engine *engine, struct publication *publication, const struct item *item, unsigned flags,
                 struct item_verdict *verdict) {
     static char reason[ORIGIN_REASON_BYTES];
     static struct stricter_answer answer;
     const struct publisher *publisher = publisher_of(engine);
     if (!publication->user.set) return;
-    outdated_judge(engine, publication, item, flags, verdict);
+    if (!addressing_publishes(engine, publication, item, flags)) deny(verdict, ADDRESSING_RULE, ADDRESSING_REASON);
+    if (verdict->err == OK) kind_judge(publication, item, verdict);
+    if (verdict->err == OK) outdated_judge(engine, publication, item, flags, verdict);
     if (verdict->err == OK) rule_identity_judge(engine, publication, item, flags, verdict);
     if (verdict->err != OK) return;
     if (!list_kept(publication->list) &&
@@ -35,6 +59,8 @@ void items_look(struct engine *engine, struct publication *publication, const st
                                                .readers = bytes_of_buf(&publication->agencies),
                                                .more_readers = publication->everybody || (publication->group_set && !named),
                                                .flags = flags,
+                                               .words = bytes_of_buf(&publication->words),
+                                               .affected = publication->user.notifies,
                                                .references =
                                                    flags & CONTROL_ITEM_GENERATED ? bytes_of(NULL, 0) : publication->references};
     stricter_judge(engine, &question, &answer);
@@ -45,12 +71,10 @@ void items_look(struct engine *engine, struct publication *publication, const st
     else if (answer.err != OK)
         *verdict = (struct item_verdict){.err = answer.err, .rule = "item.form", .reason = "what it names cannot be read"};
     if (answer.relies) verdict->rule = STRICTER_OWN_SOURCE;
-    if (answer.warns) verdict->warning = answer.reason;
 }
 
 void items_answer(const struct publication *publication, const struct item_verdict *verdict, struct ledger_basis *cause) {
     char answer[SENDER_SOURCE_BYTES + 16];
-    if (verdict->warning) ledger_basis_add(cause, NULL, CONTROL_RULE_AUDIENCE);
     if (!verdict->rule || strcmp(verdict->rule, STRICTER_OWN_SOURCE) != 0 || !publication->user.relied) return;
     snprintf(answer, sizeof answer, "own source: %s", publication->user.relied);
     ledger_basis_answer(cause, bytes_of_text(answer));

@@ -3,6 +3,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/policy/kept.h"
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_publish.h"
 #include "node/formats/values/stixid.h"
@@ -39,11 +40,14 @@ enum err sender_of_client(struct sender *out, struct client *client, struct byte
     }
     if (principal->role == BY_API) as.who = bytes_of_text(principal->name);
     if (!sender_take(out, &as)) return server_refuse_as(client, ERR_FORMAT, "own-source.long", WITH(most, SENDER_SOURCE_BYTES));
+    acting_client_of(client)->own_source = own_source;
     principal_text(out->by, principal);
     out->group_labels = principal->group_labels;
     out->replace_max = principal->write_max;
     out->replace_scope = principal->scope;
     out->uid = client->uid;
+    const struct request *request = acting_client_of(client)->later.request;
+    out->notifies = request && request->type == FRAME_ASK_NOTIFY;
     return OK;
 }
 
@@ -52,7 +56,9 @@ bool sender_reads(struct engine *engine, const struct sender *sender, const stru
     struct scope scope = sender->scope;
     scope.withheld = 0; /* a tool that gets less may not therefore send more */
     sight_open(&sight, engine, sender->exit, sender->labels, sender->exit == POLICY_LOCAL ? NULL : &scope);
+    const struct client *client = acting_of(engine)->client;
     sight.group_labels = sender->group_labels;
+    sight.findings = client && (client->principal.rights & RIGHT_FINDINGS);
     return sight_allows(&sight, view);
 }
 

@@ -281,7 +281,7 @@ static void on_packed(void *naming, struct bytes text) { named_in_text(naming, t
 
 static void text_judge(struct look *look) {
     const struct item *item = look->item;
-    const bool json = !statement_is(item->type), sourced = finding_part_is(item);
+    const bool json = !statement_is(item->type), sourced = look->user->notifies && finding_part_is(item);
     struct naming naming = {.visit = json ? on_named : on_value, .context = look, .besides = item};
     uint8_t room[FINDING_TEXT_BYTES_MAX];
     for (size_t i = 0; !decided(look) && !look->question->affected && i < item->observable_count; i++)

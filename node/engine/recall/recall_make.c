@@ -1,4 +1,5 @@
 #include "node/engine/ownlog/node_levels.h"
+#include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/runtime.h"
 #include "gossip/codec/schema_table.h"
 #include "gossip/statements/share.h"
@@ -95,6 +96,7 @@ struct making {
     struct buf ids; /* of the recalled objects, encoded as in the notice */
     uint32_t id_count;
     struct secrecy source; /* of the recalled objects */
+    struct bytes reason;   /* as its readers get it */
     struct buf stays;      /* struct recall_stay */
     struct buf asked; /* offsets in `stays` (4 bytes each) of items that the policy may judge differently from the previous item */
     struct buf alike; /* the policy's inputs for the last of those items */
@@ -281,7 +283,7 @@ static enum err items_sort(struct making *making) {
 static enum err notice_encode(struct making *making, struct buf *out) {
     struct recall_notice notice = {.block = making->block, .cause = making->task->cause, .time_ms = engine_wall_ms(making->engine)};
     struct buf text = {0}, items = {0};
-    notice.reason = bytes_of_buf(&making->task->reason);
+    notice.reason = making->reason;
     notice.items = recall_items_pack(&items, making->recall.map);
     /* The ids are optional: a recall of very many objects leaves them out. */
     if (making->ids.size < STATEMENT_TEXT_BYTES_MAX / 2)
@@ -390,6 +392,20 @@ static void strength_keep(struct making *making, const struct publication *publi
     slots_used(engine, &publication->audience);
 }
 
+/* The recall goes in any case. A block's readers may be others than the next block's, so each has its own answer. */
+static void reason_choose(struct making *making, const struct publication *publication) {
+    struct engine *engine = making->engine;
+    struct buf readers = {0};
+    making->reason = bytes_of_buf(&making->task->reason);
+    if (making->reason.size == 0 || recall_ground_of(making->reason) != GROUND_OTHER) return;
+    ledger_recipients(engine, publication, &readers);
+    if (readers.failed || !engine->modules->reason_goes(engine, making->reason, making->source.tlp, bytes_of_buf(&readers))) {
+        making->reason = bytes_of_text(RECALL_REASON_WITHHELD);
+        engine_notice(engine, "a recall went without its reason, which names a value that its readers may not have");
+    }
+    buf_free(&readers);
+}
+
 static enum err entries_draft(struct making *making) {
     struct engine *engine = making->engine;
     struct publication publication = {0};
@@ -402,6 +418,7 @@ static enum err entries_draft(struct making *making) {
     audience_again(making, &publication.audience);
     publication.returns = publisher_of(engine)->returns;
     exclusion_of(engine->store, making->place.holder, &publication.withheld);
+    reason_choose(making, &publication);
     builder->block = replacement_make(making, &rest, &err);
     ledger_basis_add(&making->cause, NULL, "recall");
     builder->cause = making->cause;

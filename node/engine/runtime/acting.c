@@ -16,6 +16,19 @@ void acting_undeclared(struct engine *engine, const struct request *request) {
                   request->name);
 }
 
+enum err acting_refuse(struct engine *engine, enum err err) {
+    struct client *client = acting_of(engine)->client;
+    acting_of(engine)->refused = client != NULL;
+    if (client) acting_client_of(client)->refusal = client->refusal;
+    return err;
+}
+
+enum err acting_end(struct engine *engine, enum err err) {
+    struct client *client = err != OK && acting_of(engine)->refused ? acting_of(engine)->client : NULL;
+    *acting_of(engine) = (struct acting){0};
+    return client ? server_refuse_with(client, ERR_DENIED, &acting_client_of(client)->refusal) : err;
+}
+
 enum err acting_destroys(struct engine *engine) {
     struct acting *acting = acting_of(engine);
     if (!acting->request || (acting->request->flags & REQUEST_DESTROYS)) return OK;

@@ -5,6 +5,7 @@
 #define NODE_MODULE_H
 
 #include "crypto/bytes.h"
+#include "gossip/records/label.h"
 #include "gossip/records/rank.h"
 
 struct client;
@@ -110,6 +111,7 @@ struct message_type {
 /* May a statement that was allowed on the grounds `queued` go to this agency now? OK adds today's grounds to `cause`.
    ERR_DENIED: it never goes there. ERR_BUSY: it waits. */
 struct ledger_basis;
+struct statement;
 typedef enum err statement_judge(struct engine *engine, const struct item *statement, const uint8_t *reader,
                                  const struct ledger_basis *queued, struct ledger_basis *cause);
 
@@ -122,6 +124,9 @@ struct modules {
     /* The name that an agency which is not pinned gives itself, in a card that a partner has sent. False: there is none. */
     bool (*stranger_name)(const struct engine *engine, const uint8_t *agency_id, char *name);
     struct rank (*rank)(struct engine *engine, const struct item *statement); /* of the object that it carries */
+    /* The judge of what leaves (publish/outgoing.h). */
+    enum err (*statement_goes)(struct engine *engine, const struct statement *statement);
+    bool (*reason_goes)(struct engine *engine, struct bytes reason, enum tlp tlp, struct bytes readers);
 };
 
 /* Loops over all modules, in their order. `modules` may be null. Do not leave the loop with `break`. */
