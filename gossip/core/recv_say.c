@@ -17,7 +17,7 @@ void say_send(struct gossip *gossip, const struct event *event) {
         gossip_due(gossip, gossip->overlay_due_ms);
         return;
     }
-    if (asked && (event->say.item.size == 0 || !features_full(features_read(link->instance_peer)))) return;
+    if ((features_read(link->instance_peer) & FEATURE_SAY) == 0 || (asked && event->say.item.size == 0)) return;
     struct buf *message = emit_buf(gossip);
     if (!message) return;
     if (asked)

@@ -16,8 +16,9 @@
 
 /* All that release 0.6.0 announces. It tests each of these bits, so none may be dropped or reused. */
 #define FEATURES_FULL 0x3faedff3u
-/* The one among them that counts by itself: chains with a charter, and the forms of TRUST and TAGS that go with them. */
-#define FEATURE_CHARTERS (1u << 6)
+/* Two of them count by themselves, because they concern only the link. */
+#define FEATURE_CHARTERS (1u << 6) /* chains with a charter, and the forms of TRUST and TAGS that go with them */
+#define FEATURE_SAY      (1u << 7) /* statements over the link, so that no log shows who has answered */
 /* All that release 0.7.0 adds. Bit 31 is the last one, and is kept to announce that further features follow. */
 #define FEATURE_0_7_0 (1u << 30)
 #define FEATURES_HERE (FEATURES_FULL | FEATURE_0_7_0)

@@ -41,7 +41,7 @@ enum message_kind {
     MESSAGE_SUMS = 20,     /* heads of our common logs by bucket: tell me those that differ */
     MESSAGE_STREAM = 21,   /* entries of several logs, within the credit that HEADS gave */
     MESSAGE_LACKS = 22,    /* payloads that I lack and don't ask for, and why; to full nodes only */
-    MESSAGE_SAY = 23,      /* a statement for you alone, which stands in no log; likewise */
+    MESSAGE_SAY = 23,      /* a statement for you alone, which stands in no log: FEATURE_SAY */
     MESSAGE_SAID = 24      /* yours is on my disk */
 };
 

@@ -142,6 +142,11 @@ bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static
     return true;
 }
 
+bool level_says(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct item *item) {
+    if (!node_is_basic(engine, node_id)) return true;
+    return (find(engine, node_id)->features & FEATURE_SAY) && level_reach_of(engine, item) == GOES_TO_ALL;
+}
+
 enum err level_readers_add(const struct engine *engine, struct audience *audience, size_t agency_index) {
     size_t kept = audience->count;
     const enum err err = audience_add(audience, engine->gossip, agency_index, engine_wall_ms(engine));

@@ -51,6 +51,8 @@ enum level_reach level_reach_of(const struct engine *engine, const struct item *
 /* Is the agency a basic partner, for which the item is not? Then *out is the refusal. */
 bool level_leave_out(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], const struct item *item,
                      struct verdict *out);
+/* May this statement go to the node over their link (say.h)? Otherwise it goes through the log, if at all. */
+bool level_says(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], const struct item *item);
 /* audience_add for anything but endings: it leaves out this agency's basic nodes. They catch up as nodes do that were away. */
 enum err level_readers_add(const struct engine *engine, struct audience *audience, size_t agency_index) MUST_USE;
 

@@ -39,14 +39,17 @@ static struct say_queue *queue_of(struct says *says, const uint8_t *node_id) {
 
 /* --- queueing direct messages --- */
 
-/* Appends the ids of the agency's unrevoked nodes, except this node. False: one of them is basic, and reads only logs. */
-static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const uint8_t *only) {
+/* Appends the ids of the agency's unrevoked nodes, except this node. False: the statement cannot go to one of them
+   over a link. */
+static bool nodes_add(const struct engine *engine, struct buf *nodes, const uint8_t *agency_id, const struct statement *statement) {
+    const struct item item = {.type = bytes_of_text(statement->type), .text = statement->text};
+    const uint8_t *only = statement->node_id;
     const struct agency *agency = engine_agency(engine, agency_id);
     for (size_t i = 0; agency && i < agency->node_count; i++) {
         const struct agency_node *node = &agency->nodes[i];
         bool meant = !only || memcmp(node->id, only, NODE_ID_BYTES) == 0;
         if (!meant || node->revoked || memcmp(node->id, engine->node_id, NODE_ID_BYTES) == 0) continue;
-        if (node_is_basic(engine, node->id)) return false;
+        if (!level_says(engine, node->id, &item)) return false;
         buf_put_raw(nodes, node->id, NODE_ID_BYTES);
     }
     return true;
@@ -67,8 +70,8 @@ bool say_keep(struct engine *engine, struct store_batch *batch, const struct sta
     struct buf nodes = {0};
     bool all = statement->text.size < LIMIT_SAY_BYTES / 2 && says_of(engine);
     for (size_t i = 0; all && i < statement->agency_count; i++)
-        all = nodes_add(engine, &nodes, statement->agencies + i * AGENCY_ID_BYTES, statement->node_id);
-    if (all) all = nodes_add(engine, &nodes, engine->agency_id, statement->node_id);
+        all = nodes_add(engine, &nodes, statement->agencies + i * AGENCY_ID_BYTES, statement);
+    if (all) all = nodes_add(engine, &nodes, engine->agency_id, statement);
     *err = nodes.failed ? ERR_MEMORY : OK;
     for (size_t at = 0; all && *err == OK && at < nodes.size; at += NODE_ID_BYTES)
         *err = node_keep(engine, batch, nodes.data + at, record);
@@ -147,7 +150,9 @@ static enum err record_send(struct engine *engine, const struct say_queue *queue
     if (err == OK && !found) err = ERR_NOT_FOUND;
     if (err == OK && !statement_record_item(engine, bytes_of_buf(&record), &item, &needs)) err = record_drop(engine, key);
     if (err == OK) {
-        err = say_seal(engine, queue->node_id, number, item, needs, &sealed);
+        struct item decoded;
+        const bool fits = item_decode(&decoded, item) == OK && level_says(engine, queue->node_id, &decoded);
+        err = fits ? say_seal(engine, queue->node_id, number, item, needs, &sealed) : ERR_DENIED;
         if (err == ERR_DENIED)
             err = record_move(engine, key, bytes_of_buf(&record));
         else if (err != OK && err != ERR_BUSY)
@@ -233,9 +238,9 @@ static void queue_work(struct engine *engine, struct say_queue *queue, uint64_t 
         node = agency_node_find(engine_agency(engine, log.agency_id), queue->node_id);
     if (!node || node->revoked)
         queue_leave(engine, queue, true);
-    else if (log.linked && !node_is_basic(engine, queue->node_id))
+    else if (log.linked)
         queue_send(engine, queue, now_ms);
-    else if (log.linked || queue_hopeless(engine, queue) || !queue_dial(engine, queue, log.head, now_ms))
+    else if (queue_hopeless(engine, queue) || !queue_dial(engine, queue, log.head, now_ms))
         queue_leave(engine, queue, false);
 }
 

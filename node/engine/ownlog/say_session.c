@@ -3,6 +3,7 @@
 #include "crypto/hash.h"
 #include "crypto/secret.h"
 #include "crypto/verify.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/pair_texts.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/ownlog/say.h"
@@ -93,7 +94,10 @@ static enum err slot_fill(struct engine *engine, struct epoch_reader *reader, un
     if (reader->prekey_id != newest) return ERR_DENIED;
     /* Wait until the log entry with the ML-KEM ciphertext is durable: the recipient needs it to open the session. */
     if ((needs & STRENGTH_ML_KEM) && publisher_of(engine)->durable < publisher_of(engine)->shared_seq) return ERR_BUSY;
-    *strength = slots_fill_one(engine, reader);
+    if (node_is_basic(engine, reader->node_id)) /* it may not try a pre-shared key */
+        *strength = pairs_fill(engine, reader) ? STRENGTH_ML_KEM : STRENGTH_X25519;
+    else
+        *strength = slots_fill_one(engine, reader);
     /* The recipient may have missed a secret from a payload, so a message that needs ML-KEM opens a new session. */
     if (!(needs & STRENGTH_ML_KEM) && pairs_due(engine, &one, PAIRS_IN_ENTRY)) *strength &= ~(unsigned)STRENGTH_ML_KEM;
     return strength_covers(*strength, needs) ? OK : ERR_DENIED;
