@@ -1,18 +1,15 @@
-"""commits: programs of other commits of this repository, built from its history and kept in the cache (tools/cache.py): for tests
-and figures that need a node of another version beside the one at hand."""
+"""commits: the last release's program, built from this repository's history and kept in the cache (tools/cache.py): for tests and
+figures that need it beside the one at hand."""
 import fcntl
-import filecmp
 import os
-import shutil
 import subprocess
 import tempfile
 
 from tools import cache
 
 ROOT = os.path.dirname(os.path.dirname(os.path.abspath(__file__)))
-RELEASES = ("a20d11e", "484b1f0")
-RELEASED = RELEASES[0]  # the first released version
-KEPT = 16  # programs that stay in the cache
+RELEASE = "6cbdee31"
+KEPT = 4  # programs that stay in the cache
 PLAIN = "-O0 -U_FORTIFY_SOURCE -w"  # compiled in a third of the time: for stories, never for figures
 
 
@@ -35,11 +32,6 @@ def whole(commit):
     return found
 
 
-def previous():
-    """The commit in front of the sources at hand: the last one while they are changed, otherwise the one before it."""
-    return whole("HEAD" if _git("status", "--porcelain", "--untracked-files=no") else "HEAD~1")
-
-
 def extract(commit, folder, *paths):
     """Writes the commit's files into the folder: all of them, or those below these paths."""
     with subprocess.Popen(["git", "-C", ROOT, "archive", commit, *paths], stdout=subprocess.PIPE) as archive:
@@ -55,25 +47,6 @@ def _run_make(folder, *words):
                           stderr=subprocess.STDOUT, text=True, check=False)
 
 
-def _lend_objects(folder):
-    """What was compiled here of the same sources is not compiled again: a file that differs is newer than all objects, and make
-    does the rest."""
-    here = os.path.join(ROOT, "build")
-    if not filecmp.cmp(os.path.join(ROOT, "Makefile"), os.path.join(folder, "Makefile"), shallow=False) or _run_make(ROOT,
-            "-q").returncode != 0:
-        return
-    for part in ("crypto", "gossip", "node"):
-        shutil.copytree(os.path.join(here, part), os.path.join(folder, "build", part), ignore=shutil.ignore_patterns("*.a"))
-        for place, _, names in os.walk(os.path.join(folder, part)):
-            for name in names:
-                path = os.path.join(place, name)
-                there = os.path.join(ROOT, os.path.relpath(path, folder))
-                if os.path.exists(there) and filecmp.cmp(there, path, shallow=False):
-                    shutil.copystat(there, path)
-                else:
-                    os.utime(path)
-
-
 def _make(folder, flags):
     made = _run_make(folder, "-j%d" % (os.cpu_count() or 1), *(["CFLAGS=" + flags] if flags else []))
     if made.returncode != 0:
@@ -84,8 +57,6 @@ def _build(commit, flags, home):
     """The bytes of the commit's program."""
     with tempfile.TemporaryDirectory(dir=home) as folder:
         extract(commit, folder)
-        if flags:
-            _lend_objects(folder)
         _make(folder, flags)
         with open(os.path.join(folder, "build", "comity"), "rb") as file:
             return file.read()

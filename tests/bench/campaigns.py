@@ -19,7 +19,7 @@ from nodes import Node, wait_until
 from verdicts import processor_s
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from commits import RELEASES, program  # noqa: E402
+from commits import RELEASE, program  # noqa: E402
 
 AUTHORS = 5
 OBJECTS, INDICATORS, RELATIONSHIPS, MALWARE = 100, 60, 36, 3
@@ -117,7 +117,7 @@ class Community:
 
 
 def beside(bench: Any, say: Callable[[str], None]) -> str:
-    return os.environ.get("BENCH_BESIDE") or str(program(RELEASES[-1], bench.build, say))
+    return os.environ.get("BENCH_BESIDE") or str(program(RELEASE, bench.build, say))
 
 
 def run_once(bench: Any, programs: dict[str, str], files: list[str], last: str) -> dict[str, dict[str, float]]:
@@ -153,14 +153,14 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
             theirs.append(None)
     rates = {name: [count / result[name]["seconds"] for result in results] for name in programs}
     bench.table.add("campaigns to durable and searchable, %d objects" % count, "objects/s", rates["new"],
-                    beside=[(RELEASES[-1], statistics.median(rates["old"]))])
-    bench.table.add("the same, ratio to %s" % RELEASES[-1], "times", [new / old for new, old in zip(rates["new"], rates["old"])],
+                    beside=[(RELEASE, statistics.median(rates["old"]))])
+    bench.table.add("the same, ratio to %s" % RELEASE, "times", [new / old for new, old in zip(rates["new"], rates["old"])],
                     at_least=2)
     if all(theirs):
         bench.table.add("the same, ratio to NATS JetStream", "times", [new / other for new, other in zip(rates["new"], theirs)])
     else:
         bench.table.note("NATS: %s" % (nats.why_not(bench) or "its client failed in every try"))
-    for name, label in (("new", "this program"), ("old", RELEASES[-1])):
+    for name, label in (("new", "this program"), ("old", RELEASE)):
         used = {part: statistics.median(result[name][part] for result in results) / count * 1e6 for part in ("command", "author",
                                                                                                              "reader")}
         bench.table.note("campaigns, CPU of %s, us an object: %s; sum %.1f" % (

@@ -1,7 +1,7 @@
 """community: thirty real nodes, of which six only dial out, are founded as the tutorial does it. Then one sends a report to all,
 and the others write twice 100 comments on another for all readers.
 
-The idle cost is compared with the same nodes under 0db2cf9d, pinned by hand. BENCH_COMMUNITY_NODES and BENCH_COMMUNITY_IDLE_S give
+The idle cost is compared with the same nodes under the last release, pinned by hand. BENCH_COMMUNITY_NODES and BENCH_COMMUNITY_IDLE_S give
 other sizes; BENCH_COMMUNITY_BEFORE names that release's program, which is built otherwise."""
 import contextlib
 import json
@@ -16,7 +16,7 @@ from nodes import Node, Relay, wait_until
 sys.path.append(os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import commits  # noqa: E402
 
-BEFORE = "0db2cf9d"
+BEFORE = commits.RELEASE
 SETTLE_S = 90  # probes and the first choice of neighbours are over by then
 REPORT_VALUES = 1000
 COMMENTS = 100

@@ -1,22 +1,16 @@
 """editions: a long list, published again and again with a hundredth of it changed: bytes on the link, disk and processor time.
-First to a reader of this release alone; then to that one and one of release 0.3.0, for which blocks are sealed again.
 Then a list as it ages: an edition every ten days with a twentieth changed, and the cost of the 10th and the 110th.
 
 BENCH_EDITIONS and BENCH_EDITION_VALUES give other sizes; the promise is 48 and 100,000, and 0 editions leave these two out.
-BENCH_AGED_VALUES is the size of the ageing list, 20,000. BENCH_OLD names a program of 178df0a8."""
+BENCH_AGED_VALUES is the size of the ageing list, 20,000."""
 import json
 import os
 import random
 import resource
 import statistics
-import sys
 
 from nodes import Node, wait_until
 
-sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from commits import program  # noqa: E402
-
-OLD = "178df0a8"
 SHARE_MAX = 20  # per cent of the first edition's bytes
 AGED_STEP_MS = 10 * 86_400_000
 AGED_WINDOW = 4  # editions: within 40 days each block that has lost a value is recalled once
@@ -151,6 +145,4 @@ def aged(bench, count, size, say):
 def figure(bench, count, size, say):
     if count == 0:
         return
-    old = os.environ.get("BENCH_OLD") or program(OLD, bench.build, say)
     series(bench, {"new": bench.comity}, count, size, say)
-    series(bench, {"new": bench.comity, "old": old}, count, size, say)

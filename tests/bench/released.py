@@ -1,4 +1,4 @@
-"""released: publishing and exports beside commit a20d11e, the released version, in one run: the two programs take turns, so that a
+"""released: publishing and exports beside the last release, in one run: the two programs take turns, so that a
 machine whose speed drifts treats both alike. The old program is built once, from this repository's history, below the build
 folder."""
 import os
@@ -7,7 +7,7 @@ import sys
 import time
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from commits import RELEASED, program  # noqa: E402
+from commits import RELEASE, program  # noqa: E402
 
 FORMATS = ["list", "csv", "rpz", "nftables", "suricata", "stix", "misp"]
 AT_LEAST = 0.95
@@ -30,7 +30,7 @@ def ratios(took, each):
 
 def figure(bench, pair_new, count, turns, publish_timed, say):
     """`pair_new(comity, name)` makes two nodes of a program. `count` objects in PARTS files; each export `turns` times."""
-    programs = {"old": program(RELEASED, bench.build, say), "new": bench.comity}
+    programs = {"old": program(RELEASE, bench.build, say), "new": bench.comity}
     part = count // PARTS
     took = {}
 
@@ -43,17 +43,17 @@ def figure(bench, pair_new, count, turns, publish_timed, say):
     with pair_new(programs["old"], "released-old").start() as old, pair_new(programs["new"], "released-new").start() as new:
         pairs = {"old": old, "new": new}
         for number in range(PARTS):
-            say("beside %s: publish, part %d of %d" % (RELEASED, number + 1, PARTS))
+            say("beside %s: publish, part %d of %d" % (RELEASE, number + 1, PARTS))
             path, _ = bench.bundle(number * part, part)
             last = [value[1] for value in bench.values[(number + 1) * part - 3:(number + 1) * part]]
             turn(number, "publish", lambda which, path=path, last=last: publish_timed(pairs[which], path, last)[0])
         for each in FORMATS:
-            say("beside %s: export %s" % (RELEASED, each))
+            say("beside %s: export %s" % (RELEASE, each))
             for which in ("old", "new"):
                 export_seconds(pairs[which].a, each, bench.path("exported"))  # the first one fills caches
             for number in range(turns):
                 turn(number, each, lambda which, each=each: export_seconds(pairs[which].a, each, bench.path("exported")))
     for each in ["publish"] + FORMATS:
         what = "publish" if each == "publish" else "export " + each
-        bench.table.add("%s of %d objects, by %s" % (what, part if each == "publish" else count, RELEASED), "times as fast",
+        bench.table.add("%s of %d objects, by %s" % (what, part if each == "publish" else count, RELEASE), "times as fast",
                         ratios(took, each), at_least=AT_LEAST)

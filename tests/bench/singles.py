@@ -6,7 +6,7 @@ import statistics
 import time
 from typing import Any, Callable
 
-from campaigns import RELEASES, beside
+from campaigns import RELEASE, beside
 from nodes import Node, wait_until
 from verdicts import processor_s
 
@@ -50,10 +50,10 @@ def figure(bench: Any, count: int, runs: int, say: Callable[[str], None]) -> Non
 
     for key in ("acknowledged", "arrived"):
         bench.table.add("%d single publications, %s" % (count, key), "1/s", [result[key] for result in new],
-                        beside=[(RELEASES[-1], median(old, key))])
-    bench.table.add("acknowledged, ratio to %s" % RELEASES[-1], "times",
+                        beside=[(RELEASE, median(old, key))])
+    bench.table.add("acknowledged, ratio to %s" % RELEASE, "times",
                     [ours["acknowledged"] / theirs["acknowledged"] for ours, theirs in zip(new, old)])
-    bench.table.add("links that a reader of %s cut" % RELEASES[-1], "", [sum(result["cuts"] for result in new)], at_most=0)
-    for label, results, made in (("this program", new, count), (RELEASES[-1], old, count // 5)):
+    bench.table.add("links that a reader of %s cut" % RELEASE, "", [sum(result["cuts"] for result in new)], at_most=0)
+    for label, results, made in (("this program", new, count), (RELEASE, old, count // 5)):
         bench.table.note("singles, %s: %d publications in %d entries, %.0f us of the author's CPU each, %d links cut" % (
             label, made, median(results, "entries"), median(results, "cpu"), median(results, "cuts")))

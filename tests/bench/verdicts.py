@@ -19,7 +19,7 @@ from nodes import Node, wait_until
 from taxii import web_enable
 
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
-from commits import RELEASES, program  # noqa: E402
+from commits import RELEASE, program  # noqa: E402
 
 AUTHORS = 5
 INDICATORS = 24  # of a report. With as many relationships, its malware and itself, it is 50 objects
@@ -214,7 +214,7 @@ def publishing_measure(bench: Any, old: str) -> None:
     finally:
         for node in nodes:
             node.stop()
-    bench.table.add("publishing reports, by processor time, beside %s" % RELEASES[-1], "", ratios, at_least=0.85)
+    bench.table.add("publishing reports, by processor time, beside %s" % RELEASE, "", ratios, at_least=0.85)
 
 
 def figure(bench: Any, numbers: list[int], say: Callable[[str], None]) -> None:
@@ -241,4 +241,4 @@ def figure(bench: Any, numbers: list[int], say: Callable[[str], None]) -> None:
     finally:
         for each in authors + [node]:
             each.stop()
-    publishing_measure(bench, os.environ.get("BENCH_VERDICT_BESIDE") or program(RELEASES[-1], bench.build, say))
+    publishing_measure(bench, os.environ.get("BENCH_VERDICT_BESIDE") or program(RELEASE, bench.build, say))

@@ -4,7 +4,7 @@
   MISP_KEY=... versus.py --misp https://127.0.0.1:8443 --misp-ca tls.crt --misp-pids 411 412 413
   versus.py --beside /usr/bin/comity
 
-The MISP must be empty and on the loopback, and the events stay in it. `bench.py versus` measures beside the release ebf1ab01.
+The MISP must be empty and on the loopback, and the events stay in it. `bench.py versus` measures beside the last release.
 The figures are processor time, without that of this script. Every answer is checked against the events."""
 import argparse
 import collections
@@ -26,7 +26,7 @@ from nodes import wait_until  # noqa: E402
 from table import Table, say  # noqa: E402
 from versus_sides import BLOCKED_TYPES, Comity, Event, Misp, Side  # noqa: E402
 
-BEFORE = "ebf1ab01"
+BEFORE = commits.RELEASE
 EVENT_ATTRIBUTES = 250
 TYPES = ["ip-dst"] * 5 + ["domain"] * 4 + ["sha256"] * 4 + ["url"] * 3 + ["md5"] * 2 + ["hostname", "email-src"]
 QUIET_S, QUIET_SHARE = 1.0, 0.05  # background work is over when a side uses less than this share of a processor for so long

@@ -2,9 +2,7 @@
 
 Its model is unchanged. Its driver is mended in two points. A restored node queues publications before it has caught up, so a step
 also waits for `showing`. The driver does not see the copies that an added node is owed, so settling gives them time.
-With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that earlier release, also after a restore. What its feed
-shows is judged like any node's. Where one of its exits differs from that feed, the earlier program disagrees with itself: this is
-the exemption `earlier-exit`, which is printed and counted. deploy/manual/concepts/exceptions.md names it."""
+With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that program, such as the last release's."""
 import importlib
 import os
 import sys
@@ -37,16 +35,6 @@ class Mixed(histories.Processes):
 
 
 class Run(histories.Run):
-    exempt = set()  # the runs that needed `earlier-exit`
-
-    def compare(self):
-        faults = super().compare()
-        earlier = [(kind, text) for kind, text in faults if kind.endswith(" than feed") and text.split(",")[0] in sys.argv[4:]]
-        for kind, text in earlier:
-            self.limits.add("earlier-exit: %s: %s" % (kind, text))
-            Run.exempt.add(self)
-        return [fault for fault in faults if fault not in earlier]
-
     def settle(self, long=False):
         if "a3" in self.nodes or "b2" in self.nodes:
             self.host.wait(COPIES_SECONDS)
@@ -62,6 +50,4 @@ if len(sys.argv) == 5:
     os.environ.pop("WORLD", None)
     histories.Processes = Mixed
 right = histories.main(int(sys.argv[1]), int(sys.argv[2]))
-if len(sys.argv) == 5:
-    print("%d histories needed the exemption earlier-exit" % len(Run.exempt))
 sys.exit(0 if right else 1)

@@ -8,10 +8,12 @@ import subprocess
 import sys
 import time
 
-from lib import NOT_FOUND, OK, ROOT, Node, check, check_equal, feed_id, indicators, main, must, skip, story, wait_until
+from lib import (COMITY, NOT_FOUND, OK, ROOT, Node, check, check_equal, feed_id, indicator, indicators, main, must, skip, story,
+                 wait_until)
 
 ARCHIVE = os.path.join(ROOT, "..", "shared", "releases", "a20d11e.tar.zst")
 SECOND_ARCHIVE = os.path.join(os.path.dirname(ARCHIVE), "484b1f0.tar.zst")
+COPIES = os.path.join(ROOT, "tests", "e2e", "released", "copies-of-0.3.0.tar.zst")
 SPACE = "COMITY_STORED_SPACE"
 NAMES = ["alpha", "beta", "gamma"]
 ASKED = {"groups": ["group", "list"], "agreements": ["agreement", "list"], "requests": ["request", "list"],
@@ -219,6 +221,52 @@ def what_the_second_release_stored(place):
     check_equal(nodes["alpha"]("recall", facts["passed_on"], "--reason", "a mistake").code, OK,
                 "an old object that was passed on is recalled")
     must(lambda: all(node("get", facts["passed_on"]).code == NOT_FOUND for node in nodes.values()), 90, "it is gone everywhere")
+
+
+@story
+def later_releases(place):
+    """Each later archive comes with a script that asks its nodes, tools and backups. They have the same ports, so each gets a
+    network namespace."""
+    if SPACE not in os.environ:
+        skip("the shared folder is not beside this checkout, or no network namespace can be made here")
+    for commit in ("178df0a8", "0db2cf9d", "ebf1ab01", "6cbdee31"):
+        script = os.path.join(os.path.dirname(ARCHIVE), "check-" + commit)
+        done = subprocess.run(["unshare", "-n", "sh", "-c", 'ip link set lo up && exec "$0"', script], cwd=place.dir, text=True,
+                              env=dict(os.environ, COMITY=COMITY), stdin=subprocess.DEVNULL, capture_output=True, check=False)
+        check_equal(done.returncode, 0, "what %s stored opens whole" % commit, done.stdout[-2000:], done.stderr[-2000:])
+
+
+@story
+def copies_of_the_third_release(place):
+    """Release 0.3.0 told its sibling of no copy. It does so after its upgrade, and the sibling recalls the copy in its name.
+
+    In the archive, `old` ran 0.3.0 and the others 0.6.0. It had published single.example to `first`, copied.example to `first` and
+    then to `later`, and part-0.example and part-1.example one by one to a group, which `later` then joined with its history."""
+    if SPACE not in os.environ:
+        skip("no network namespace can be made here")
+    subprocess.run(["tar", "--zstd", "-x", "--no-same-owner", "--warning=no-timestamp", "-f", COPIES, "-C", place.dir], check=True)
+    with open(place.path("facts.json"), encoding="ascii") as file:
+        clock = soon_after(json.load(file)["made_at"])
+    nodes = [Node(place, name, relayed=False, init=False) for name in ("old", "sibling", "first", "later")]
+    old, sibling, first, later = nodes
+    for node in nodes:
+        node.env.update(clock)
+    place.start(*nodes, link=False)
+    copied, single, gone, stays = (indicator(name + ".example")["id"] for name in ("copied", "single", "part-0", "part-1"))
+    must(lambda: "Published to" in sibling("why", copied, first.name).text, 60, "the sibling learns the first reader")
+    must(lambda: "Published to" in sibling("why", copied, later.name).text, 60, "and the reader of the copy")
+    said = sibling("why", single, later.name, "--json")
+    check("sent_known_at" in said.text, "for other objects it names the node that knows of all copies", said)
+    retired = old("status", "--json").value["node"]
+    old.stop()
+    check_equal(sibling("node", "revoke", retired, "--key", os.path.join(old.dir, "root.key")).code, OK, "the node is revoked")
+    said = sibling("publication", "recall", gone, "--reason", "a mistake")
+    check_equal(said.code, OK, "the sibling recalls one publication", said)
+    check_equal(sibling("recall", copied, "--reason", "a mistake").code, OK, "and the copied object")
+    must(lambda: not {copied, gone} & set(later.feed_ids()), 60, "the copies end", sibling.log_tail)
+    check(stays in sibling.feed_ids() and stays in later.feed_ids(), "the other publication stays")
+    said = sibling("recall", "status", copied)
+    check("may have sent copies" not in said.text, "no copy is in doubt", said)
 
 
 def main_in_space():

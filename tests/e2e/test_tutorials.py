@@ -9,17 +9,12 @@ Other blocks are for a real server; the commands and options that they name must
 import glob
 import os
 import re
-import shlex
 import shutil
 import signal
 import subprocess
-import sys
 import tempfile
 
-from lib import BUILD, PATIENCE, ROOT, check, check_equal, comity, free_port, main, note, skip, story, wait_until
-
-sys.path.append(os.path.join(ROOT, "tests"))
-import commits  # noqa: E402
+from lib import BUILD, PATIENCE, ROOT, check, check_equal, comity, free_port, main, skip, story, wait_until
 
 GUIDE = os.path.join(ROOT, "deploy", "manual", "guide")
 BLOCK = re.compile(r"^(?:<!-- (.*?) -->\n)?```(\w*)\n(.*?)^```", re.M | re.S)
@@ -31,15 +26,6 @@ VARYING = [re.compile(each) for each in (
     r"\b\d+(\.\d+)? ?(ms|s|min|h|[KMG]iB)\b( \d+ (s|min)\b)?",  # a span or a size
     r"\b\d+\.\d+\.\d+\b(?!\.\d)",                               # the version
 )]
-OLD_MEMBER = """$old init --dir west --agency west.example --no-passphrase
-$old run --background --dir west
-cp west/card cards/west.card
-comity card show west/card | grep Fingerprint >>fingerprints.txt
-rm cards/south.card
-comity group add network --cards cards --fingerprints fingerprints.txt --dir office
-told=$(comity card show office/card | sed -n 's/^Fingerprint *//p')
-$old trust add office/card --as office.example --fingerprint $told --dir west
-"""
 
 
 def blocks(name):
@@ -124,17 +110,9 @@ def first_month(place):
 
 @story
 def community(place):
-    """A community is founded from cards, and expels a member. Then it admits one whose release cannot follow a roster."""
+    """A community is founded from cards, and expels a member."""
     with Shell(place) as shell:
-        if not shell.follow("community.md", -1):
-            return
-        try:
-            old = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
-        except commits.Absent as reason:
-            skip(str(reason))
-        shell.step("", "old=%s\n" % shlex.quote(os.path.abspath(old)) + OLD_MEMBER, "")
-        shell.step("repeat", "$old trust accept north.example --dir west\n", "")
-        shell.step("", "$old search parcel-fee.example --wait 60 --dir west\n", "1 object found")
+        shell.follow("community.md", -1)
 
 
 @story

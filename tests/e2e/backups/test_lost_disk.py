@@ -10,13 +10,10 @@ import urllib.error
 import urllib.request
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
 from clone import Clone  # noqa: E402
-from lib import (BUILD, COMITY, ROOT, Node, bundle, check, check_equal, comity, free_port, indicators, main, must,  # noqa: E402
-                 note, skip, story)
+from lib import COMITY, ROOT, bundle, check, check_equal, free_port, indicators, main, must, skip, story  # noqa: E402
+from versions import Version, released  # noqa: E402
 
-PARTNER = "0db2cf9d"
 # What the package installs and makes, and a stand-in for `systemctl enable --now comity`.
 LAYOUT = r"""set -e
 getent passwd comity || useradd --system --home-dir /var/lib/comity comity
@@ -33,19 +30,6 @@ END
 chmod 755 /usr/bin/systemctl
 echo 'a good passphrase' >/tmp/passphrase
 """
-
-
-class Partner(Node):
-    def __init__(self, place):
-        super().__init__(place, "agency.b", relayed=False, init=False)
-        try:
-            self.program = commits.program(PARTNER, BUILD, note, commits.PLAIN)
-        except commits.Absent as why:
-            skip(str(why))
-        self.init()
-
-    def __call__(self, *words, **more):
-        return comity(*words, "--dir", self.dir, program=self.program, **more)
 
 
 class Machine:
@@ -86,7 +70,7 @@ class Machine:
 def one_command_and_the_start(place):
     if os.geteuid() != 0:
         skip("only root can make a copy of this machine")
-    b = Partner(place)
+    b = Version(place, "agency.b", released())
     with Clone(place.path("clone")) as clone:
         if clone.why_not:
             skip("no copy of this machine can be made: " + clone.why_not)

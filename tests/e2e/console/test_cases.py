@@ -6,13 +6,11 @@ import re
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
 import one_time_codes  # noqa: E402
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
 from caseworkers import GROUNDS, PDF, RECORDS, attach, control, day, downloaded, prepare, put, submit, tab  # noqa: E402
-from lib import BUILD, check, check_equal, comity, main, must, note, skip, story  # noqa: E402
+from lib import check, check_equal, main, must, story  # noqa: E402
 
 REQUEST, PUBLICATION, GROUP = 1, 2, 3  # enum case_tie_kind
 
@@ -164,37 +162,6 @@ def filing(place):
     check("K-17" not in json.dumps(listed + partner.feed()), "without the case's name")
     do(anna, "case tie", name="K-17", kind=0, id=asked)
     check_equal(len(do(anna, "case timeline", name="K-17")), 2, "it is taken out again")
-
-
-@story
-def older_node(place):
-    """A node of 0.4.0 keeps the new rows without showing them, and gives a user nothing for the new right."""
-    try:
-        program = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
-    except commits.Absent as why:
-        skip(str(why))
-    node, partner = agencies(place)
-    older = place.node("older", relayed=False, init=False)
-    older.program = program
-
-    def ask(*words):
-        return comity(*words, "--dir", older.dir, program=program)
-
-    address = "tcp://127.0.0.1:%d" % older.port
-    added = ask("node", "add", "--from", node.dir, "--listen", address, "--advertise", address, "--no-passphrase")
-    check_equal(added.code, 0, "it joins the agency", added)
-    node("reload")
-    older.start()
-    anna = user(node, "anna", "act,records,cases,amend")
-    file_all(node, partner, anna)
-    kept = attach(anna, PDF, case="K-17")[1]["id"]
-    must(lambda: ask("get", kept, "--out", place.path("copy")).code == 0, 60, "it gets the file", older.log_tail)
-    check_equal([each["id"] for each in ask("case", "show", "K-17", "--json").value["records"]], [kept], "and shows nothing else")
-    check("rejected" not in older.log(), "nor has it refused a row")
-    must(lambda: "anna" in ask("user", "list").text, 60, "it knows the user")
-    check("amend" not in ask("user", "list").text, "without the right")
-    ask("case", "remove", "K-17", kept)
-    must(lambda: len(do(anna, "case timeline", name="K-17")) == 3, 60, "its removal of the file comes back, and the rest stays")
 
 
 def record_pages(page, place, node):

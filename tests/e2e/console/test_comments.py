@@ -9,11 +9,9 @@ import sys
 import threading
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
 import web  # noqa: E402
 from browser import HOSTILE, Asker, Browser  # noqa: E402
-from lib import BUILD, ROOT, Node, check, check_equal, comity, indicator, main, must, note, settle, skip, story  # noqa: E402
+from lib import ROOT, check, check_equal, indicator, main, must, note, settle, skip, story  # noqa: E402
 from reading import oasis  # noqa: E402
 
 TITLE = "Harbour phishing"
@@ -267,53 +265,6 @@ def mail_without_content(place):
         must(lambda: cert("hook", "run", "mail").code == 0, 20, "the hook runs again")
         check_equal((len(relay.mails), len(news_at(cert))), (1, 1), "it mails once, and people still have the news")
         relay.shutdown()
-
-
-class Released(Node):
-    def __init__(self, place, name):
-        super().__init__(place, name, init=False)
-        try:
-            self.program = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
-        except commits.Absent as why:
-            skip(str(why))
-        self.init()
-
-    def __call__(self, *words, **more):
-        return comity(*words, "--dir", self.dir, program=self.program, **more)
-
-
-@story
-def last_release(place):
-    """A node of 0db2cf9d stores proposals as text, and blocks none. A follow-up names its request in words."""
-    old, new = Released(place, "old.example"), place.node("new.example")
-    old.trust(new)
-    new.trust(old)
-    place.start(old, new)
-    old.publish_good([indicator("typo.example")], "TLP:AMBER", [new])
-    must(lambda: new.finds("typo.example"), 20, "the indicator arrives")
-    for verb, value in (("dispute", "right.example"), ("propose", "further.example")):
-        done = new("comment", verb, "typo.example", "--value", value, "--text", "See " + value)
-        check_equal(done.code, 0, "a value is proposed", done)
-    must(lambda: len(comments_at(old)) == 2, 20, "the old node stores both comments")
-    for form in ("rpz", "list", "suricata", "zeek", "csv"):
-        text = old("export", form, "--tlp-max", "amber").text
-        check("typo.example" in text and "right.example" not in text and "further.example" not in text, form + " is as it was")
-    check_equal([old("match", "-", input=value).code for value in (b"right.example", b"typo.example")], [1, 0], "so is `match`")
-    first = new("request", "send", "--to", old.name, "--kind", "context", "--about", "typo.example", "--json").value["id"]
-    new("request", "send", "--to", old.name, "--kind", "context", "--follows", first, "--text", "And since when?")
-    must(lambda: "This follows up request %s. And since" % first in old("request", "list", "--json").text, 20, "a follow-up")
-    old("recall", id_of(old, "typo.example"), "--reason", "over")
-    must(lambda: not comments_at(old) and not comments_at(new), 30, "the comments end with the indicator")
-
-    old.publish_good([indicator("later.example")], "TLP:AMBER", [new])
-    must(lambda: new.finds("later.example"), 20, "another indicator arrives")
-    new("comment", "add", "later.example", "--text", "Before the upgrade")
-    must(lambda: comments_at(old), 20, "the old node stores a comment on it")
-    old.stop()
-    old.program = new.program
-    place.start(old)
-    must(lambda: "Before the upgrade" in old("news").text, 20, "after the upgrade the comment is news")
-    check("Before the upgrade" in old("comment", "list", "later.example").text, "and it is listed")
 
 
 if __name__ == "__main__":

@@ -4,11 +4,9 @@ import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
 import web  # noqa: E402
 from browser import HOSTILE, Browser  # noqa: E402
-from lib import BUILD, Node, check, check_equal, comity, main, must, note, skip, story  # noqa: E402
+from lib import check, check_equal, main, must, story  # noqa: E402
 
 TITLE = "Harbour phishing"
 TOPIC = "Who has port operators?"
@@ -244,108 +242,6 @@ def objection(place):
         check_equal(page.wrong(), [], "no page did anything wrong")
     finally:
         page.close()
-
-
-class Released(Node):
-    def __init__(self, place, name):
-        super().__init__(place, name, init=False)
-        try:
-            self.program = commits.program("ebf1ab01", BUILD, note, commits.PLAIN)
-        except commits.Absent as why:
-            skip(str(why))
-        self.init()
-
-    def __call__(self, *words, **more):
-        return comity(*words, "--dir", self.dir, program=self.program, **more)
-
-
-@story
-def member_of_the_last_release(place):
-    """It reads comments and topics as notes. As an author it passes nothing on, also after its upgrade."""
-    old, author, writer = nodes = Released(place, "old.example"), place.node("author.example"), place.node("writer.example")
-    for node in nodes:
-        for other in nodes:
-            if other is not node:
-                node.trust(other)
-    place.start(*nodes)
-    must(lambda: author.linked(old, writer) and writer.linked(old), 30, "all are linked")
-    report = founded(place, author, old, writer)
-    comment = writer("comment", "add", report, "--readers", "--text", "Seen here too", "--json").value["id"]
-    heard(old, report, "writer.example writes: Seen here too")
-    topic = writer("topic", "start", "ports", "--title", TOPIC, "--text", "We have two", "--tlp", "amber", "--json").value["id"]
-    heard(author, topic, "We have two")
-    author("topic", "reply", topic, "--text", "We have five")
-    heard(old, topic, "We have five")
-    heard(old, topic, "We have two")
-    check("not shown" not in old("status").text, "the old node has nothing to complain of", old("status").text)
-    writer("recall", comment, "--reason", "mistaken")
-    writer("recall", topic, "--reason", "over")
-    must(lambda: not [each for each in old.feed() if each["object"]["type"] == "note"], 30, "all of it ends there too")
-
-    old("comment", "dispute", "harbour-login.example", "--text", "That is ours")
-    old("comment", "propose", report, "--value", "cdn.harbour.example", "--text", "Add this")
-    must(lambda: len(author("objection", "list", "--json").value["objections"]) == 2, 30, "its objection and proposal arrive")
-    author("objection", "decline", report, "--reason", "We stand by it")
-    author("objection", "accept", report, "--proposals")
-    heard(old, "harbour-login.example", "We stand by it")
-    must(lambda: blocks(old, "cdn.harbour.example"), 30, "it blocks the accepted value")
-
-    old("publish", place.path("older.txt", b"older.example\n"), "--tlp", "amber", "--to", "group:ports")
-    must(lambda: writer.finds("older.example"), 30, "the old member publishes")
-    writer("comment", "add", "older.example", "--readers", "--text", "Known to us")
-    heard(old, "older.example", "Known to us")
-    topic = writer("topic", "start", "ports", "--title", TOPIC, "--text", "Once more", "--tlp", "amber", "--json").value["id"]
-    heard(author, topic, "Once more")
-    author("topic", "reply", topic, "--text", "Still five")
-    author("comment", "add", report, "--readers", "--text", "Thanks to all")
-    for about, words in ((topic, "Once more"), (topic, "Still five"), (report, "Thanks to all")):
-        heard(old, about, words)
-    old.stop()
-    old.program = writer.program
-    place.start(old)
-    must(lambda: [each["replies"] for each in old("topic", "list", "ports", "--json").value["topics"]] == [1],
-         30, "it lists the topic that it got before its upgrade")
-    check("one agency only" not in old("topic", "show", topic).text, "the posts went to the whole group")
-    heard(old, report, "It went to the object's readers")
-    writer("comment", "add", "older.example", "--readers", "--text", "After the upgrade")
-    heard(writer, "older.example", "published with an earlier release")
-
-
-@story
-def admins_change_beside_the_last_release(place):
-    """Its node cannot become an admin. As a member it follows the new one, also after the founder has left. It cannot join then."""
-    old, founder, heir = nodes = Released(place, "old.example"), place.node("founder.example"), place.node("heir.example")
-    newcomer, late = place.node("newcomer.example"), Released(place, "late.example")
-    for node in nodes:
-        node.trust(*(other for other in nodes if other is not node))
-    for started in (nodes, [newcomer], [late]):
-        place.start(*started)
-    must(lambda: founder.linked(old, heir) and heir.linked(old), 30, "all are linked")
-    founded(place, founder, old, heir)
-    for node in nodes:
-        check_equal(node("group", "follow", "ports", "--tlp-max", "amber").code, 0, node.name + " follows")
-    refused = founder("group", "admins", "ports", old.name)
-    check(refused.code == 3 and "earlier release" in str(refused), "an old node becomes no admin", refused)
-    check("can no longer join" in str(founder("group", "admins", "ports", heir.name)), "the command warns")
-    must(lambda: all(node("group", "show", "ports", "--json").value["admins"] == [heir.name] for node in nodes), 30, "all have it")
-    founder("group", "leave", "ports")
-    must(lambda: "removed" in old("group", "show", "ports").text, 30, "the founder has left")
-    founder.stop()
-
-    heir.trust(newcomer)
-    check_equal(heir("group", "add", "ports", newcomer.name).code, 0, "the heir admits")
-    invitation = heir("group", "invite", "ports", "--json").value
-    join = ("group", "join", place.path("ports.group", invitation["file"].encode()), "--fingerprint", invitation["fingerprint"],
-            "--tlp-max", "amber")
-    check_equal(newcomer(*join).code, 0, "the newcomer joins")
-    check(late(*join).code != 0, "an old node cannot")
-    for one, other in ((old, newcomer), (newcomer, old)):
-        must(lambda: other.name in one("trust", "list").text, 60, "%s pins %s" % (one.name, other.name))
-    for one, other in ((old, newcomer), (newcomer, old)):
-        value = "from-" + one.name
-        one("publish", place.path(value, value.encode()), "--tlp", "amber", "--to", "group:ports")
-        must(lambda: other.finds(value), 30, "%s arrives" % value)
-    check("rejected" not in old("status").text, "the old node has rejected nothing", old("status").text)
 
 
 if __name__ == "__main__":

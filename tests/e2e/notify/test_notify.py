@@ -6,9 +6,8 @@ import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
-from lib import BUILD, COMITY, Node, check, check_equal, main, must, note, settle, skip, story, wait_until  # noqa: E402
+from lib import check, check_equal, main, must, settle, story, wait_until  # noqa: E402
+from versions import Version, released  # noqa: E402
 from web import Web, enable, start, token  # noqa: E402
 
 ROWS = 5000
@@ -16,19 +15,7 @@ HEADER = "timestamp,protocol,src_ip,src_port,src_asn,src_geo,src_hostname,dst_ip
 SENSOR = "45.77.200.1"
 
 
-class Member(Node):
-    def __init__(self, place, name, program=COMITY, sibling_of=None):
-        super().__init__(place, name, relayed=False, init=False)
-        self.program = program
-        if sibling_of:
-            address = "tcp://127.0.0.1:%d" % self.port
-            self.must("node", "add", "--from", sibling_of.dir, "--listen", address, "--advertise", address, "--no-passphrase")
-        else:
-            self.init()
-
-    def __call__(self, *words, **more):
-        return super().__call__(*words, program=self.program, **more)
-
+class Member(Version):
     def must(self, *words):
         done = self(*words)
         assert done.code == 0, str(done)
@@ -60,13 +47,6 @@ def report():
                                                                      SENSOR))
         wanted.setdefault(member, []).append((address, 1024 + number, seen))
     return "\n".join(lines) + "\n", {member: sorted(rows) for member, rows in wanted.items()}
-
-
-def released():
-    try:
-        return commits.program("ebf1ab01", BUILD, note, commits.PLAIN)
-    except commits.Absent as why:
-        return skip(str(why))
 
 
 def community(place):
@@ -107,9 +87,6 @@ def five_members(place):
     check_equal(cert(*sending).code, 3, "claims alone route nothing")
     cert.must("notify", "review", "teams", "--accept", cert.must("notify", "review", "teams", "--json").value["code"])
 
-    dry = [line for line in cert.must(*sending, "--dry-run").text.splitlines() if "cannot answer" in line]
-    check(len(dry) == 1 and dry[0].startswith("older") and "tools may see" in dry[0], "the dry run warns of the earlier release",
-          dry)
     sent = cert.must(*sending, "--json").value
     check_equal({row["agency"]: row["sent"] for row in sent["members"]},
                 {name: len(rows) for name, rows in wanted.items() if name}, "each member's count")
@@ -137,15 +114,11 @@ def five_members(place):
     expected = {"provider": (counts["provider"],) * 3 + (0, 0),
                 "university": (counts["university"],) * 2 + (0, 0, counts["university"]),
                 "hospital": (counts["hospital"],) * 2 + (0, foreign, counts["hospital"] - foreign),
-                "older": (counts["older"], 0, 0, 0, counts["older"])}
+                "older": (counts["older"],) * 2 + (0, 0, counts["older"])}
     must(lambda: foreign > 0 and table(cert, sent["id"]) == expected, 60, "the sender sees who has acted")
 
-    older.stop()
-    older.program = COMITY
-    older.start()
-    must(lambda: older("notify", "mark", sent["id"], "handled").code == 0 and table(cert,
-                                                                                    sent["id"])["older"][2] == counts["older"], 60,
-         "after its upgrade, the older member answers for what it had stored")
+    older.must("notify", "mark", sent["id"], "handled")
+    must(lambda: table(cert, sent["id"])["older"][2] == counts["older"], 60, "the member of the last release answers too")
     cert.must("publication", "recall", sent["id"], "--reason", "the sensor's clock was wrong")
     for node in nodes:
         must(lambda node=node: not node.parts() and not node.must("notify", "list", "--json").value["notifications"], 60,
@@ -154,8 +127,7 @@ def five_members(place):
 
 @story
 def constituent(place):
-    """A school without a node fetches its rows. The agency's node of an earlier release never gets that token."""
-    program = released()
+    """A school without a node fetches its rows."""
     cert = Member(place, "cert")
     enable(cert)
     start(place, cert, link=False)
@@ -178,15 +150,6 @@ def constituent(place):
                  "/api/v1/notifications", "/api/v1/findings?sender=cert"):
         check_equal(school(path).status, 403, "it does not get " + path)
     check_equal(Web(cert, "firewall", token(cert, "firewall"))("/findings.csv").status, 403, "another token gets no findings")
-
-    older = Member(place, "older", program, cert)
-    enable(older)
-    start(place, older, link=False)
-    token(cert, "college", "--about", "45.30.0.0/16")
-    token(cert, "later")
-    must(lambda: "later" in older("token", "list").text, 60, "the older node gets the agency's other tokens")
-    check_equal([each["name"] for each in older.must("token", "list", "--json").value], ["firewall", "later"], "and only those")
-    check_equal(Web(older, "school", school.secret)("/taxii2/").status, 401, "so it does not admit the school")
 
 
 main()

@@ -1,5 +1,5 @@
 #!/usr/bin/python3
-"""A one-way link with real processes: the hooks at both ends, and what an earlier release makes of it."""
+"""A one-way link with real processes: the hooks at both ends."""
 import json
 import os
 import pathlib
@@ -12,10 +12,7 @@ import sys
 sys.path.insert(0, os.path.dirname(os.path.dirname(os.path.abspath(__file__))))
 import web  # noqa: E402
 from browser import Browser  # noqa: E402
-from lib import BUILD, COMITY, OK, ROOT, check, check_equal, indicator, indicators, main, must, note, skip, story  # noqa: E402
-
-sys.path.append(os.path.join(ROOT, "tests"))
-import commits  # noqa: E402
+from lib import COMITY, OK, check, check_equal, indicator, indicators, main, must, skip, story  # noqa: E402
 
 OPEN = "version: 1\nexits:\n  oneway: open\n"
 
@@ -194,43 +191,6 @@ def console(place):
         check_equal(page.wrong(), [], "the browser has nothing to complain about")
     finally:
         page.close()
-
-
-@story
-def earlier_release(place):
-    """0.4.0 still opens the outer node's store. It refuses the inner one, whose objects it would show for ever."""
-    try:
-        old = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
-    except commits.Absent as reason:
-        skip(str(reason))
-    outer, inner = [place.node(name, relayed=False, init=False) for name in ("outer", "inner")]
-    for node in (outer, inner):
-        good(node("init", "--agency", node.name, "--listen", "tcp://127.0.0.1:%d" % node.port, "--no-passphrase", program=old))
-    outer.program = old
-    outer.start()
-    good(outer("publish", "-", "--tlp", "green", "--to", "self", input=b"evil.example\n", program=old))
-    outer.stop()
-    outer.program = COMITY
-    outer.start()
-    why = good(outer("why", "evil.example", "oneway"))
-    check("exit.closed" in why.text, "the upgrade has not opened the exit", why)
-    outgoing = linked(place, outer, inner.start())
-    must(lambda: parcels(outgoing), 20, "a parcel is written", outer.log_tail)
-    good(inner("parcel", "read", outgoing))
-    os.unlink(os.path.join(outer.dir, "hooks.yaml"))
-    good(outer("reload"))
-    why = good(outer("why", "evil.example", "oneway"))
-    check("hook.none" in why.text, "a deleted hook sends nothing", why)
-    write(outer, "policy.yaml", "version: 1\nexits:\n  taxii: closed\n")  # stores a fence
-    good(outer("reload"))
-    for node in (outer, inner):
-        node.stop()
-    outer.program = old
-    check_equal(outer.start()("search", "evil.example", program=old).code, OK, "the outer store opens")
-    refused = inner("run", program=old)
-    check(refused.code != OK and b"format 5" in refused.err, "the inner store is refused", refused)
-    good(inner("rebuild"))
-    check(b"format 5" in inner("run", program=old).err, "also after a rebuild")
 
 
 main()

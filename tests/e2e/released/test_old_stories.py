@@ -13,7 +13,7 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path += [os.path.dirname(HERE), os.path.dirname(os.path.dirname(HERE))]
 import commits  # noqa: E402
-from differences import ACCEPTED, COMMIT, FILES  # noqa: E402
+from differences import ACCEPTED, FILES  # noqa: E402
 from lib import BUILD, ROOT, TOOLS, note  # noqa: E402
 
 AT_ONCE = 4  # stories mostly wait
@@ -23,7 +23,7 @@ def old_tree(folder):
     """The old stories, with today's programs in their build folder. What they compile themselves stays there."""
     root = os.path.join(folder, "tree")
     os.makedirs(os.path.join(root, "build", "tests", "e2e"))
-    commits.extract(COMMIT, root, "tests/e2e", "deploy/examples", "deploy/demo")
+    commits.extract(commits.RELEASE, root, "tests", "deploy")
     for name in ("comity", "comity-sink", "tests/world", "tests/e2e/link_relay", "tests/e2e/unlock"):
         os.symlink(os.path.join(BUILD, name), os.path.join(root, "build", name))
     os.symlink(TOOLS, os.path.join(root, "build", "tools"))
@@ -69,7 +69,7 @@ def judged(name, done):
 
 def main():
     try:
-        commits.whole(COMMIT)
+        commits.whole(commits.RELEASE)
     except commits.Absent as why:
         print("ok 1 - the stories of the last release # SKIP %s\n1..1" % why)
         return 0
