@@ -217,7 +217,23 @@ void policy_decide_for_grantee(struct verdict *out, const struct policy_object *
     decide(out, object, reader, context, SIZE_MAX, true);
 }
 
+/* Replaces the verdict if the edited file refuses. */
+static void edited_decide(struct verdict *out, const struct policy_object *object, struct policy_reader reader,
+                          struct policy_context context) {
+    struct verdict verdict;
+    const bool own = reader.agency == &context.settings->own;
+    context.settings = context.edited;
+    reader.agency = own ? &context.edited->own : reader.name ? policy_settings_agency(context.edited, reader.name) : NULL;
+    decide(&verdict, object, &reader, &context, SIZE_MAX, false);
+    if (verdict.allow) return;
+    *out = verdict;
+    snprintf(out->reason, sizeof out->reason, "policy.yaml was edited, and awaits `comity reload`. By that file, %.250s",
+             verdict.reason);
+    policy_text_trim(out->reason);
+}
+
 void policy_decide(struct verdict *out, const struct policy_object *object, const struct policy_reader *reader,
                    const struct policy_context *context) {
     decide(out, object, reader, context, SIZE_MAX, false);
+    if (out->allow && context->edited) edited_decide(out, object, *reader, *context);
 }

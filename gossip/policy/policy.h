@@ -50,6 +50,7 @@ struct policy_reader {
 
 struct policy_context {
     const struct policy_settings *settings;
+    const struct policy_settings *edited; /* a policy file that is not in force yet, and must allow it too; null: none */
     uint64_t now_ms;
     const struct policy_permission *permissions; /* all that were given to this node; those that fit are looked for */
     size_t permission_count;

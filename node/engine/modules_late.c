@@ -10,9 +10,11 @@
 #include "node/engine/ownlog/epochs.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/edited_policy.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/token_uses.h"
 #include "node/engine/query/turns.h"
+#include "node/engine/tools/reload.h"
 #include "node/engine/recall/ends/narrow.h"
 #include "node/engine/siblings/history.h"
 #include "node/engine/tools/faded.h"
@@ -22,6 +24,7 @@ const struct module modules_late[] = {
     {.name = "token uses", STATE(token_uses), .load = token_uses_load},
     {.name = "faded values", STATE(faded)},
     {.name = "idempotency", STATE(idempotency), .work = idempotency_work},
+    {.name = "edited policy", STATE(edited_policy), .free = edited_policy_free, .work = reload_work},
     {.name = "principals", LATE_STATE(principals), .free = principals_free},
     {.name = "versions",
      STATE(value_labels),

@@ -1,5 +1,7 @@
 /* Communities: groups whose roster pins their members, who is who in them, and the truth about partners. */
+#include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -103,7 +105,7 @@ static void test_fingerprints(void **state) {
     world_close(world);
 }
 
-/* The ceiling and the policy leave a member out, and stop nothing. A person's pin or removal outlasts the roster. */
+/* The ceiling and the policy leave a member out, and stop nothing. A person's removal outlasts the roster. */
 static void test_own_decisions(void **state) {
     struct world *world = *state = members_founded(5, E, 3);
     world_must(world, B, "trust accept c");
@@ -121,12 +123,61 @@ static void test_own_decisions(void **state) {
     world_must(world, A, "group remove net c");
     world_run(world, 3 * MINUTE);
     assert_silent(world, B, "trust list", "\ne ");
+    world_must(world, B, "trust accept c");
     assert_says(world, B, "matter", "That pin is this agency's own");
     world_publish(world, B, "kept.example", "amber", "c");
     world_must(world, A, "trust remove e");
     world_must(world, A, "group remove net e");
     world_must(world, D, "group unfollow net");
     world_refused(world, D, "suspended", "publish %s --tlp green --to b", world_file(world, "b.txt", "b.example\n"));
+    world_close(world);
+}
+
+static bool is_bound(struct world *world, size_t node) {
+    const bool blocked = members_says(world, node, "export list", "of-c.example");
+    const bool sent = world_ask(world, node, "lint --value ours.example --tlp green --to c") == 0;
+    assert_int_equal(blocked, sent);
+    return !sent;
+}
+
+/* b has accepted c by hand. Each expulsion still binds c at both of b's nodes, until a person keeps it. */
+static void test_expulsion_binds_an_own_pin(void **state) {
+    struct world *world = *state = members_founded(4, D, 1226);
+    const size_t second = world_join(world, "--from %s", world_dir(world, B));
+    char node[2 * NODE_ID_BYTES + 1];
+    world_start(world, second);
+    world_run(world, 3 * MINUTE);
+    hex_encode(node, bytes_of(world->nodes[second].engine->node_id, NODE_ID_BYTES));
+    world_must(world, B, "trust accept c d");
+    world_publish(world, C, "of-c.example", "green", "b");
+    world_run(world, MINUTE);
+    assert_false(is_bound(world, B));
+    world_must(world, A, "group remove net c");
+    world_must(world, D, "group leave net");
+    world_run(world, MINUTE);
+    assert_true(is_bound(world, B) && is_bound(world, second));
+    assert_says(world, C, "group show net", "removed");
+    world_publish(world, B, "to-a-leaver.example", "green", "d");
+    world_must(world, B, "group follow net --tlp-max green");
+    assert_true(is_bound(world, B));
+    world_must(world, B, "trust accept c");
+    world_run(world, MINUTE);
+    assert_false(is_bound(world, B) || is_bound(world, second));
+
+    world_must(world, A, "group add net c");
+    world_run(world, MINUTE);
+    world_must(world, A, "group remove net c");
+    world_run(world, MINUTE);
+    world_must(world, B, "trust third-country c");
+    world_run(world, MINUTE);
+    assert_true(is_bound(world, B));
+    world_must(world, second, "trust resume c");
+    world_run(world, MINUTE);
+    assert_false(is_bound(world, B));
+    world_stop(world, second);
+    world_must(world, B, "node revoke %s --stolen --key %s/root.key", node, world_dir(world, B));
+    world_run(world, MINUTE);
+    assert_true(is_bound(world, B));
     world_close(world);
 }
 
@@ -275,6 +326,7 @@ int main(int argc, char **argv) {
     if (argc > 1) cmocka_set_test_filter(argv[1]);
     const struct CMUnitTest tests[] = {world_test(test_fingerprints),
                                        world_test(test_own_decisions),
+                                       world_test(test_expulsion_binds_an_own_pin),
                                        world_test(test_waits_for_a_person),
                                        world_test(test_history_at_first_pin),
                                        world_test(test_profiles),

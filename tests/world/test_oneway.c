@@ -505,7 +505,7 @@ static void test_alerts(void **unused) {
     struct diode diode;
     char id[64];
     (void)unused;
-    diode_open(&diode, 19, AMBER);
+    diode_open(&diode, 19, AMBER ", gets: [alerts]");
     struct world *world = diode.world;
     const char *said = world_must(world, A, "alert send --kind imminent-threat --tlp green --to b --text Beware");
     assert_int_equal(sscanf(strstr(said, "Alert "), "Alert %63s", id), 1);

@@ -41,8 +41,6 @@ static void test_in_force_at_once(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
     assert_true(says(world, A, "reload --json", "\"policy_changed\":false"));
-    policy_write(world, A, GREEN_AT_MOST);
-    assert_true(amber_may_go(world, A));
     policy_reload(world, A, GREEN_AT_MOST);
     assert_false(amber_may_go(world, A));
     assert_true(says(world, A, "status --json", "\"policy_changed\":false"));
@@ -57,6 +55,45 @@ static void test_in_force_at_once(void **state) {
     world_must(world, A, "reload");
     assert_true(amber_may_go(world, A));
     world_must(world, A, "ledger verify");
+    world_close(world);
+}
+
+/* What an edited file forbids holds before the reload. What it allows or would erase does not. */
+static void test_edited_file_forbids_at_once(void **state) {
+    static const char edit[] =
+        "version: 1\nagencies:\n  b: {label_max: TLP:GREEN}\nlabels:\n  TLP:AMBER: {retention_max: 1 minute}\n";
+    (void)state;
+    struct world *world = world_open(3, 1227);
+    world_publish(world, C, "stored.example", "amber", "a");
+    world_run(world, 10 * MINUTE);
+    policy_write(world, A, "version: 1\nagencies:\n  b: {label_max: TLP:GREEN\n");
+    assert_true(amber_may_go(world, A));
+    policy_write(world, A, edit);
+    world_refused(world, A, "comity reload", "publish --value edited.example --tlp amber --to b");
+    world_publish(world, A, "green.example", "green", "b");
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "green.example") && world_finds(world, A, "stored.example"));
+    assert_false(world_holds(world, B, "edited.example"));
+    assert_int_equal(dir_remove(world_dir(world, A), DIR_POLICY), OK);
+    assert_true(amber_may_go(world, A));
+    policy_reload(world, A, GREEN_AT_MOST);
+    policy_write(world, A, "version: 1\n");
+    assert_false(amber_may_go(world, A));
+    world_close(world);
+}
+
+static void test_sibling_applies_what_arrives(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 1228);
+    const size_t second = sibling(world, A);
+    policy_reload(world, A, GREEN_AT_MOST);
+    world_run(world, 10 * SECOND);
+    assert_true(says(world, second, "status --json", "\"policy_changed\":false"));
+    assert_false(amber_may_go(world, second));
+    policy_reload(world, A, "version: 1\n");
+    world_run(world, 10 * SECOND);
+    assert_true(amber_may_go(world, second));
+    world_must(world, second, "ledger verify");
     world_close(world);
 }
 
@@ -141,8 +178,6 @@ static void test_origin_of_a_reload(void **state) {
     world_run(world, 10 * SECOND);
     assert_true(says(world, A, "grant list --json", "\"by\":\"login 1007\""));
     world_user(world, 1001);
-    assert_false(amber_may_go(world, A));
-    world_must(world, A, "reload");
     assert_true(amber_may_go(world, A));
     world_stop(world, stolen);
     world_must(world, A, "node revoke %s --stolen --key %s/root.key", node, world_dir(world, A));
@@ -186,7 +221,7 @@ static void test_never_block(void **state) {
         file_write(world_dir(world, A), "never-block.txt", bad[i]);
         world_refused(world, A, "never-block.txt:1", "reload");
         world_refused(world, A, "never-block.txt:1", "never-block reload");
-        assert_true(is_protected(world, "one.example.net") && amber_may_go(world, A));
+        assert_true(is_protected(world, "one.example.net") && says(world, A, "status --json", "\"policy_changed\":true"));
     }
     world_close(world);
 }
@@ -302,7 +337,7 @@ static void test_refused_correction_takes_the_share_back(void **state) {
     world_close(world);
 }
 
-static void test_restored_node_awaits_reload(void **state) {
+static void test_restored_node_obeys_sibling(void **state) {
     struct world *world = *state = world_open(3, 302);
     char dir[WORLD_DIR_BYTES];
     const size_t sibling = world_join(world, "--from %s", world_dir(world, A));
@@ -319,10 +354,8 @@ static void test_restored_node_awaits_reload(void **state) {
     world_must(world, sibling, "trust update %s", world_file(world, "new.card", world_must(world, node, "card")));
     world_start(world, node);
     world_run(world, 2 * MINUTE);
-    world_publish(world, node, "new.example", "amber", "b,c");
-    world_run(world, MINUTE);
-    assert_true(says(world, node, "status", "`comity reload`"));
-    world_must(world, node, "reload");
+    world_refused(world, node, "TLP:CLEAR", "publish --value new.example --tlp amber --to b,c");
+    world_publish(world, node, "new.example", "amber", "b");
     world_run(world, 2 * MINUTE);
     assert_true(world_finds(world, B, "new.example"));
     assert_false(world_finds(world, C, "new.example"));
@@ -330,11 +363,13 @@ static void test_restored_node_awaits_reload(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(test_waiting_shares_are_checked_again),
+    const struct CMUnitTest tests[] = {world_test(test_edited_file_forbids_at_once),
+                                       world_test(test_sibling_applies_what_arrives),
+                                       world_test(test_waiting_shares_are_checked_again),
                                        world_test(test_waiting_request_meets_the_whole_policy),
                                        world_test(test_waiting_share_ends_with_membership_and_source),
                                        world_test(test_refused_correction_takes_the_share_back),
-                                       world_test(test_restored_node_awaits_reload),
+                                       world_test(test_restored_node_obeys_sibling),
                                        world_test(test_in_force_at_once),
                                        world_test(test_retention_of_stored_objects),
                                        world_test(test_new_nodes_wait),

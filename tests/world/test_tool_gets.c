@@ -35,7 +35,8 @@ static const struct {
     {"YXR0YWNoZWR3b3Jk", GETS_DISCUSSIONS}, /* that file's content */
     {"taskword", GETS_TASKS},
     {"alertword", GETS_ALERTS},
-    {"answerword", GETS_REQUESTS},
+    {"reply.txt", GETS_REQUESTS},
+    {"ZW5jbG9zZWR3b3Jk", GETS_REQUESTS},
     {"Suspectname", GETS_PERSONAL},
     {"subscriber.example", GETS_PERSONAL},
     {"Witnessname", GETS_PERSONAL | GETS_PROTECTED},
@@ -60,7 +61,8 @@ static struct world *all_sent(uint64_t seed) {
     world_must(world, B, "group task ring --text taskword --for a");
     world_must(world, B, "alert send --to a --kind modus-operandi --text alertword --tlp green");
     world_must(world, B, "request list --json");
-    world_must(world, B, "request answer %s --text answerword", police_string(world, "id"));
+    world_must(world, B, "request answer %s %s --file --text answerword", police_string(world, "id"),
+               world_file(world, "reply.txt", "enclosedword"));
     world_must(world, B, "publish %s --tlp amber --to a --personal " GROUNDS,
                police_person(world, PERSON_ID(1), "Ida Suspectname", "1971-02-03", ""));
     world_must(world, B, "publish %s --tlp amber --to a --personal " GROUNDS,
@@ -93,8 +95,8 @@ static bool feed_read(struct reading *reading, struct asker *asker, enum policy_
     do {
         const struct fetch_question ask = {.exit = exit, .labels = FETCH_LABELS_ALL, .at = reading->end.at, .scope.any = true};
         struct link_records records = {record_take, &reading->text};
-        asker_exchange(asker, QUESTION_OF(FETCH, fetch_question, &ask, .part = link_page, .context = &records,
-                                          TOLD(fetch_end, &reading->end)));
+        asker_exchange(
+            asker, QUESTION_OF(TAKE, fetch_question, &ask, .part = link_page, .context = &records, TOLD(fetch_end, &reading->end)));
         reset |= reading->end.reset;
     } while (reading->end.more);
     buf_put_u8(&reading->text, 0);
@@ -103,7 +105,8 @@ static bool feed_read(struct reading *reading, struct asker *asker, enum policy_
 }
 
 static void taxii_read(struct reading *reading, struct asker *asker) {
-    const struct ask_page ask = {.labels = FETCH_LABELS_ALL, .limit = 100, .exit = POLICY_TAXII, .scope.any = true};
+    const struct ask_page ask = {
+        .labels = 1u << TLP_GREEN | 1u << TLP_AMBER, .limit = 100, .exit = POLICY_TAXII, .scope.any = true};
     struct link_records records = {record_take, &reading->text};
     asker_exchange(asker, QUESTION_OF(PAGE, ask_page, &ask, .part = link_page, .context = &records));
     buf_put_u8(&reading->text, 0);

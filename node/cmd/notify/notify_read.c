@@ -14,11 +14,19 @@
 
 /* --- notifications --- */
 
+static void sender_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes standing = document_string(row, "standing");
+    (void)document;
+    buf_put(out, document_string(row, "agency"));
+    if (standing.size > 0) buf_put_format(out, " (%.*s)", (int)standing.size, (const char *)standing.data);
+}
+
 static enum err list_words(struct buf *out, struct bytes document) {
+    static const struct print_own cells[] = {{"from", sender_cell}, {0}};
     const enum err err = print_list(out, document, "notifications",
-                                    "notification: id, time (UTC): time_ms, from: agency, label: tlp, rows, open, handled, not "
+                                    "notification: id, time (UTC): time_ms, from, label: tlp, rows, open, handled, not "
                                     "ours: not_ours, types 40, text 40",
-                                    NULL, "There is no notification.\n");
+                                    cells, "There is no notification.\n");
     if (document_flag(document, "more")) buf_put_text(out, "Earlier ones are left out; `comity notify rows` searches all.\n");
     return err;
 }

@@ -105,6 +105,37 @@ static enum outcome introductions_get(struct accepting *accepting) {
     return client_document(&accepting->client, QUESTION(INVITE, ask_verb, asked_text("introduced")), &accepting->document);
 }
 
+struct expelled {
+    const char *name;
+    bool is; /* it is suspended, and only because no followed group lists it */
+};
+
+static void expelled_look(void *context, struct bytes node) {
+    struct expelled *partner = context;
+    partner->is |= bytes_equal_text(document_string(node, "agency"), partner->name) && document_flag(node, "unlisted") &&
+                   !bytes_equal_text(document_string(node, "standing"), "suspended");
+}
+
+static bool is_expelled(const struct invocation *invocation, const char *name) {
+    struct expelled partner = {name, false};
+    struct buf peers = {0};
+    if (client_fetch(invocation, &(struct link_question){.type = FRAME_ASK_PEERS}, &peers) == OUTCOME_SUCCESS)
+        document_each(bytes_of_buf(&peers), "nodes", expelled_look, &partner);
+    buf_free(&peers);
+    return partner.is;
+}
+
+/* For a partner whose pin is this agency's own, and that a followed group has expelled since. */
+static enum outcome keep(const struct invocation *invocation, const char *name) {
+    struct buf out = {0};
+    const enum outcome outcome = client_fetch(invocation, QUESTION(GUARD, ask_named, asked_text("resume"), asked_text(name)), &out);
+    buf_clear(&out);
+    buf_put_format(&out, "%s stays a partner, although a followed group has removed it.\n", name);
+    if (outcome == OUTCOME_SUCCESS && !invocation->json) command_print_buf(&out);
+    buf_free(&out);
+    return outcome;
+}
+
 static enum outcome one_accept(struct accepting *accepting, const char *which) {
     const struct invocation *invocation = accepting->invocation;
     struct wanted wanted = {.which = which};
@@ -115,6 +146,7 @@ static enum outcome one_accept(struct accepting *accepting, const char *which) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     document_each(bytes_of_buf(&accepting->document), "introductions", look, &wanted);
     if (origin.by_policy && wanted.count == 0) return confirm(invocation, which, &origin);
+    if (wanted.count == 0 && is_expelled(invocation, which)) return keep(invocation, which);
     if (origin.by_policy)
         outcome = command_fail(invocation, OUTCOME_REFUSED,
                                "%s is pinned, and other keys with that name wait: %s. If the agency was founded anew, accept that "

@@ -3,8 +3,11 @@
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/policy/group_names.h"
+#include "node/engine/policy/groups.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/policy/suspended.h"
+#include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 
 /* Empty if the token has gone. Two nodes may each have issued a token of one name, so its hash decides. */
@@ -29,7 +32,19 @@ enum err finding_sight_open(struct finding_sight *out, struct engine *engine, st
     return whole || out->about.size == 0 ? server_refuse_as(client, ERR_DENIED, "notify.constituent") : OK;
 }
 
+enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes group) {
+    if (agency_is_own(engine, author)) return FINDINGS_VOUCHED;
+    if (partner_shunned(engine, author)) return FINDINGS_SHUNNED;
+    if (group.size != HASH_BYTES) return FINDINGS_VOUCHED;
+    const struct group_known *known = groups_find(engine, group.data);
+    return known && (group_chosen(engine, known) || follows_group(engine, known->id, NULL)) ? FINDINGS_VOUCHED : FINDINGS_UNJOINED;
+}
+
 bool finding_sight_part(const struct finding_sight *sight, const struct object_view *view) {
+    struct marks marks;
+    if (sight->about.size > 0 && (marks_decode(&marks, view->item.marks) != OK ||
+                                  finding_doubt_of(sight->sight.engine, view->author, marks.group) != FINDINGS_VOUCHED))
+        return false;
     return !view->via && sight_allows(&sight->sight, view);
 }
 

@@ -1,7 +1,8 @@
 /* finding_sight: who may read findings. They name victims, and a tool that does not know them might hand them on or block them. So
    the gate (blocking/egress.h) shows their objects to people, at the command line and in the console. A token gets their
    rows only by the requests of this folder, and with the right `findings`. A constituent's token (node/access/tokens.h) gets only
-   those rows of this agency that are about its own networks and domains. */
+   those rows of this agency that are about its own networks and domains. It is not told their sender, and takes them for this
+   agency's word, so it gets none for which this agency would not vouch. */
 #ifndef NODE_FINDING_SIGHT_H
 #define NODE_FINDING_SIGHT_H
 
@@ -15,6 +16,10 @@ struct finding_sight {
     const struct principal *principal;
     struct bytes about; /* of a constituent's token; empty: the reader is no constituent */
 };
+
+/* Why the findings of this author, in this group, reach no constituent; the id may be empty. */
+enum finding_doubt { FINDINGS_VOUCHED, FINDINGS_SHUNNED /* expelled or suspended */, FINDINGS_UNJOINED };
+enum finding_doubt finding_doubt_of(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES], struct bytes group);
 
 /* `whole`: the request is about whole notifications or changes something, so a reader of only some rows may not make it. An error
    comes with its message. */

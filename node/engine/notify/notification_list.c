@@ -3,6 +3,8 @@
 #include "node/control/requests_notify.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/notify/finding_sight.h"
+#include "node/engine/policy/principals.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/objects/register.h"
 #include "node/engine/ownlog/node_levels.h"
@@ -26,6 +28,7 @@ static void notification_put(struct buf *out, struct engine *engine, const struc
     struct document_rows types = {0};
     uint8_t room[FINDING_TEXT_BYTES_MAX];
     char id[REGISTER_ID_CHARS + 1];
+    const char *standing = partner_shunned(engine, notification->author);
     register_id_text(id, notification->number);
     for (size_t i = 0; finding_types[i].name; i++) {
         if (!(notification->types >> i & 1)) continue;
@@ -37,7 +40,8 @@ static void notification_put(struct buf *out, struct engine *engine, const struc
                  KEY("text", jsonpick_string(first->text, "description", room, sizeof room)), KEY("types", &types),
                  KEY("tlp", tlp_name(notification->least.tlp)), KEY("time_ms", notification->arrived_ms),
                  KEY("until_ms", notification->until_ms), KEY("rows", counts.rows), KEY("handled", counts.handled),
-                 KEY("not_ours", counts.not_ours), KEY("open", open_count(counts)), KEY_IF(members, KEY("members", members)));
+                 KEY("not_ours", counts.not_ours), KEY("open", open_count(counts)), KEY_IF(members, KEY("members", members)),
+                 KEY_IF(standing, KEY("standing", standing ? standing : "")));
     buf_free(&types.values);
 }
 
@@ -102,6 +106,29 @@ enum err notifications_ask_status(struct engine *engine, struct client *client, 
 
 /* --- the matter --- */
 
+static bool has_constituents(const struct engine *engine) {
+    const struct tokens *tokens = principals_token_list(engine);
+    for (size_t i = 0; tokens && i < tokens->count; i++)
+        if (tokens->items[i].about.size > 0) return true;
+    return false;
+}
+
+static void doubt_tell(struct engine *engine, struct matter *matter, const struct notification *notification) {
+    const enum finding_doubt doubt = finding_doubt_of(engine, notification->author, secrecy_group(&notification->least));
+    const struct group_known *group = groups_find(engine, notification->least.group_id);
+    const char *name = engine_agency_name(engine, notification->author);
+    if (doubt == FINDINGS_SHUNNED)
+        matter_cause(
+            matter, "findings.shunned",
+            "%s, which is %s, has reported affected hosts or accounts: no constituent gets them. Do not act on them unchecked",
+            name, partner_shunned(engine, notification->author));
+    if (doubt == FINDINGS_UNJOINED && group && has_constituents(engine))
+        matter_cause(matter, "findings.unjoined",
+                     "%s has reported affected hosts or accounts in the group %s: no constituent gets them until this agency joins "
+                     "it (`comity group join`)",
+                     name, group_name(group));
+}
+
 /* It has only a count, so a hook may tell of it although it gets no findings. */
 static void matter_tell(struct engine *engine, const struct matter_visitor *visitor, const struct notification *notification,
                         const struct object_view *first) {
@@ -116,6 +143,7 @@ static void matter_tell(struct engine *engine, const struct matter_visitor *visi
                  engine_agency_name(engine, notification->author), (unsigned long long)open_count(notification->own),
                  (unsigned long long)notification->own.rows);
     matter_command(&matter, "comity notify rows %s", id);
+    doubt_tell(engine, &matter, notification);
     matter_subject(&matter, ABOUT_NOTIFICATION, bytes_of_text(id), 0);
     visitor->visit(visitor->context, &matter);
 }

@@ -3,6 +3,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/policy/agreements.h"
+#include "node/engine/policy/edited_policy.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/policy/preshared_keys.h"
@@ -50,6 +51,7 @@ void policy_context_fill(struct policy_facts *out, struct engine *engine, enum p
                                              .about_person = about_person},
                                  .serial = ++serials};
     *reader = (struct policy_reader){.exit = exit, .recipients = 1, .named = true, .agency = &engine->policy.own};
+    if (exit == POLICY_PUBLISH || exit == POLICY_RESHARE || exit == POLICY_ONEWAY) out->context.edited = edited_policy_look(engine);
     if (agency_id) {
         memcpy(reader->agency_id, agency_id, AGENCY_ID_BYTES);
         reader->name = engine_agency_name(engine, agency_id);

@@ -13,6 +13,7 @@ SCHEMA(follow_terms, IS(1), UINT(label_max, TLP_CLEAR, TLP_RED), UINT(decided_ms
 
 void follows_free(struct engine *engine) {
     buf_free(&follows_of(engine)->rows);
+    buf_free(&follows_of(engine)->kept);
     buf_free(&follows_of(engine)->ties);
     buf_free(&follows_of(engine)->unblocking);
 }
@@ -26,14 +27,17 @@ void follows_row_put(struct buf *rows, struct bytes group_id, struct bytes terms
     buf_put(rows, terms);
 }
 
-bool follows_set(struct engine *engine, struct buf *rows) {
+bool follows_set(struct engine *engine, struct buf *rows, struct buf *kept) {
     struct follows *follows = follows_of(engine);
-    const bool differs = !bytes_equal(bytes_of_buf(rows), bytes_of_buf(&follows->rows));
-    if (rows->failed) engine_fail(engine, "out of memory for followed groups");
+    const bool differs = !bytes_equal(bytes_of_buf(rows), bytes_of_buf(&follows->rows)) ||
+                         !bytes_equal(bytes_of_buf(kept), bytes_of_buf(&follows->kept));
+    if (rows->failed || kept->failed) engine_fail(engine, "out of memory for followed groups");
     buf_free(&follows->rows);
+    buf_free(&follows->kept);
     follows->rows = *rows;
+    follows->kept = *kept;
     follows->made_at = 0;
-    *rows = (struct buf){0};
+    *rows = *kept = (struct buf){0};
     return differs;
 }
 
@@ -81,7 +85,10 @@ static struct follow_tie *tie_take(struct buf *ties, const uint8_t *agency_id) {
     return ties->failed ? NULL : (void *)(ties->data + ties->size - sizeof fresh);
 }
 
-static void roster_tie(struct buf *ties, const struct group *group, const struct follow_terms *terms) {
+static void roster_tie(const struct engine *engine, struct buf *ties, const struct group_known *known,
+                       const struct follow_terms *terms) {
+    const struct group *group = known->group;
+    const struct roster_member *own = roster_member(&group->roster, engine->agency_id);
     for (size_t i = 0; i < group->roster.member_count; i++) {
         struct follow_tie *tie = tie_take(ties, group->roster.members[i].agency_id);
         if (!tie) return;
@@ -90,8 +97,19 @@ static void roster_tie(struct buf *ties, const struct group *group, const struct
         } else {
             tie->expelled = true;
             tie->unblocks |= !one_of_many(group, terms, tie->agency_id);
+            const uint64_t removed_ms = group_removed_ms(group, tie->agency_id);
+            if (own && own != &group->roster.members[i] && removed_ms >= own->since_ms &&
+                !group_left_by(engine, known, tie->agency_id))
+                tie->ousted_ms = MAX(tie->ousted_ms, removed_ms);
         }
     }
+}
+
+static bool is_kept(const struct follows *follows, const struct follow_tie *tie) {
+    const struct follow_kept *list = (const void *)follows->kept.data;
+    for (size_t i = 0; tie->ousted_ms != 0 && i < follows->kept.size / sizeof *list; i++)
+        if (list[i].at_ms > tie->ousted_ms && memcmp(list[i].agency_id, tie->agency_id, AGENCY_ID_BYTES) == 0) return true;
+    return tie->ousted_ms == 0;
 }
 
 static int ties_order(const void *one, const void *other) { return memcmp(one, other, AGENCY_ID_BYTES); }
@@ -105,7 +123,7 @@ static const struct follows *ties_make(const struct engine *engine) {
     buf_clear(&follows->unblocking);
     for (size_t i = 0; follows->rows.size > 0 && i < groups_of(engine)->count; i++) {
         const struct group_known *known = groups_of(engine)->list[i];
-        if (!group_hidden(known) && follows_group(engine, known->id, &terms)) roster_tie(&follows->ties, known->group, &terms);
+        if (!group_hidden(known) && follows_group(engine, known->id, &terms)) roster_tie(engine, &follows->ties, known, &terms);
     }
     for (size_t i = 0; i < engine->name_count; i++)
         if (engine->names[i].by_roster && (tie = tie_take(&follows->ties, engine->names[i].agency_id)) != NULL)
@@ -114,9 +132,9 @@ static const struct follows *ties_make(const struct engine *engine) {
     if (count > 1) qsort(follows->ties.data, count, sizeof *tie, ties_order);
     for (size_t i = 0; i < count; i++) {
         tie = (struct follow_tie *)(void *)follows->ties.data + i;
-        tie->unlisted = tie->by_roster && tie->label_max == TLP_NONE;
         /* Removing an expelled member's pin must not bring its values back. */
         const bool unpinned = tie->label_max == TLP_NONE && !engine_agency(engine, tie->agency_id);
+        tie->unlisted = tie->label_max == TLP_NONE && (tie->by_roster || (!unpinned && !is_kept(follows, tie)));
         tie->expelled &= tie->unlisted || unpinned;
         tie->unblocks &= tie->unlisted || unpinned;
         if (tie->unblocks) buf_put_raw(&follows->unblocking, tie->agency_id, AGENCY_ID_BYTES);

@@ -47,7 +47,7 @@ void access_do(struct engine *engine, uint64_t file, access_act *act);
 bool access_done(struct engine *engine);
 
 /* shared_policy.c: at a start or reload, sends policy.yaml to the agency's other nodes if it was changed here. A file received from
-   another node replaces the local file, and takes effect at the next start or reload. */
+   another node replaces the local file, and takes effect in the next round (node/engine/tools/reload.h). */
 void policy_tell(struct engine *engine);
 void policy_hear(struct engine *engine);
 /* appends this node's policy file to `out`; nothing if there is none */

@@ -1,4 +1,4 @@
-/* Distributes policy.yaml to all nodes of the agency. A change takes effect at each node's next start or reload.
+/* Distributes policy.yaml to all nodes of the agency. Once a node has put a change in force, the others do so when it arrives.
    A node sends the file with the hashes of its earlier versions, and only a node that has one of those versions accepts it.
    A node whose operators gave it a separate policy keeps that policy.
 
@@ -6,6 +6,8 @@
    of the file that this node last sent or accepted. */
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/engine/ledger/ledger.h"
+#include "node/engine/policy/edited_policy.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/runtime/rows.h"
@@ -98,19 +100,22 @@ static void heard(struct engine *engine, const struct access_line *line) {
                       err_text(err));
         return;
     }
-    if (memcmp(here, there, HASH_BYTES) == 0) return;
-    if (!fresh && !replaces(&told, here)) {
+    const bool same = memcmp(here, there, HASH_BYTES) == 0;
+    if (same && !ledger_policy_changed(engine)) return;
+    if (!same && !fresh && !replaces(&told, here)) {
         engine_notice(engine,
                       DIR_POLICY " was changed at another node of this agency and differs from the file here: compare them");
         return;
     }
-    err = file_replace(engine, told.file);
-    if (err == OK) here_put(engine, there);
-    if (err == OK)
-        engine_notice(engine,
-                      DIR_POLICY " was changed at another node of this agency and copied here: `comity reload` puts it in force");
-    else
+    err = same ? OK : file_replace(engine, told.file);
+    if (err != OK) {
         engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be written here: %s", err_text(err));
+        return;
+    }
+    here_put(engine, there);
+    edited_policy_of(engine)->arrived = true;
+    edited_policy_of(engine)->looked_ms = 0;
+    engine_wake_at(engine, 0);
 }
 
 static void file_tell(struct engine *engine, struct bytes file) {

@@ -22,6 +22,27 @@ void standing_take_back(struct buf *out, struct bytes now, struct bytes before, 
         buf_put_u8(out, (uint8_t)('0' + bits));
 }
 
+static void standing_say(struct engine *engine, const struct client *client, const uint8_t *id, unsigned bits) {
+    origins_asked_by(engine, ACCESS_STANDING, client);
+    access_say(engine, ACCESS_STANDING, bytes_of(id, AGENCY_ID_BYTES), bytes_of(&(uint8_t){(uint8_t)('0' + bits)}, 1), false);
+    origins_asked_end(engine, ACCESS_STANDING);
+    suspensions_partners_list(engine);
+}
+
+/* Is it suspended only because a followed group has expelled it, although its pin is a person's? */
+static bool is_bound(const struct engine *engine, const uint8_t *id) {
+    const struct follow_tie tie = follows_tie(engine, id);
+    return tie.unlisted && !tie.by_roster && !(partner_standing(engine, id) & STANDING_SUSPENDED);
+}
+
+/* The setting's date records the decision. It is made as the end of a suspension, so a stolen node's is taken back as one. */
+void standing_keep(struct engine *engine, const struct client *client, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const unsigned bits = partner_standing(engine, agency_id);
+    if (!is_bound(engine, agency_id)) return;
+    standing_say(engine, client, agency_id, bits | STANDING_SUSPENDED);
+    standing_say(engine, client, agency_id, bits);
+}
+
 enum err standing_ask_set(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_named *ask = frame->record;
     const bool suspends = bytes_equal_text(ask->verb, "suspend"), resumes = bytes_equal_text(ask->verb, "resume");
@@ -33,19 +54,22 @@ enum err standing_ask_set(struct engine *engine, struct client *client, const st
     if (resumes && partner_pinned_by_thief(engine, id))
         return server_refuse(client, ERR_DENIED,
                              "a stolen node pinned this partner: decide about that first, see `comity grant list`");
-    if (resumes && !(partner_standing(engine, id) & STANDING_SUSPENDED) && follows_tie(engine, id).unlisted)
+    const bool bound = is_bound(engine, id);
+    if (resumes && !bound && !(partner_standing(engine, id) & STANDING_SUSPENDED) && follows_tie(engine, id).unlisted)
         return server_refuse(client, ERR_DENIED,
                              "only a followed group pinned this partner, and none lists it now: `comity trust accept %s` keeps it",
                              engine_agency_name(engine, id));
-    const unsigned before = partner_standing(engine, id), after = sets ? before | bit : before & ~bit;
-    if (after != before) {
-        origins_asked_by(engine, ACCESS_STANDING, client);
-        access_say(engine, ACCESS_STANDING, bytes_of(id, sizeof id), bytes_of(&(uint8_t){(uint8_t)('0' + after)}, 1), false);
-        origins_asked_end(engine, ACCESS_STANDING);
-        suspensions_partners_list(engine);
-    }
+    const unsigned before = partner_standing(engine, id);
+    unsigned after = sets ? before | bit : before & ~bit;
+    if (bound && after != before) after |= STANDING_SUSPENDED; /* no other change may pass for the decision to keep it */
+    if (after != before) standing_say(engine, client, id, after);
+    if (resumes) standing_keep(engine, client, id);
+    if (resumes && is_bound(engine, id))
+        return server_refuse(
+            client, ERR_DENIED,
+            "the group's removal of this partner is dated later than this node's clock: try again after that time");
     if (partner_standing(engine, id) != after)
         return server_refuse(client, ERR_IO, "the standing could not be stored: see `comity status`");
-    return reply(client, frame, KEY("changed", (bool)(after != before)), KEY("name", ask->name),
+    return reply(client, frame, KEY("changed", (bool)(after != before || (resumes && bound))), KEY("name", ask->name),
                  KEY("standing", partner_standing_name(after)), KEY("third_country", (bool)(after & STANDING_THIRD_COUNTRY)));
 }

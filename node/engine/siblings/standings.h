@@ -4,11 +4,16 @@
 #ifndef NODE_STANDINGS_H
 #define NODE_STANDINGS_H
 
-#include "crypto/bytes.h"
+#include "crypto/agency.h"
+
+struct client;
+struct engine;
 
 /* The bits of a setting's text. What only a later release understands counts as the strictest standing. */
 unsigned standing_bits(struct bytes text);
 /* Appends the standing `now` with the limits that the change from `before` to `after` lifted. */
 void standing_take_back(struct buf *out, struct bytes now, struct bytes before, struct bytes after);
+/* A person has just pinned this partner, so an expulsion from a followed group no longer binds it (policy/follows.h). */
+void standing_keep(struct engine *engine, const struct client *client, const uint8_t agency_id[static AGENCY_ID_BYTES]);
 
 #endif

@@ -60,9 +60,16 @@ static void partner_put(struct buf *rows, struct buf *since, struct bytes agency
     buf_put_u64(since, since_ms);
 }
 
+static void kept_put(struct buf *kept, const struct access_line *line) {
+    struct follow_kept row = {.at_ms = line->changed_ms};
+    if (line->key.size != AGENCY_ID_BYTES) return;
+    memcpy(row.agency_id, line->key.data, AGENCY_ID_BYTES);
+    buf_put_raw(kept, &row, sizeof row);
+}
+
 void suspensions_partners_list(struct engine *engine) {
     struct buf *known = &suspended_partners_of(engine)->rows, *since = &suspended_partners_of(engine)->since;
-    struct buf rows = {0}, followed = {0};
+    struct buf rows = {0}, followed = {0}, kept = {0};
     struct access_line line;
     struct suspension suspension;
     buf_clear(since);
@@ -72,7 +79,12 @@ void suspensions_partners_list(struct engine *engine) {
         partner_put(&rows, since, line.key, standing_bits(line.text), line.changed_ms);
     if (rows.failed || since->failed) engine_fail(engine, "out of memory for suspended partners");
     for (size_t i = 0; access_each(engine, ACCESS_FOLLOW, &i, &line); i++) follows_row_put(&followed, line.key, line.text);
-    if (follows_set(engine, &followed) || !bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
+    /* A person keeps a partner by resuming it, or by accepting one that a roster had pinned. */
+    for (size_t i = 0; followed.size > 0 && access_each(engine, ACCESS_STANDING, &i, &line); i++)
+        if (!(standing_bits(line.text) & STANDING_SUSPENDED)) kept_put(&kept, &line);
+    for (size_t i = 0; followed.size > 0 && access_each(engine, ACCESS_LIMIT, &i, &line); i++)
+        if (line.text.size == 0) kept_put(&kept, &line);
+    if (follows_set(engine, &followed, &kept) || !bytes_equal(bytes_of_buf(&rows), bytes_of_buf(known))) {
         engine->facts_changes++;
         engine->recipients_changes++;
         engine->recipients_changed = "a partner's standing changed while publishing: publish the rest again";

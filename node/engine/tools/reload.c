@@ -5,6 +5,7 @@
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/owed/owed.h"
+#include "node/engine/policy/edited_policy.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/recall/withdrawals/visibility.h"
 #include "node/engine/runtime/runtime.h"
@@ -93,6 +94,7 @@ static void change_record(struct engine *engine, const struct client *client, bo
     char hash[2 * HASH_BYTES + 1];
     hex_encode(hash, bytes_of(ledger_of(engine)->policy_hash, HASH_BYTES));
     ledger_act(engine, NULL, by_signal ? NULL : client, "policy", hash);
+    if (!client) return; /* its origin came with it */
     if (by_signal)
         origins_asked(engine, ACCESS_POLICY, "SIGHUP");
     else
@@ -107,6 +109,7 @@ enum err reload_policy(struct engine *engine, const struct client *client, bool 
     /* Before reloading the policy, do the same as at start-up: adopt a policy file that another node of the agency has sent, then
        finish all pending writes, so that the new settings are compared with up-to-date stored ones. */
     policy_hear(engine);
+    edited_policy_of(engine)->arrived = false;
     engine_settle(engine);
     enum err err = reading_make(&reading, engine, message);
     /* A reload keeps the running list of acts that need confirmation by two persons, whatever the new policy file says. */
@@ -115,9 +118,23 @@ enum err reload_policy(struct engine *engine, const struct client *client, bool 
         err == OK && (ledger_policy_set(engine, bytes_of_buf(&reading.text)) || settings_differ(&engine->policy, reading.settings));
     if (*changed) {
         settings_replace(engine, &reading);
+        edited_policy_of(engine)->looked_ms = 0;
         change_record(engine, client, by_signal);
         derived_renew(engine);
     }
     reading_free(&reading);
     return err;
+}
+
+void reload_work(struct engine *engine) {
+    struct edited_policy *edited = edited_policy_of(engine);
+    char message[POLICY_FILE_ERROR_MAX];
+    bool changed = false;
+    if (edited->arrived && reload_policy(engine, NULL, false, &changed, message) != OK)
+        engine_notice(engine, "the " DIR_POLICY " of another node of this agency cannot be put in force: %s", message);
+    if (changed) engine_notice(engine, DIR_POLICY " was changed at another node of this agency, and is in force here too");
+    /* An edit that is undone must not go on holding copies back. */
+    if (edited->valid) (void)edited_policy_look(engine);
+    if (edited->changed) owed_again(engine);
+    edited->changed = false;
 }

@@ -435,7 +435,7 @@ static bool is_twin(const struct engine *engine, const struct newcomer *newcomer
 static bool is_succeeded(const struct engine *engine, const struct newcomer *newcomer, const char *name) {
     uint8_t id[AGENCY_ID_BYTES];
     return engine_agency_of_name(engine, bytes_of_text(name), id) && follows_tie(engine, id).expelled &&
-           roster_returning(engine, newcomer);
+           follows_tie(engine, id).by_roster && roster_returning(engine, newcomer);
 }
 
 enum err introduction_ask_take(struct engine *engine, struct client *client, const struct frame *frame) {

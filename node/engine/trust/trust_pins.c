@@ -12,6 +12,7 @@
 #include "node/engine/publish/publishing.h"
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/shared_access.h"
+#include "node/engine/siblings/standings.h"
 #include "node/identity/trust_admission.h"
 
 #include <stdio.h>
@@ -166,17 +167,24 @@ void trust_changed(struct engine *engine, const char *name) {
     common_records_again(engine);
 }
 
+static bool own_pin(const struct engine *engine, const char *name, uint8_t id[static AGENCY_ID_BYTES]) {
+    return name[0] && engine_agency_of_name(engine, bytes_of_text(name), id) && !engine_agency_by_policy(engine, id);
+}
+
 enum err trust_reload_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_trust *ask = frame->record;
     const bool all = ask->name.size == 0;
+    uint8_t id[AGENCY_ID_BYTES];
     char name[TRUST_NAME_BYTES_MAX + 1];
     enum err err = OK;
     snprintf(name, sizeof name, "%.*s", (int)ask->name.size, all ? "" : (const char *)ask->name.data);
+    const bool was_own = own_pin(engine, name, id);
     if (all)
         trust_load_all(engine);
     else
         err = trust_load_one(engine, name);
     trust_changed(engine, all ? NULL : name);
+    if (!was_own && own_pin(engine, name, id)) standing_keep(engine, client, id);
     origins_asked_by(engine, ACCESS_PIN, client);
     uint64_t count = gossip_agency_count(engine->gossip) - 1;
     ledger_act(engine, NULL, client, err == OK ? "trust" : "trust refused", name);

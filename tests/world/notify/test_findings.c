@@ -313,6 +313,36 @@ static const char *constituent_rows(struct world *world, size_t node) {
     return asker_said();
 }
 
+/* A constituent takes its rows for b's word. So it gets none from a group that b has not joined, or from a suspended sender. */
+static void test_a_constituent_gets_nothing_from_a_doubtful_sender(void **state) {
+    struct world *world = *state = founded(3, 1229);
+    world_must(world, B, "token add school --about 10.1.0.0/24");
+    world_must(world, C, "group create side");
+    world_must(world, C, "group add side b");
+    world_run(world, SETTLE);
+    world_must(world, C, "notify load side %s", world_file(world, "routes.csv", "10.1.0.0/16,b\n"));
+    world_must(world, C, "notify %s --to group:side --type infected-system",
+               world_file(world, "report.csv", HEADER SEEN ",10.1.0.8,,,,aside\n"));
+    assert_int_equal(notify(world, A, HEADER SEEN ",10.1.0.1,,,,regular\n", ""), 0);
+    world_run(world, SETTLE);
+    assert_non_null(strstr(constituent_rows(world, B), "regular"));
+    assert_null(strstr(asker_said(), "aside"));
+    assert_says(world, B, "notify rows --json", "aside");
+    assert_says(world, B, "matter", "until this agency joins it");
+    world_must(world, B, "group join side");
+    assert_non_null(strstr(constituent_rows(world, B), "aside"));
+    world_must(world, B, "trust suspend c");
+    assert_null(strstr(constituent_rows(world, B), "aside"));
+    assert_says(world, B, "matter", "c, which is suspended, has reported");
+    assert_says(world, B, "notify list", "c (suspended)");
+    world_must(world, A, "group remove net c");
+    world_must(world, B, "trust resume c");
+    world_run(world, SETTLE);
+    assert_null(strstr(constituent_rows(world, B), "aside"));
+    assert_non_null(strstr(asker_said(), "regular"));
+    world_close(world);
+}
+
 static void test_a_constituent_gets_its_rows_and_nothing_else(void **state) {
     static const char rows[] = HEADER SEEN ",10.1.0.1,,,,inside\n" SEEN ",10.1.9.1,,,,outside\n" SEEN
                                            ",,,www.school.b.example,,inside\n" SEEN ",,,myschool.b.example,,outside\n";
@@ -388,6 +418,7 @@ int main(void) {
         world_test(test_labels_hold),
         world_test(test_findings_end_and_leave_nothing),
         world_test(test_victims_leave_a_list),
+        world_test(test_a_constituent_gets_nothing_from_a_doubtful_sender),
         world_test(test_a_constituent_gets_its_rows_and_nothing_else),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -2,6 +2,7 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/token_uses.h"
+#include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/diode.h"
 #include "tests/world/helpers/fetching.h"
@@ -59,6 +60,13 @@ struct world *story_tools(void) {
     closes(world, A, "token.ended");
     waits(world, A, "client.ended", "desk", "remove it");
     step(world, A, "client remove desk");
+
+    struct store_batch *batch = store_batch_new(world->nodes[A].engine->store);
+    rows_drop(batch, ROW_KEY(ROW_EARLIER_TOOLS)); /* as a release before left the store */
+    store_commit(world->nodes[A].engine->store, batch, 0);
+    restart(world, A);
+    tools_serve(world, A);
+    shows(world, A, "tools.losses", "comity token change gateway --gets");
     return world;
 }
 

@@ -137,6 +137,7 @@ struct world *story_followed_group(void) {
     struct world *world = members_founded(7, G, 27);
     step(world, B, "trust accept e f");
     step(world, A, "group remove net c e");
+    step(world, B, "trust accept e");
     closes(world, B, "follow.expelled");
     closes(world, B, "follow.stays");
     step(world, D, "group leave net");
