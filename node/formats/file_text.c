@@ -19,7 +19,7 @@ static enum err on_accept(void *context, const struct item *item, const struct i
     label->tlp = tlp_stricter(label->tlp, item->tlp);
     if (marks.pap > label->marks.pap) label->marks.pap = marks.pap;
     const bool more = marks.level_count > 0 || marks.handling != 0 || marks.personal || marks.police || marks.unknown.size > 0;
-    if (more && !label->unknown[0]) snprintf(label->unknown, sizeof label->unknown, "conditions of its objects");
+    if (more && !label->unknown[0]) snprintf(label->unknown, sizeof label->unknown, "TLP:CONDITIONS OF ITS OBJECTS");
     return OK;
 }
 

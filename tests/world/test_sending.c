@@ -234,8 +234,10 @@ static void an_ending_goes_without_its_reason(void **state) {
     world_run(world, SETTLE);
     assert_false(world_finds(world, C, "decoy.example"));
     assert_non_null(strstr(world_must(world, C, "request show %s", request), "its reason was withheld"));
-    assert_non_null(strstr(world_must(world, C, "recall status %s", said_id(3)), "its reason was withheld"));
-    assert_non_null(strstr(world_must(world, C, "recall status %s", said_id(4)), "it is plain.example"));
+    (void)world_ask(world, C, "get %s", said_id(3));
+    assert_true(told(world, "its reason was withheld"));
+    (void)world_ask(world, C, "get %s", said_id(4));
+    assert_true(told(world, "it is plain.example"));
     assert_false(world_holds(world, C, "quiet-relay"));
     world_close(world);
 }

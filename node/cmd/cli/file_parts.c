@@ -109,6 +109,13 @@ enum outcome file_parts_bind(const struct invocation *invocation, const struct o
     return file_label_bind(label, tlp, marks, reason) ? OUTCOME_SUCCESS : command_fail(invocation, OUTCOME_REFUSED, "%s", reason);
 }
 
+enum outcome file_parts_bind_at(const struct invocation *invocation, const char *path, const struct outer_label *label,
+                                enum tlp tlp, struct marks *marks) {
+    struct outer_label named = {0};
+    textfile_path_label(&named, path);
+    return file_parts_bind(invocation, label, tlp_stricter(tlp, named.label.tlp), marks);
+}
+
 enum outcome file_parts_links_check(const struct invocation *invocation) {
     const char *about = command_value(invocation, "about"), *linked;
     if (about && (!*about || strlen(about) > FILE_ABOUT_BYTES_MAX || !pack_utf8_valid(bytes_of_text(about))))

@@ -28,6 +28,9 @@ enum outcome file_parts_read(const struct invocation *invocation, const char *pa
 /* Refuses a file whose marking is stricter than `tlp`. Otherwise adds its other markings to `marks`. */
 enum outcome file_parts_bind(const struct invocation *invocation, const struct outer_label *label, enum tlp tlp,
                              struct marks *marks) MUST_USE;
+/* The same for a file that is published under its path. A label there is no reason to refuse: publishing raises the file to it. */
+enum outcome file_parts_bind_at(const struct invocation *invocation, const char *path, const struct outer_label *label,
+                                enum tlp tlp, struct marks *marks) MUST_USE;
 /* If the option --file was given, appends a STIX bundle with the objects that represent the file at `path`. On failure, prints the
    reason and appends nothing. `answers`: the value of REQUEST_ANSWERED_KEY; null: the file stands alone. */
 enum outcome file_parts_option(const struct invocation *invocation, const char *path, const char *answers, struct buf *out,

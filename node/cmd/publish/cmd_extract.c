@@ -7,6 +7,7 @@
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/cli/textfile.h"
+#include "node/formats/file_text.h"
 #include "node/formats/misp/misp.h"
 #include "node/formats/table/jsonrows.h"
 #include "node/formats/table/report.h"
@@ -71,7 +72,7 @@ static void structure_tell(const struct invocation *invocation, struct bytes tex
         format = "a table";
     if (format)
         command_fail(invocation, OUTCOME_SUCCESS,
-                     "note: this is %s, but extract reads it as text and ignores its types, flags such as to_ids, and markings: "
+                     "note: this is %s, but extract reads it as text and ignores its types, and flags such as to_ids: "
                      "give the file itself to `comity publish`",
                      format);
 }
@@ -176,6 +177,7 @@ static enum outcome extract(const struct invocation *invocation) {
             command_fail(invocation, OUTCOME_SUCCESS,
                          "note: without a node's never-block list (--dir) popular names are not left out");
         structure_tell(invocation, bytes_of_buf(&text));
+        file_text_objects_label(&report.label, bytes_of_buf(&text));
         const enum err err = report_read(&report, bytes_of_buf(&text));
         if (err == ERR_FORMAT)
             outcome = command_fail(invocation, OUTCOME_REFUSED, "%s, %s", invocation->arguments[0], report.reason);

@@ -45,6 +45,18 @@ static enum outcome cover_check(const struct invocation *invocation, const struc
     return fault ? command_usage(invocation, "--title: %s", fault) : OUTCOME_SUCCESS;
 }
 
+/* With --file. Without --tlp, the file goes under its own label. `room` holds texts of `marks`. */
+static enum outcome file_take(const struct invocation *invocation, struct audience_request *request, struct marks *marks,
+                              struct buf *file, uint8_t room[static MARKS_BYTES_MAX]) {
+    const char *path = invocation->arguments[0];
+    struct outer_label label = {0};
+    enum outcome outcome = file_parts_option(invocation, path, NULL, file, &label);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, marks, room);
+    if (outcome != OUTCOME_SUCCESS || file->size == 0) return outcome;
+    if (request->tlp == TLP_NONE) request->tlp = label.label.tlp;
+    return file_parts_bind_at(invocation, path, &label, request->tlp, marks);
+}
+
 static enum outcome run_file(const struct invocation *invocation) {
     struct audience_request request;
     struct marking_talk talk;
@@ -82,8 +94,7 @@ static enum outcome run_file(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
     struct buf file = {0};
     uint8_t linked[MARKS_BYTES_MAX];
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_option(invocation, task.path, NULL, &file, NULL);
-    if (outcome == OUTCOME_SUCCESS) outcome = file_parts_conditions(invocation, &marks, linked);
+    if (outcome == OUTCOME_SUCCESS) outcome = file_take(invocation, &request, &marks, &file, linked);
     if (outcome != OUTCOME_SUCCESS) {
         buf_free(&file);
         return outcome;
@@ -139,7 +150,7 @@ static const struct command_option options_known[] = {
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
     {"recall-missing", NULL, "end all that is now missing from an edition, MISP events or a feed, even if little is left"},
-    {"own-source", "TEXT", "your own source for values that this node stores under a stricter label; applies to the whole file"},
+    {"own-source", "TEXT", "your own source for values that this node holds as restricted; applies to the whole file"},
     {"private-comments", NULL, "pass no reader's comment on to the group's other readers"},
     MARKING_OPTIONS,
     EXCEPTION_OPTION,

@@ -104,14 +104,6 @@ static enum outcome words_read(const struct invocation *invocation, struct bytes
     return command_usage(invocation, "give the answer: --text TEXT, --none, --record RECORD, or a FILE");
 }
 
-/* A label in the path is no reason to refuse: publishing raises the file to it. */
-static enum outcome file_bind(const struct invocation *invocation, const char *path, const struct outer_label *label, enum tlp tlp,
-                              struct marks *marks) {
-    struct outer_label named = {0};
-    textfile_path_label(&named, path);
-    return file_parts_bind(invocation, label, tlp_stricter(tlp, named.label.tlp), marks);
-}
-
 enum outcome request_answer_make(const struct invocation *invocation, struct request_answer_made *out) {
     struct answered answered = {0};
     struct marks marks = {0};
@@ -149,7 +141,7 @@ enum outcome request_answer_make(const struct invocation *invocation, struct req
     struct publish_task task = {
         .request = &request, .marks = &of_file, .path = path, .data = bytes_of_buf(&file), .ids = &out->ids};
     if (file.size > 0 && request.tlp == TLP_NONE) request.tlp = answered.tlp;
-    if (outcome == OUTCOME_SUCCESS && file.size > 0) outcome = file_bind(invocation, path, &label, request.tlp, &of_file);
+    if (outcome == OUTCOME_SUCCESS && file.size > 0) outcome = file_parts_bind_at(invocation, path, &label, request.tlp, &of_file);
     task.basis_yields = !command_has(invocation, "legal-basis");
     task.case_yields = !command_has(invocation, "case");
     task.whole = file.size > 0;
