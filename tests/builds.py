@@ -26,7 +26,8 @@ ONLY_PLAIN = {
     "tidy/lint", "tidy/scripts", "tidy/tidy",
     "e2e/test_checks", "e2e/test_cli", "e2e/test_conventions", "e2e/test_manual", "e2e/test_package", "e2e/test_readme",
     "e2e/test_service", "e2e/operating/test_systems",
-    "e2e/test_guide", "e2e/test_tutorials", "e2e/test_versions", "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
+    "e2e/test_guide", "e2e/test_tutorials", "e2e/test_versions", "e2e/test_stored",
+    "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
     "e2e/backups/test_lost_disk", "e2e/oneway/test_diode", "e2e/api/test_automate",
     # A hook starts the program in a sandbox, in which LeakSanitizer cannot end.
     "e2e/tools/test_webhook",
@@ -65,7 +66,6 @@ BOTH = {"sim/sim"}
 # These stories run on the plain build, and the others of their file under the sanitizers. They measure memory, try the sandbox, or
 # are long.
 PLAIN_STORIES = {
-    "e2e/api/test_operations": ["older_sibling"],
     "e2e/test_backup": ["under_load", "outbox_recalled", "by_hand"],
     "e2e/test_bad_input": ["large_file", "large_string"],
     "e2e/test_export": ["versions"],

@@ -11,7 +11,8 @@
 #include "node/engine/inquiries/inquiries.h"
 #include "node/engine/matters/matters.h"
 #include "node/engine/memory/siblings.h"
-#include "node/engine/objects/old_copies.h"
+#include "node/engine/migrations/old_copies.h"
+#include "node/engine/migrations/passes.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/objects/share_verdicts.h"
 #include "node/engine/objects/sighting_row.h"
@@ -73,6 +74,7 @@ const struct module modules_sharing[] = {
     {.name = "common records", .load = common_records_load, .free = common_records_free},
     {.name = "owed", STATE(owed), .matters = delivery_matters},
     {.name = "copies of earlier releases", STATE(old_copies), .load = old_copies_load, .work = old_copies_work},
+    {.name = "passes after an upgrade", STATE(passes), .load = passes_load, .work = passes_work},
     {.name = "revocation", .work = revocation_pump},
     {.name = "revoked nodes", STATE(node_cuts)},
     {.name = "visibility", STATE(tombstones), .work = visibility_pump, .free = tombstones_free},

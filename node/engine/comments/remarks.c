@@ -17,7 +17,6 @@
 #define PAUSE_MS     500     /* so that one pass serves all objects of a recall */
 #define ALL_EVERY_MS HOUR_MS /* a revoked node's objects end without leaving the store */
 #define TURN_ROWS    64
-#define TURN_ITEMS   1024
 
 SCHEMA_WITH(remark, 12, NULL, IS(1), UINT(kind, REMARK_COMMENT, REMARK_UNBLOCKING), STR(id, 1, ITEM_ID_BYTES_MAX),
             STR(about, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), FIXED(about_author), UINT(at_ms), UINT(version_ms), BOOL(inside),
@@ -38,19 +37,6 @@ static void row_watch(struct engine *engine, size_t index) {
     (void)inflight_add(&remarks->watched, remarks_mark(engine, row.id));
 }
 
-static enum err unlisted_load(struct engine *engine) {
-    struct remarks *remarks = remarks_of(engine);
-    bool found;
-    const enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_REMARKS_UNLISTED), &remarks->before, 1, &found);
-    if (err != OK || found) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    const uint64_t next = store_cursor_next(engine->store);
-    remarks->before = next > 1 ? next : 0;
-    rows_put_numbers(batch, ROW_KEY(ROW_REMARKS_UNLISTED), &remarks->before, 1);
-    store_commit(engine->store, batch, 0);
-    return OK;
-}
-
 enum err remarks_load(struct engine *engine) {
     struct remarks *remarks = remarks_of(engine);
     remarks->rows.each_max = REMARKS_EACH_MAX;
@@ -58,7 +44,7 @@ enum err remarks_load(struct engine *engine) {
     put_be64(remarks->watched.key, store_id_mark(engine->store, bytes_of_text("\xfe remarks"))); /* no id begins so */
     const enum err err = records_load(&remarks->rows, engine->store, ROW_REMARK, engine->agency_id);
     for (size_t i = 0; i < remarks->rows.count; i++) row_watch(engine, i);
-    return err == OK ? unlisted_load(engine) : err;
+    return err;
 }
 
 void remarks_free(struct engine *engine) {
@@ -198,31 +184,10 @@ void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const s
     remarks_touch(engine, object->item->id, PAUSE_MS);
 }
 
-/* Makes rows for the comments that release 0.4.0 has stored. One on a damaged page stays a plain note. */
-static void unlisted_turn(struct engine *engine) {
-    struct remarks *remarks = remarks_of(engine);
-    struct walk walk = {.engine = engine,
-                        .depth = WALK_STORED,
-                        .after = remarks->after,
-                        .before = remarks->before,
-                        .past_damage = true,
-                        .items_max = TURN_ITEMS};
-    struct object_view view;
-    struct store_batch *batch = NULL; /* most turns write nothing */
-    while (walk_next(&walk, &view)) {
-        if (!comment_has_type(view.item.type)) continue;
-        if (!batch) batch = store_batch_new(engine->store);
-        comment_note(engine, batch, &view.head, view.head.agency_id, &view.item);
-    }
-    walk_leave(&walk);
-    remarks->after = walk.after;
-    if (walk.done) {
-        if (!batch) batch = store_batch_new(engine->store);
-        remarks->before = remarks->all_ms = 0;
-        rows_put_numbers(batch, ROW_KEY(ROW_REMARKS_UNLISTED), &remarks->before, 1);
-    }
-    if (batch) store_commit(engine->store, batch, 0);
-    engine_wake_at(engine, 0);
+void remarks_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {
+    if (!comment_has_type(view->item.type)) return;
+    comment_note(engine, batch, &view->head, view->head.agency_id, &view->item);
+    remarks_touch(engine, view->item.id, PAUSE_MS);
 }
 
 /* --- comparing the rows with the store --- */
@@ -287,7 +252,6 @@ static bool pass_begin(struct engine *engine) {
 
 void remarks_work(struct engine *engine) {
     struct remarks *remarks = remarks_of(engine);
-    if (remarks->before != 0 && !engine->replaying) unlisted_turn(engine);
     /* A restored node has yet to get back what it lacks. */
     if (remarks->rows.count == 0 || engine->replaying || engine->unbriefed || !store_terms_ready(engine->store)) return;
     if (remarks->pass_at == 0 && !pass_begin(engine)) return;

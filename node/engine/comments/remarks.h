@@ -5,8 +5,7 @@
 
    This file: a table of the stored comments, and of partners' corrections, so that neither a page nor the news (news.h) has to
    search the store. It also finds the comments, and the indicators of unblocking.h, whose subjects have changed (following.h). A
-   row has no words; they are read when it is shown. Release 0.4.0 kept no rows, so one pass in the background makes them after the
-   upgrade. Meta keys "secret/remark/NUMBER", and "remarks-unlisted": the cursor at the upgrade; 0 after that pass. */
+   row has no words; they are read when it is shown. Meta key "secret/remark/NUMBER". */
 #ifndef NODE_REMARKS_H
 #define NODE_REMARKS_H
 
@@ -45,7 +44,6 @@ struct remarks {
     uint64_t pass_at;        /* the number of its next row; 0: none is under way */
     uint64_t touched_ms;     /* monotonic time of the pass for `touched`; 0: none is due */
     uint64_t all_ms;         /* and of the next one over all rows */
-    uint64_t after, before;  /* the items between these cursors are from before the upgrade, and unread; `before` 0: none */
 };
 MODULE_STATE(remarks);
 
@@ -62,6 +60,9 @@ enum err remarks_load(struct engine *engine) MUST_USE;
 void remarks_free(struct engine *engine);
 void remarks_work(struct engine *engine);
 void remarks_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+struct object_view;
+/* For an item that was stored before this module was (migrations/passes.h). */
+void remarks_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view);
 void remarks_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 
 #endif

@@ -5,7 +5,7 @@
    When the last version of a source has left a node, that becomes a fact of the agency's memory. Every node then drops or blanks
    its rows, refuses their copies, and has the statements recalled. gossip/AGENCY.md 6.4
 
-   Meta keys: "secret/derived/NUMBER", a struct trace; "derived-at", how far the statements of an earlier release have been read. */
+   Meta keys: "secret/derived/NUMBER", a struct trace. */
 #ifndef NODE_TRACES_H
 #define NODE_TRACES_H
 
@@ -32,10 +32,9 @@ struct traces {
     struct records list;
     /* A bit for the id of each source that a row has named since the start, so that most objects leave without a search. */
     uint8_t filter[TRACES_FILTER_BITS / 8];
-    bool due;                /* rows and traces have to be compared with the ends of their sources */
-    uint64_t ends_seen;      /* the count of ends at the last comparison */
-    uint64_t look_ms;        /* monotonic time of the earliest next one */
-    uint64_t old_cursors[2]; /* the items between these were stored by an earlier release, and have no traces yet */
+    bool due;           /* rows and traces have to be compared with the ends of their sources */
+    uint64_t ends_seen; /* the count of ends at the last comparison */
+    uint64_t look_ms;   /* monotonic time of the earliest next one */
 };
 MODULE_STATE(traces);
 
@@ -59,6 +58,9 @@ enum err traces_load(struct engine *engine) MUST_USE;
 void traces_free(struct engine *engine);
 void traces_work(struct engine *engine);
 void traces_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
+struct object_view;
+/* For an item that was stored before this module was (migrations/passes.h). */
+void traces_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view);
 void traces_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
 memory_handler traces_learned;
 

@@ -2,7 +2,7 @@
    block, because the readers of each epoch are in the agency's memory. A node of release 0.3.0 or earlier tells nobody, so only it
    can answer for its blocks. gossip/AGENCY.md 6.1
 
-   copied.h leads from an object to its copies, objects/queued.h to the agencies that wait for one, and objects/old_copies.h adds
+   copied.h leads from an object to its copies, objects/queued.h to the agencies that wait for one, and migrations/old_copies.h adds
    the copies of earlier releases. */
 #ifndef NODE_SENT_H
 #define NODE_SENT_H

@@ -20,7 +20,6 @@
 #define TRACES_MAX      (1u << 18) /* beyond these the oldest goes, and its statement stays */
 #define TRACES_EACH_MAX 16384      /* of one partner's statements */
 #define LOOK_MS         250
-#define OLD_ITEMS       4096 /* read in one round */
 
 SCHEMA(trace, IS(1), FIXED(source.author), CHARS(source.id), UINT(source.at_ms), BOOL(source.words), UINT(cursor));
 
@@ -172,31 +171,15 @@ static bool traces_look(struct engine *engine, struct store_batch *batch, bool s
 
 /* --- the module --- */
 
-static void old_trace(struct engine *engine) {
-    uint64_t *cursors = traces_of(engine)->old_cursors;
-    struct walk walk = {.engine = engine,
-                        .depth = WALK_STORED,
-                        .after = cursors[0],
-                        .before = cursors[1],
-                        .past_damage = true,
-                        .items_max = OLD_ITEMS};
-    struct object_view view;
-    struct store_batch *batch = store_batch_new(engine->store);
-    while (walk_next(&walk, &view)) {
-        struct tracing tracing = {.engine = engine, .batch = batch, .cursor = view.cursor, .old = true};
-        statement_trace(&tracing, &view.head, &view.item);
-        if (tracing.orphan) statement_end(engine, batch, view.cursor, SOURCE_GONE);
-    }
-    walk_leave(&walk);
-    cursors[0] = walk.done ? cursors[1] : walk.after;
-    rows_put_numbers(batch, ROW_KEY(ROW_DERIVED_AT), cursors, 2);
-    store_commit(engine->store, batch, 0);
+void traces_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {
+    struct tracing tracing = {.engine = engine, .batch = batch, .cursor = view->cursor, .old = true};
+    statement_trace(&tracing, &view->head, &view->item);
+    if (tracing.orphan) statement_end(engine, batch, view->cursor, SOURCE_GONE);
 }
 
 void traces_work(struct engine *engine) {
     struct traces *traces = traces_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
-    if (traces->old_cursors[0] < traces->old_cursors[1]) old_trace(engine);
     if (traces->ends_seen != end_table_of(engine)->changes)
         traces->due |= traces->list.count + dialogue_records(engine, &dialogue_inquiries)->count > 0;
     traces->ends_seen = end_table_of(engine)->changes;
@@ -221,20 +204,6 @@ void traces_work(struct engine *engine) {
     withdraw_commit(engine, batch);
 }
 
-static enum err old_cursors_load(struct engine *engine) {
-    uint64_t *cursors = traces_of(engine)->old_cursors;
-    bool found;
-    const enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_DERIVED_AT), cursors, 2, &found);
-    if (err != OK || found) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    const bool any = gossip_agency(engine->gossip, 0)->node_count > 1 || dialogue_records(engine, &dialogue_permissions)->count > 0;
-    cursors[0] = 0;
-    cursors[1] = any && last_cursor(engine) > 0 ? store_cursor_next(engine->store) : 0;
-    rows_put_numbers(batch, ROW_KEY(ROW_DERIVED_AT), cursors, 2);
-    store_commit(engine->store, batch, 0);
-    return OK;
-}
-
 enum err traces_load(struct engine *engine) {
     struct traces *traces = traces_of(engine);
     struct trace trace;
@@ -248,7 +217,7 @@ enum err traces_load(struct engine *engine) {
         for (size_t i = 0; (i = dialogue_next(engine, DIALOGUES[k], i, NULL, 0, &row)) != SIZE_MAX; i++)
             traces_row_kept(engine, DIALOGUES[k], &row);
     traces->due |= traces->list.count > 0;
-    return err == OK ? old_cursors_load(engine) : err;
+    return err;
 }
 
 void traces_free(struct engine *engine) { records_free(&traces_of(engine)->list); }

@@ -8,11 +8,9 @@ import os
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
-sys.path.append(os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", ".."))
-import commits  # noqa: E402
 from browser import Asker  # noqa: E402
 from described import ALL, Api, operations  # noqa: E402
-from lib import BUILD, Node, bundle, check, check_equal, comity, indicator, main, must, note, settle, skip, story  # noqa: E402
+from lib import bundle, check, check_equal, indicator, main, must, settle, story  # noqa: E402
 from lib import wait_until  # noqa: E402
 from web import Authority, Web, configure, enable, start, web_mesh  # noqa: E402
 
@@ -416,35 +414,6 @@ def by_certificate(place):
         identity = authority.client(name)
         run(node, "token", "add", name, "--may", may, "--certificate", identity.fingerprint)
         check_equal(Web(node, name, "", identity=identity)("/api/v1/status", Authorization=None).status, status, "--may " + may)
-
-
-class Released(Node):
-    def __call__(self, *words, **more):
-        return comity(*words, "--dir", self.dir, program=self.program, **more)
-
-
-@story
-def older_sibling(place):
-    """A node of 0db2cf9d takes the line of a token with rights, and lets that token do no more than one without."""
-    old, new = Released(place, "old", relayed=False, init=False), Node(place, "new", relayed=False, init=False)
-    try:
-        old.program = commits.program("0db2cf9d", BUILD, note, commits.PLAIN)
-    except commits.Absent as why:
-        skip(str(why))
-    old.init()
-    enable(old)
-    start(place, old, link=False)
-    address = "tcp://127.0.0.1:%d" % new.port
-    run(new, "node", "add", "--from", old.dir, "--listen", address, "--advertise", address, "--no-passphrase")
-    enable(new)
-    start(place, new, link=False)
-    api = Api(new, "soar", *ALL)
-    there = Web(old, "soar", api.web.secret)
-    must(lambda: there("/taxii2/api/collections/").status == 200, 60, "the older node admits the token")
-    collections = there("/taxii2/api/collections/").value["collections"]
-    check_equal({(each["can_read"], each["can_write"]) for each in collections}, {(True, False)}, "to read, and not to write")
-    check_equal((there("/api/v1/status").status, len(api.get_status()["rights"])), (404, 4),
-                "its rights count at the newer node alone")
 
 
 main()

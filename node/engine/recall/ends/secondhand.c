@@ -25,18 +25,6 @@ static bool key_today(struct engine *engine, struct row_key *key, const struct s
     return key_follow(engine, key, share->object.entry.node_id, share->object.entry.seq, share->item_index);
 }
 
-enum err secondhand_load(struct engine *engine) {
-    uint64_t sought, newest, added_us;
-    bool found;
-    const enum err err = rows_get_numbers(engine->store, ROW_KEY(ROW_SECONDHAND_SOUGHT), &sought, 1, &found);
-    if (err != OK || found) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    if (store_newest(engine->store, &newest, &added_us) != OK || newest != 0) ending_search(engine, batch);
-    rows_put_numbers(batch, ROW_KEY(ROW_SECONDHAND_SOUGHT), &(uint64_t){1}, 1);
-    store_commit(engine->store, batch, 0);
-    return OK;
-}
-
 /* Writes the row of a partner's share. True: it is one, but its author has recalled the item that `key` names. */
 static bool row_put(struct engine *engine, struct store_batch *batch, const struct arrived *object, struct row_key *key) {
     struct share_facts share;

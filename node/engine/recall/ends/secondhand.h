@@ -11,8 +11,6 @@
 
 struct arrived;
 
-/* Earlier releases kept no such rows, so the first start searches the store (ending_search). */
-enum err secondhand_load(struct engine *engine) MUST_USE;
 void secondhand_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 /* The same for a stored item, whose author's recall may have come since. */
 void secondhand_found(struct engine *engine, struct store_batch *batch, const struct arrived *object);

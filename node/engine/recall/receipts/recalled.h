@@ -79,12 +79,10 @@ struct secrecy recall_secrecy_of_id(struct engine *engine, struct bytes id);
 /* Follows an item through the replacements of its block to the one from which it was recalled. ERR_NOT_FOUND: it was not. */
 enum err recalled_item_find(struct engine *engine, struct own_block *block, uint32_t *index) MUST_USE;
 
-/* --- for recalled_import.c --- */
+/* --- for migrations/recalled_import.c --- */
 enum err recalled_put(struct engine *engine, struct store_batch *batch, struct own_block block,
                       const struct own_recall *recalled) MUST_USE;
 enum err recalled_object_put(struct engine *engine, struct store_batch *batch, struct own_block block, uint64_t mark,
                              const struct recalled_object *object) MUST_USE;
-/* At the start: makes facts, once, of the recalls and receipts that this node's store had under an earlier release. */
-enum err recalled_import(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 
 #endif

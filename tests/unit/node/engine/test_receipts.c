@@ -1,4 +1,5 @@
 /* What readers say of a recalled block: both of their receipts count, in whatever order they come, also while one is on its way to the disk. */
+#include "node/engine/migrations/recalled_import.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/unit/support/fixture_gossip.h"
 #include "tests/unit/support/fixture_engine.h"

@@ -1,4 +1,4 @@
-#include "node/engine/repair/conversion.h"
+#include "node/engine/migrations/conversion.h"
 
 #include "crypto/units.h"
 #include "node/access/token_file.h"

@@ -1,4 +1,4 @@
-#include "node/engine/objects/old_copies.h"
+#include "node/engine/migrations/old_copies.h"
 
 #include "node/engine/memory/address.h"
 #include "node/engine/objects/holders.h"

@@ -1,5 +1,7 @@
 /* Up to release 0.3.0 a node kept its recalls and their receipts for itself, under the number of the block. A block of a lost node
    had a keyed hash in place of the number. */
+#include "node/engine/migrations/recalled_import.h"
+
 #include "gossip/codec/schema_table.h"
 #include "node/engine/recall/receipts/receipts.h"
 #include "node/engine/recall/recalls.h"
