@@ -134,7 +134,7 @@ check "an unknown encoding is a mistake" 2 "iconv -l" "$comity" extract "$place/
 printf '<html><title>TLP:RED</title><p>hxxp://b\366se[.]example/gr&uuml;n.php</p>' >"$place/report.html"
 check "a page needs its encoding too" 3 "not UTF-8" "$comity" extract "$place/report.html"
 check "a page's entities are read" 0 "grün.php,TLP:RED" "$comity" extract "$place/report.html" --encoding latin1
-check "extract tells how the report is classified" 0 'says "TLP:AMBER"' "$comity" extract "$place/report.txt"
+check "extract tells how the report is classified" 0 'says "TLP:AMBER"' "$comity" extract "$place/report.txt" --encoding cp1252
 printf 'domain,over\none.example,2099-01-31\n' >"$place/over.csv"
 check "lint alone warns of dates that may end the values" 0 "--column 2=valid_until" "$comity" lint "$place/over.csv"
 check "lint with that order" 0 "ipv4 2" "$comity" lint "$place/proxy.csv" --column dst_ip=none --column until=valid_until --dates day-first

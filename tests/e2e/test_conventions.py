@@ -17,7 +17,7 @@ ABSENT = [
     ["agreement", "show", NAME], ["agreement", "sign", NAME], ["agreement", "terminate", NAME], ["agreement", "propose", "MISSING"],
     ["token", "remove", "nobody"], ["request", "take", NAME], ["request", "answer", NAME, "FILE"], ["request", "refuse", NAME, "--reason", "x"],
     ["permission", "ask", OBJECT, "--to", "agency.b"], ["recall", OBJECT, "--reason", "x"], ["recall", "status", OBJECT],
-    ["recall", "--query", "type=nonesuch", "--reason", "x"], ["sighting", OBJECT, "--seen"], ["share", OBJECT, "--to", "agency.b"],
+    ["recall", "--filter", "type=nonesuch", "--reason", "x"], ["sighting", OBJECT, "--seen"], ["share", OBJECT, "--to", "agency.b"],
     ["why", OBJECT, "local"], ["why", HELD, "nobody"], ["get", OBJECT], ["get", HELD, "--from", "nobody"], ["search", "nothing.example"],
     ["export", "list", "--from", "nobody"], ["export", "list", "--out", "MISSING/x"], ["feed", "--from", "nobody"], ["node", "revoke", NAME],
     ["node", "renew", NAME], ["publish", "MISSING", "--tlp", "amber", "--to-all"], ["lint", "MISSING", "--to-all"],
@@ -123,8 +123,8 @@ def times(place):
     a, b = two(place)
     with open(place.path("treaty.yaml"), "w", encoding="ascii") as out:
         out.write("agreement: treaty\nparties: [self, agency.b]\nuntil: 2099-01-01T00:00:00Z\nclauses:\n  - {from: self, to: agency.b, kinds: [indicator], label_max: TLP:GREEN}\n")
-    for node, words in ((a, ["group", "create", "nightfall", "--ends", "2099-01-01T00:00:00Z"]), (a, ["group", "create", "endless"]),
-                        (a, ["group", "add", "nightfall", "agency.b"]), (a, ["token", "add", "soc", "--expires", "30d"]), (a, ["token", "add", "soc2"]),
+    for node, words in ((a, ["group", "create", "nightfall", "--until", "2099-01-01T00:00:00Z"]), (a, ["group", "create", "endless"]),
+                        (a, ["group", "add", "nightfall", "agency.b"]), (a, ["token", "add", "soc", "--until", "30d"]), (a, ["token", "add", "soc2"]),
                         (b, ["permission", "ask", HELD, "--to", "agency.a"]), (b, ["sighting", HELD, "--seen"]),
                         (b, ["request", "send", "--to", "agency.a", "--kind", "sample", "--deadline", "3d"]),
                         (a, ["alert", "send", "--text", "x", "--kind", "warning", "--tlp", "green", "--to", "agency.b", "--until", "3d"]),

@@ -35,7 +35,7 @@ def publish_to(node, data, to, tlp="TLP:GREEN"):
 def test_joint_operation(place):
     """Five agencies: a group is made and grows, each publishes to all, one is removed for political reasons, an outsider sees nothing."""
     a, b, c, d, e = place.mesh("cert.a", "cert.b", "cert.c", "cert.d", "cert.e")
-    made = group(a, "create", "nightfall", "--tlp-max", "TLP:AMBER", "--purpose", "find them", "--ends", "2099-01-01T00:00:00Z")
+    made = group(a, "create", "nightfall", "--tlp-max", "TLP:AMBER", "--purpose", "find them", "--until", "2099-01-01T00:00:00Z")
     check_equal(made["version"], 1, "a group begins with version 1")
     for other in (b, c, d):
         group(a, "add", "nightfall", other.name)
@@ -161,7 +161,7 @@ def test_restart_keeps_groups(place):
     must(lambda: shown(a, "dusk"), 30, "A hears of B's group", a.log_tail)
     check_equal(sorted(each["name"] for each in group(a, "list")["groups"]), ["daybreak", "dusk"], "list shows both")
     check_equal(a("group", "create", "dusk").code, REFUSED, "a name in use is refused")
-    for words in (["create", "bad name"], ["create", "x", "--tlp-max", "TLP:PINK"], ["create", "x", "--ends", "tomorrow"], ["add", "dusk"],
+    for words in (["create", "bad name"], ["create", "x", "--tlp-max", "TLP:PINK"], ["create", "x", "--until", "tomorrow"], ["add", "dusk"],
                   ["list", "--hidden"], ["frobnicate"]):
         check_equal(a("group", *words).code, USAGE, "group %s is a usage error" % " ".join(words))
 
@@ -183,7 +183,7 @@ def test_ends_by_itself(place):
     check_equal(result.code, REFUSED, "takes nothing yet", str(result))
     check(b"group.not-yet" in result.err, "and says so", str(result))
     lasts = 12
-    group(a, "create", "brief", "--ends", moment(lasts))
+    group(a, "create", "brief", "--until", moment(lasts))
     started = time.monotonic()
     for other in (b, c):
         group(a, "add", "brief", other.name)

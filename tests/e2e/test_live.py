@@ -28,7 +28,7 @@ def followed(place):
         skip("python3-zmq or python3-msgpack is not installed")
     a, b = live_mesh(place, "agency.a", "agency.b")
     green = Client(b, Keys(b, "green").admit(b, "--max-label", "TLP:GREEN"), "python").start()
-    amber = Client(b, Keys(b, "amber").admit(b, "--max-label", "TLP:AMBER", "--expires", "1d"), "c").start()
+    amber = Client(b, Keys(b, "amber").admit(b, "--max-label", "TLP:AMBER", "--until", "1d"), "c").start()
     public, _ = indicators("public", 20)
     close, _ = indicators("close", 10)
     a.publish_good(public, "TLP:GREEN", [b])
@@ -150,7 +150,7 @@ def strangers(place):
     for words, code in ((("add", "known", known.public), REFUSED), (("add", "second", known.public), REFUSED),
                         (("add", "x y", known.public), USAGE), (("add", "x", "short"), USAGE),
                         (("add", "x", Keys(b, "x").public, "--max-label", "TLP:RED"), USAGE),
-                        (("add", "x", Keys(b, "y").public, "--expires", "2001-01-01T00:00:00Z"), USAGE),
+                        (("add", "x", Keys(b, "y").public, "--until", "2001-01-01T00:00:00Z"), USAGE),
                         (("remove", "nobody"), NOT_FOUND), (("keygen", known.path), REFUSED)):
         check_equal(b("client", *words).code, code, "client %s is refused" % " ".join(words[:2]))
 

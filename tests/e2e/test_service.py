@@ -141,7 +141,7 @@ def confined(place):
                            stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False, timeout=60)
     check("1dnscontrol.com" in asked.stdout, "a client of the web process has it, which knows the node by its advertised name", asked.stdout)
     check(b.pid_of("live"), "the live feed runs", b.log_tail)
-    check_equal(a("recall", "--query", "type=indicator", "--reason", "over").code, 0, "it is recalled")
+    check_equal(a("recall", "--filter", "type=indicator", "--reason", "over").code, 0, "it is recalled")
     must(lambda: "1dnscontrol.com" not in text(os.path.join(zone, "rpz.zone")), 30, "and gone from the file", b.log_tail)
     for node in (a, b):
         check_equal(node.status()["restarts"], 0, "no process of %s had to be started again" % node.name, node.log_tail())

@@ -544,7 +544,7 @@ def certificates(place):
 def tokens(place):
     """Tokens: shown once, kept hashed, bounded in what they may and how often."""
     node, _ = web_mesh(place, "agency.a", "agency.b")
-    secret = token(node, "soc", "--rate", "5", "--expires", "30d")
+    secret = token(node, "soc", "--rate", "5", "--until", "30d")
     check(not node.contains(secret.encode()), "the token stands nowhere in the directory")
     listed = node("token", "list", "--json").value
     check_equal([(each["name"], each["max_label"], each["read"], each["write"], each["rate"]) for each in listed],
@@ -555,7 +555,7 @@ def tokens(place):
     check(429 in statuses and statuses[0] == 200, "too many requests are put off", statuses)
     check(all("retry-after" in each.headers for each in answers if each.status == 429), "and told when to come again")
     for words, code in ((("add", "soc"), REFUSED), (("add", "no name"), USAGE), (("add", "x", "--max-label", "TLP:RED"), USAGE),
-                        (("add", "x", "--collections", "nothing"), USAGE), (("add", "x", "--expires", "yesterday"), USAGE),
+                        (("add", "x", "--collections", "nothing"), USAGE), (("add", "x", "--until", "yesterday"), USAGE),
                         (("add", "x", "--write"), USAGE), (("add", "x", "--rate", "0"), USAGE), (("remove", "x"), NOT_FOUND), (("list", "x"), USAGE)):
         check_equal(node("token", *words).code, code, "refused: %s" % " ".join(words))
 

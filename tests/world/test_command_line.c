@@ -117,20 +117,25 @@ static void ids_of_matters(void **state) {
     world_close(world);
 }
 
-/* An earlier name of an option has the effect of today's. */
+/* --max-label has the effect of --tlp-max. For other earlier names, the refusal gives today's. */
 static void earlier_names(void **state) {
     (void)state;
     struct world *world = world_open(2, 4);
     static const char *const lines[][3] = {
-        {"token add t1 --max-label green --expires 2099-01-01T00:00:00Z", "token list --json", "token remove t1"},
+        {"token add t1 --max-label green --until 2099-01-01T00:00:00Z", "token list --json", "token remove t1"},
         {"token add t1 --tlp-max green --until 2099-01-01T00:00:00Z", "token list --json", "token remove t1"},
-        {"group create g1 --tlp-max green --ends 2099-01-01T00:00:00Z", "group show g1 --json", "group close g1"},
         {"group create g2 --tlp-max green --until 2099-01-01T00:00:00Z", "group show g2 --json", "group close g2"}};
     for (size_t i = 0; i < sizeof lines / sizeof *lines; i++) {
         world_must(world, A, "%s", lines[i][0]);
         assert_true(says(world, A, lines[i][1], "2099-01-01T") && strstr(world_said(world), "TLP:GREEN"));
         world_must(world, A, "%s", lines[i][2]);
     }
+    static const char *const gone[][2] = {{"token add t --expires 1d", "'--until'"}, {"group create g --ends 1d", "'--until'"},
+                                          {"group task g --due 1d", "'--deadline'"}, {"recall --query x", "'--filter'"},
+                                          {"evidence hold --query x", "'--filter'"}, {"get x --save y", "'--out'"}};
+    for (size_t i = 0; i < sizeof gone / sizeof *gone; i++)
+        if (world_ask(world, A, "%s", gone[i][0]) != 2 || !strstr(world_blamed(world), gone[i][1]))
+            fail_msg("%s", world_blamed(world));
     world_must(world, A, "token add t2 --until 2099-01-01"); /* the end of that day, as for a group */
     assert_true(says(world, A, "token list --json", "2099-01-02T00:00:00"));
     assert_int_equal(world_ask(world, A, "status -dir A"), 2);
@@ -148,7 +153,7 @@ static void repeated_options(void **state) {
                                           "publish nothing --tlp green --handling H1 --handling H0 --to b",
                                           "token add t --tlp-max green --max-label amber",
                                           "token add t --collections green --collections all",
-                                          "token add t --until 1d --expires 30d",
+                                          "token add t --until 1d --until 30d",
                                           "user add u --role analyst --role officer"};
     for (size_t i = 0; i < sizeof refused / sizeof *refused; i++) {
         assert_int_equal(world_ask(world, A, "%s", refused[i]), 2);

@@ -182,7 +182,7 @@ static void test_after_the_end(void **state) {
 static void test_ends_by_itself(void **state) {
     (void)state;
     struct world *world = world_open(2, 4);
-    world_must(world, A, "group create brief --ends %s", world_date(world, HOUR));
+    world_must(world, A, "group create brief --until %s", world_date(world, HOUR));
     world_must(world, A, "group add brief b");
     world_run(world, 2 * SECOND);
     world_publish(world, A, "brief.example", "green", "group:brief");

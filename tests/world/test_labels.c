@@ -205,7 +205,7 @@ static void test_reason_of_a_recall_order(void **state) {
     world_publish(world, second, "plain.example", "green", "b");
     world_run(world, 10 * SECOND);
     id_of(green, world, A, "plain.example");
-    world_must(world, A, "recall --query 'value=secret.example or value=plain.example' --reason informant");
+    world_must(world, A, "recall --filter 'value=secret.example or value=plain.example' --reason informant");
     world_run(world, MINUTE);
     world_must(world, A, "recall %s --reason mistyped", world_id(world, A, "typo.example"));
     world_run(world, MINUTE);

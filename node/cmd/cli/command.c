@@ -115,8 +115,6 @@ static size_t options_fill(struct option *out, const struct command *command) {
         assert(index < COMMAND_OPTIONS_MAX);
         out[count++] = (struct option){option->name, argument, NULL, index};
         if (earlier) out[count++] = (struct option){earlier, argument, NULL, index};
-        for (size_t i = 0; spelling_abbreviation(command, option, i); i++)
-            out[count++] = (struct option){spelling_abbreviation(command, option, i), argument, NULL, index};
     }
     out[count++] = (struct option){"dir", required_argument, NULL, OPTION_DIR};
     if (command->prints_json) out[count++] = (struct option){"json", no_argument, NULL, OPTION_JSON};
@@ -160,7 +158,7 @@ static enum outcome option_repeated(const struct invocation *invocation, const s
 
 /* `*done` is set when nothing is left to run. `first` is the word behind the command's name, or null. */
 static enum outcome options_read(struct invocation *invocation, int argc, char **argv, const char *first, bool *done) {
-    struct option options[2 * COMMAND_OPTIONS_MAX + SPELLING_ABBREVIATIONS_MAX + 4];
+    struct option options[COMMAND_OPTIONS_MAX + 5];
     const char *dir = NULL;
     int found;
     *done = true;
@@ -204,13 +202,13 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
     return OUTCOME_SUCCESS;
 }
 
-/* Says which option does not belong to the verb. No command may ignore --dry-run, and act. */
+/* Says which option does not belong to the verb. No command may ignore --dry-run, and act, or --out, and print. */
 static enum outcome options_fit(const struct invocation *invocation, const char *verb) {
     const struct command *command = invocation->command;
     for (size_t i = 0; i < invocation->given_count; i++) {
         const struct command_option *option = &command->options[invocation->given[i].option];
         const bool strict = invocation->form->run && (command->options_of_verbs || strcmp(option->name, "dry-run") == 0);
-        if (!strict && !spelling_is_later(command, option)) continue;
+        if (!strict && strcmp(option->name, "out") != 0) continue;
         if (!grammar_option_of(option, verb)) return command_usage(invocation, "--%s does not apply to %s", option->name, verb);
     }
     return OUTCOME_SUCCESS;

@@ -17,10 +17,11 @@ static const struct guess {
 
 /* Each row has words for one thing. The first that the command has as an option is suggested. */
 static const char *const options[] = {
-    "until valid-for expires expiry expire ttl",
+    "until valid-for expires expiry expire ends ttl",
+    "deadline due",
     "tlp tlp-max label",
     "since hours",
-    "out output",
+    "out output save",
     "filter query where",
     "to recipients",
 };

@@ -137,7 +137,7 @@ def with_partners(place):
     place.start(*nodes)
     agree(place, node, police)
     must(lambda: web.listens(node), 20, "the web process listens")
-    node("token", "add", "edge", "--expires", "20d")
+    node("token", "add", "edge", "--until", "20d")
     page = Browser()
     try:
         page.enter(node, "otto", "operator", *OPERATOR)

@@ -71,17 +71,14 @@ def times(place):
     check_equal(a("feed", "--since", "lately").code, USAGE, "a word is no time")
     check(a("ledger", "show", "--since", "2 days").out and not a("ledger", "show", "--until", "2d", "--json").out.count(b"first"),
           "the ledger looks back by a span")
-    result = a("subscription", "add", "new", "--filter",
-               "arrived>2021-03-04 modified <= 2199-03-04 age < '2 weeks' after=2021-03-04T02:30:00+01:00 name != 2021-03-04")
-    check_equal(a("subscription", "show", "new", "--json").value["filter"],
-                "arrived>2021-03-04T00:00:00.000Z modified <= 2199-03-04T23:59:59.999Z age < \"2w\" after=2021-03-04T01:30:00.000Z "
-                "name != 2021-03-04", "a subscription is stored in the old spelling", result)
+    typed = "arrived>2021-03-04 modified <= 2199-03-04 age < '2 weeks' after=2021-03-04T02:30:00+01:00 name != 2021-03-04"
+    result = a("subscription", "add", "new", "--filter", typed)
+    check_equal(a("subscription", "show", "new", "--json").value["filter"], typed, "a subscription's filter stays as typed", result)
     a("evidence", "hold", "--filter", "arrived > 2021-03-04", "--order", "7 Js 1/21")
-    check(b"2021-03-04T00:00:00.000Z" in a("evidence", "list", "--json").out, "so is a standing hold")
+    check(b'arrived > 2021-03-04"' in a("evidence", "list", "--json").out, "so does a standing hold's")
     policy = "version: 1\nlabels:\n  TLP:AMBER:\n    retention_max: %s\n"
     check_equal([a("policy", "check", place.path("p.yaml", (policy % each).encode())).code
                  for each in ("14 days", "14d", "2 weeks")], [OK, REFUSED, REFUSED], "the policy keeps the old spelling")
-    check_equal(a("feed", "--s", "new").code, OK, "--s is still --subscription")
 
 
 @story
@@ -124,7 +121,6 @@ def own_things_and_files(place):
           "a failure leaves the file as it was")
     check_equal([a("ledger", "export", *words).code for words in ([], [report, "--out", report])], [USAGE, USAGE], "one file, once")
     check_equal(a("ledger", "show", "--out", report).code, USAGE, "no verb ignores --out")
-    check_equal(a("ledger", "show", "--o").code, a("ledger", "show", "--objects").code, "--o is still --objects")
 
 
 main()

@@ -208,7 +208,7 @@ static void test_hold_ends(void **unused) {
     static const char *const values[] = {"group.example", "time.example", "erased.example"};
     char ids[3][128];
     for (size_t i = 0; i < 3; i++) snprintf(ids[i], sizeof ids[i], "%s", world_id(world, B, values[i]));
-    world_must(world, B, "evidence hold --query 'group = nightfall' --order 'court of Lyon 12'");
+    world_must(world, B, "evidence hold --filter 'group = nightfall' --order 'court of Lyon 12'");
     world_must(world, B, "evidence hold %s %s --order 'court of Lyon 13'", ids[1], ids[2]);
     world_must(world, A, "group close nightfall");
     world_must(world, B, "ledger erase erased.example --reason 'her wish'");
@@ -288,7 +288,7 @@ static void test_file(void **unused) {
     const char *said = strstr(world_must(world, B, "feed --type file"), "\"id\":\"file--");
     assert_non_null(said);
     assert_int_equal(sscanf(said, "\"id\":\"%127[^\"]", id), 1);
-    world_must(world, B, "get %s --save %s", id, to);
+    world_must(world, B, "get %s --out %s", id, to);
     file = fopen(to, "r");
     assert_non_null(file);
     assert_int_equal(fread(got, 1, sizeof got, file), sizeof sent);
@@ -296,7 +296,7 @@ static void test_file(void **unused) {
     assert_memory_equal(got, sent, sizeof sent);
     world_must(world, A, "recall %s --reason 'wrong person'", id);
     world_run(world, MINUTE);
-    assert_int_equal(world_ask(world, B, "get %s --save %s", id, to), 1);
+    assert_int_equal(world_ask(world, B, "get %s --out %s", id, to), 1);
     assert_string_equal(world_must(world, B, "feed --type artifact"), "");
     world_close(world);
 }

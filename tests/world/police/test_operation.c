@@ -70,8 +70,9 @@ static void group(struct world *world) {
     char task[160];
     world_must(world, B, "group join nightfall");
     assert_true(says(world_must(world, B, "group show nightfall"), "K-12"));
-    snprintf(task, sizeof task, "%s",
-             strstr(world_must(world, A, "group task nightfall --text 'Watch the harbour' --for b --due 2d"), "x-comity-task--"));
+    snprintf(
+        task, sizeof task, "%s",
+        strstr(world_must(world, A, "group task nightfall --text 'Watch the harbour' --for b --deadline 2d"), "x-comity-task--"));
     task[strcspn(task, "\n")] = 0;
     world_must(world, A, "group task nightfall --text 'All teams enter' --at 3d");
     world_run(world, 2 * SECOND);
