@@ -37,8 +37,7 @@ SCHEMA_FOR(ask_number);
 struct told_error {
     enum err err;
     struct bytes text; /* in the command line's words */
-    /* The refusal as a value (node/refusals/refusal.h). Both are left out for a general refusal, and for a command that does
-       not ask for them (refusal_tags.h): it may be of an earlier release. */
+    /* The refusal as a value (node/refusals/refusal.h). Both are left out for a general refusal. */
     struct bytes id, values;
 };
 SCHEMA_FOR(told_error);

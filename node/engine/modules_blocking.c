@@ -5,7 +5,6 @@
 #include "node/engine/blocking/blocklists.h"
 #include "node/engine/blocking/overrules.h"
 #include "node/engine/blocking/quarantine.h"
-#include "node/engine/blocking/rules_held_back.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/inquiries/inquiries.h"
@@ -44,11 +43,6 @@ const struct module modules_blocking[] = {
      .work = overrules_work,
      .withdrawn = overrules_withdrawn,
      .hidden = overrules_withdrawn},
-    {.name = "rules held back",
-     STATE(rules_held_back),
-     .load = rules_held_back_load,
-     .work = rules_held_back_work,
-     .matters = rules_held_back_matters},
     {.name = "stale reports", STATE(stale), .work = stale_work},
     {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
     {.name = "tallies",

@@ -40,16 +40,6 @@ static void test_trust_covers_alerts(void **state) {
     assert_true(police_says(world, A, "rule show sid:3", "never-block") && strstr(world_said(world), "ministry.example"));
     assert_true(police_says(world, A, "rule show sid:4 --json", "\"never_block\":\"198.51.100.1-198.51.100.99\""));
     assert_null(police_offer(world, A, "held"));
-
-    /* As a store of an earlier release, which has exported all five. */
-    struct store *store = world->nodes[A].engine->store;
-    struct store_batch *batch = store_batch_new(store);
-    store_batch_meta_delete(batch, ROW_RULES_HELD_BACK->prefix);
-    store_commit(store, batch, 0);
-    for (int start = 0; start < 2; start++) {
-        police_policy(world, A, "trust_rules: [b]\n");
-        assert_true(police_says(world, A, "matter list", "Some that were exported now wait"));
-    }
     world_must(world, A, "rule release --waiting --from b");
     assert_non_null(strstr(world_blamed(world), "names never-block values: ministry.example"));
     world_run(world, SECOND);

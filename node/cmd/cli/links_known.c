@@ -22,7 +22,6 @@ void links_ask(struct links_known *links, const struct invocation *invocation, b
     *links = (struct links_known){0};
     const struct link_question question = {ASK(LINKS, ask_flag, all), .timeout_ms = LINKS_MS, .part = link_document,
                                            .context = &links->document};
-    /* A node of an earlier version does not know this request; nothing is printed then. */
     if (link_once(invocation->dir, &question, &end) != OK || end.err != OK) buf_clear(&links->document);
 }
 

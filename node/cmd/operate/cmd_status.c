@@ -31,7 +31,7 @@ static enum outcome ask(const struct invocation *invocation, enum frame_type typ
     return outcome;
 }
 
-/* And with what waits for a person. A node that runs an earlier version does not know the question, which is said. */
+/* And with what waits for a person. */
 static enum outcome matters_add(const struct invocation *invocation, struct buf *document) {
     struct buf matters = {0};
     struct client client;
@@ -44,7 +44,7 @@ static enum outcome matters_add(const struct invocation *invocation, struct buf 
     return outcome;
 }
 
-/* And with the backup's age, if the running node knows the question, and the last single copy. */
+/* And with the backup's age, and the last single copy. */
 static enum outcome backup_add(const struct invocation *invocation, struct buf *document) {
     struct buf backup = {0};
     struct link_end end;

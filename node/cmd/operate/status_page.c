@@ -335,7 +335,7 @@ static void backup_show(struct page *page) {
     char age[HUMAN_BYTES], folder[SAFE_BYTES];
     uint64_t age_s;
     const bool made = document_uint(&age_s, page->document, "backup_age_s");
-    if (!document_uint(&(uint64_t){0}, page->document, "backup_kept")) return; /* a node of an earlier release */
+    if (!document_uint(&(uint64_t){0}, page->document, "backup_kept")) return; /* the node has not answered */
     human_span(age, made ? age_s * 1000 : 0);
     buf_put_format(page->out, "%-12s %s%s", "backup", !made ? "none" : age_s > 0 ? age : "a moment", made ? " ago" : "");
     if (safe(folder, document_string(page->document, "backup_folder"))[0])

@@ -20,15 +20,8 @@
 
 /* --- for people --- */
 
-static void standing_cell(struct buf *out, struct bytes row, struct bytes document) {
-    (void)document;
-    buf_put(out, document_string(row, group_standing_key(row)));
-}
-
-static const struct print_own standing_cells[] = {{"this agency is", standing_cell}, {"is", standing_cell}, {0}};
-
 static enum err list_words(struct buf *out, struct bytes document) {
-    return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is, id 8", standing_cells,
+    return print_list(out, document, "groups", "name, state, labels up to: tlp_max, this agency is: standing, id 8", NULL,
                       "There is no group. `comity group create NAME` creates one.\n");
 }
 
@@ -43,7 +36,7 @@ static enum err group_words(struct buf *out, struct bytes document) {
     if (bytes_equal_text(document_string(document, "history"), "all"))
         print_line(out, "newcomers", "also get the group's earlier objects");
     if (document_flag(document, "hidden")) print_line(out, "members", "are known to the admins only");
-    print_fact(out, "this agency", document, document_string(document, "standing").size > 0 ? "standing" : "membership");
+    print_fact(out, "this agency", document, "standing");
     if (document_flag(document, "community")) print_fact(out, "fingerprint", document, "fingerprint");
     print_fact(out, "followed", document, "followed_up_to");
     if (document_flag(document, "community") && !document_flag(document, "listed"))
@@ -53,10 +46,11 @@ static enum err group_words(struct buf *out, struct bytes document) {
                 "waits for signatures: change, proposed by: by, signed, of: needed, sign it by: command", NULL);
     if (document_count(document, "members") > 0) buf_put_u8(out, '\n');
     if (group_directory_words(out, document)) return buf_result(out);
-    print_table(out, document, "members",
-                "agency, is, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
-                "unreachable",
-                standing_cells);
+    print_table(
+        out, document, "members",
+        "agency, is: standing, since (UTC): since 16, agreed (UTC): agreed 16, removed (UTC): removed 16, cannot be reached: "
+        "unreachable",
+        NULL);
     return buf_result(out);
 }
 

@@ -19,8 +19,6 @@ enum outcome group_profile(const struct invocation *invocation) MUST_USE;
 void group_directory_fetch(const struct invocation *invocation, struct buf *document);
 /* Appends the table of members, if the document has a directory and the group is a community. */
 bool group_directory_words(struct buf *out, struct bytes document);
-/* The key under which a row of a group or a member says where the agency stands. A node of an earlier release lacks "standing". */
-const char *group_standing_key(struct bytes row);
 /* Appends the id of the member that `name` means, if no pin has that name; else the name. */
 void group_directory_member(struct document_rows *out, struct bytes document, const char *name);
 

@@ -11,7 +11,7 @@
 
 /* --- the members --- */
 
-/* A node that still runs an earlier release does not know the request; the roster is then shown alone. */
+/* If that fails, the roster is shown alone. */
 void group_directory_fetch(const struct invocation *invocation, struct buf *document) {
     struct link_question question = *QUESTION(GROUP, ask_named, asked_text("directory"), asked_text(invocation->arguments[1]));
     struct client client = {.link.channel.fd = -1};
@@ -39,11 +39,6 @@ static void heard_cell(struct buf *out, struct bytes row, struct bytes document)
         buf_put_format(out, "%s ago", span);
 }
 
-const char *group_standing_key(struct bytes row) {
-    if (document_string(row, "standing").size > 0) return "standing";
-    return document_string(row, "membership").size > 0 ? "membership" : "state";
-}
-
 static void note_add(struct buf *out, bool applies, const char *text) {
     if (applies) buf_put_format(out, "%s%s", out->size > 0 ? ", " : "", text);
 }
@@ -52,7 +47,7 @@ static void note_cell(struct buf *out, struct bytes row, struct bytes document) 
     (void)document;
     const struct bytes pinned = document_string(row, "pinned"), state = document_string(row, "state");
     const bool member = bytes_equal_text(state, "member"), partner = document_string(row, "health").size > 0;
-    if (!member) buf_put(out, document_string(row, group_standing_key(row)));
+    if (!member) buf_put(out, document_string(row, "standing"));
     note_add(out, bytes_equal_text(pinned, "self"), "this agency");
     note_add(out, document_flag(row, "admin"), "admin");
     note_add(out, member && bytes_equal_text(pinned, "no"), "NOT PINNED");

@@ -70,10 +70,6 @@ enum rule_state rule_gate_state(struct engine *engine, const struct object_view 
     return author_trusted(engine, view) && only_alerts(rule) ? RULE_TRUSTED : RULE_WAITS;
 }
 
-bool rule_gate_beyond_trust(struct engine *engine, const struct object_view *view, const struct rule *rule) {
-    return author_trusted(engine, view) && rule_gate_state(engine, view, rule) == RULE_WAITS;
-}
-
 /* Cuts the next word that may be an address, a network or a name off the text. */
 static struct bytes word_take(struct bytes *text) {
     size_t begin = 0, end;

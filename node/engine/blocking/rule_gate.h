@@ -22,8 +22,6 @@ static inline bool rule_state_passes(enum rule_state state) {
 
 /* A decision that cannot be read counts as a refusal. */
 enum rule_state rule_gate_state(struct engine *engine, const struct object_view *view, const struct rule *rule);
-/* Does the rule wait although its author is trusted? */
-bool rule_gate_beyond_trust(struct engine *engine, const struct object_view *view, const struct rule *rule);
 /* Appends the first few values of never-block lists that a rule which does more than alert names, with commas between them. */
 void rule_gate_protected(struct buf *out, const struct engine *engine, const struct rule *rule);
 /* Is the object a rule of this language that passes? */

@@ -14,7 +14,6 @@
 #include "node/engine/inquiries/inquiry_row.h"
 #include "node/engine/exchange/reply.h"
 #include "node/formats/filter/filter.h"
-#include "node/formats/filter/filter_respell.h"
 
 #include <stdio.h>
 
@@ -51,10 +50,7 @@ enum err standing_set(struct engine *engine, struct client *client, const struct
         return server_refuse(client, ERR_NOT_FOUND, "no single group has that name: `comity group list` shows names and ids");
     if (ask->scope == HOLD_GROUP) memcpy(hold.group_id, group->id, HASH_BYTES);
     if (err != OK) return err;
-    struct buf filter = {0};
-    if (ask->scope == HOLD_FILTER) hold.what = filter_respell(&filter, hold.what);
-    err = filter.failed ? ERR_MEMORY : standing_hold_add(engine, &hold, id);
-    buf_free(&filter);
+    err = standing_hold_add(engine, &hold, id);
     if (err == ERR_FULL) return server_refuse(client, err, "%d standing holds are in force already", STANDING_HOLDS_MAX);
     if (err != ERR_RANGE) return err;
     return server_refuse(client, err, "a standing hold takes an order of 1 to %d bytes, and a filter or subject of at most %d",

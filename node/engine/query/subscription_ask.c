@@ -9,7 +9,6 @@
 #include "node/engine/exchange/reply.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/recall/recalls.h"
-#include "node/formats/filter/filter_respell.h"
 
 #define LIST_BYTES_MAX (512 * 1024) /* most bytes of one reply that lists subscriptions; the client requests the rest */
 
@@ -105,8 +104,8 @@ static struct subscription *made_before(struct engine *engine, const struct ask_
     return same ? held : NULL;
 }
 
-static enum err add(struct engine *engine, struct client *client, const struct frame *frame,
-                    const struct ask_subscription_add *ask) {
+enum err subscription_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_subscription_add *ask = frame->record;
     struct selection selection;
     if (!fields_name_valid(ask->name))
         return server_refuse(client, ERR_RANGE, "invalid subscription name: letters, digits, '.', '-' and '_', at most %d of them",
@@ -141,15 +140,6 @@ static enum err add(struct engine *engine, struct client *client, const struct f
     subscription_shared(engine, made, false);
     if (ask->from_start) subscription_claimed(engine, made); /* or the other nodes would begin at this moment */
     return answer(engine, client, frame, made);
-}
-
-enum err subscription_ask_add(struct engine *engine, struct client *client, const struct frame *frame) {
-    struct ask_subscription_add ask = *(const struct ask_subscription_add *)frame->record;
-    struct buf filter = {0};
-    ask.filter = filter_respell(&filter, ask.filter);
-    const enum err err = filter.failed ? ERR_MEMORY : add(engine, client, frame, &ask);
-    buf_free(&filter);
-    return err;
 }
 
 enum err subscription_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {

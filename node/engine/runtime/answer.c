@@ -1,6 +1,5 @@
 #include "node/engine/runtime/answer.h"
 
-#include "node/control/refusal_tags.h"
 #include "gossip/codec/pack.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/connection.h"
@@ -139,7 +138,7 @@ enum err server_refuse_with(struct client *client, enum err err, const struct re
 
 void server_end(struct client *client, uint64_t tag, enum err err) {
     const struct refusal *refusal = &client->refusal;
-    if (err != OK && client->words[0] && refusal->row && (client->principal.role != BY_LOGIN || tag > REFUSAL_TAGS_BASE)) {
+    if (err != OK && client->words[0] && refusal->row) {
         const struct told_error told = {err, bytes_of_text(client->words), bytes_of_text(refusal->row->id),
                                         refusal_values(refusal)};
         server_record(client, FRAME_ANSWER_ERROR, tag, told_error_schema(), &told);

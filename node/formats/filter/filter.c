@@ -2,8 +2,6 @@
 #include "node/formats/filter/filter_tree.h"
 
 #include "gossip/codec/pack.h"
-#include "node/base/moment.h"
-#include "node/formats/filter/filter_respell.h"
 
 #include <stdarg.h>
 #include <stdio.h>
@@ -19,8 +17,6 @@ struct parser {
     struct filter_problem *problem;
     enum err err;
     unsigned depth;
-    struct buf *respelled; /* null, or where filter_respell collects the text */
-    size_t copied;         /* how much of the text it has */
 };
 
 static uint16_t any_read(struct parser *parser);
@@ -112,26 +108,6 @@ static struct bytes unescaped(struct parser *parser) {
     return bytes_of(out, size);
 }
 
-/* Replaces the current token if it is a time or span that earlier releases do not read. */
-static void value_respell(struct parser *parser, enum filter_field field, struct bytes text, uint64_t number) {
-    const struct filter_lex *lex = &parser->lex;
-    const bool timed = field == FILTER_MODIFIED || field == FILTER_ARRIVED || field == FILTER_AFTER || field == FILTER_BEFORE;
-    const uint8_t *space = field == FILTER_AGE ? memchr(text.data, ' ', text.size) : NULL;
-    char moment[MOMENT_TEXT_BYTES];
-    uint64_t ms;
-    if (!space && (!timed || moment_parse(&ms, text))) return;
-    buf_put_raw(parser->respelled, lex->text.data + parser->copied, lex->at - parser->copied);
-    parser->copied = lex->at + lex->size;
-    moment_text(moment, number);
-    const bool quoted = lex->token == FILTER_TOKEN_STRING; /* the next token may follow a quote without a space */
-    if (quoted) buf_put_text(parser->respelled, "\"");
-    if (space)
-        buf_put_format(parser->respelled, "%.*s%c", (int)(space - text.data), (const char *)text.data, space[1]);
-    else
-        buf_put_text(parser->respelled, moment);
-    if (quoted) buf_put_text(parser->respelled, "\"");
-}
-
 static void value_read(struct parser *parser, struct filter_node *node) {
     const struct filter_lex *lex = &parser->lex;
     const char *possible;
@@ -149,8 +125,6 @@ static void value_read(struct parser *parser, struct filter_node *node) {
     if (!filter_value_read(value, node->field, node->sign, text, quoted, &parser->filter->arena, &possible))
         wrong(parser, lex->at, ERR_SYNTAX, "%s is not a value of %s; possible: %s", found(parser, shown),
               filter_field_name(node->field), possible);
-    else if (parser->respelled)
-        value_respell(parser, node->field, text, value->number);
     node->value_count++;
 }
 
@@ -320,8 +294,8 @@ static uint16_t all_read(struct parser *parser) { return joined_read(parser, FIL
 
 static uint16_t any_read(struct parser *parser) { return joined_read(parser, FILTER_OR, all_read, or_more); }
 
-static enum err text_read(struct filter **out, struct bytes text, struct filter_problem *problem, struct buf *respelled) {
-    struct parser parser = {.problem = problem, .respelled = respelled};
+enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) {
+    struct parser parser = {.problem = problem};
     *out = NULL;
     *problem = (struct filter_problem){.line = 1, .column = 1};
     filter_lex_init(&parser.lex, text);
@@ -335,26 +309,12 @@ static enum err text_read(struct filter **out, struct bytes text, struct filter_
     filter_lex_next(&parser.lex);
     if (parser.lex.token != FILTER_TOKEN_END) parser.filter->root = any_read(&parser);
     if (parser.err == OK && parser.lex.token != FILTER_TOKEN_END) unexpected(&parser, "and, or, another test, and the end");
-    if (respelled && text.size > parser.copied) buf_put_raw(respelled, text.data + parser.copied, text.size - parser.copied);
     if (parser.err == OK && !filter_sets_make(parser.filter)) wrong(&parser, 0, ERR_MEMORY, "%s", err_text(ERR_MEMORY));
     if (parser.err == OK)
         *out = parser.filter;
     else
         filter_free(parser.filter);
     return parser.err;
-}
-
-enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) {
-    return text_read(out, text, problem, NULL);
-}
-
-struct bytes filter_respell(struct buf *room, struct bytes text) {
-    struct filter_problem problem;
-    struct filter *filter;
-    const enum err err = text_read(&filter, text, &problem, room);
-    filter_free(filter);
-    room->failed |= err == ERR_MEMORY;
-    return err == OK && room->size > 0 ? bytes_of_buf(room) : text;
 }
 
 void filter_free(struct filter *filter) {

@@ -282,15 +282,6 @@ struct world *story_quarantine(void) {
     waits(world, A, "never-block.skipped", "never-block.txt", "until you correct it");
     file_put(world, A, "never-block.txt", "ministry.example\n");
     step(world, A, "never-block reload");
-
-    police_policy(world, A, "trust_rules: [b]\n");
-    step(world, B, "publish %s --tlp green --to a", world_file(world, "their.rules", "drop ip any any -> any any (sid:1;)\n"));
-    struct store_batch *batch = store_batch_new(world->nodes[A].engine->store);
-    store_batch_meta_delete(batch, ROW_RULES_HELD_BACK->prefix); /* as in a store of an earlier release */
-    store_commit(world->nodes[A].engine->store, batch, 0);
-    restart(world, A);
-    waits(world, A, "rules.held-back", "sid:1", "release or refuse them");
-    step(world, A, "rule release sid:1");
     return world;
 }
 
