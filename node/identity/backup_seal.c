@@ -94,10 +94,8 @@ enum err backup_seal_load(struct backup_seal *out, const char *dir) {
 
 /* --- sealing --- */
 
-static bool begins(const char *path, const char *folder) { return strncmp(path, folder, strlen(folder)) == 0; }
-
 static bool stays_by_name(const char *path) {
-    return begins(path, DIR_STORE "/") || begins(path, DIR_OBSERVED "/") || strcmp(path, DIR_CONFIG) == 0 ||
+    return text_begins(path, DIR_STORE "/") || text_begins(path, DIR_OBSERVED "/") || strcmp(path, DIR_CONFIG) == 0 ||
            strcmp(path, DIR_CARD) == 0 || text_ends(path, ".card");
 }
 

@@ -1,5 +1,6 @@
 #include "node/neverblock/misplist.h"
 
+#include "node/base/texts.h"
 #include "node/formats/json/jsonwalk.h"
 #include "node/neverblock/textlist.h"
 
@@ -141,9 +142,7 @@ static void put(struct reading *reading, enum lists_match match, struct observab
 
 static struct bytes lower(struct arena *arena, struct bytes text) {
     uint8_t *out = arena_take(arena, text.size);
-    for (size_t i = 0; out && i < text.size; i++)
-        out[i] = text.data[i] >= 'A' && text.data[i] <= 'Z' ? text.data[i] | 0x20 : text.data[i];
-    return bytes_of(out, out ? text.size : 0);
+    return out ? bytes_lowered(out, text) : bytes_of(NULL, 0);
 }
 
 static void regex_take(struct reading *reading, struct bytes entry) {

@@ -21,21 +21,11 @@ struct reading {
     bool begun;       /* the header of the never-block list that is being converted has been written to the output */
 };
 
-static bool blank(uint8_t byte) { return byte <= ' '; }
-
-static struct bytes trim(struct bytes text) {
-    while (text.size > 0 && blank(text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && blank(text.data[text.size - 1])) text.size--;
-    return text;
-}
-
 /* True if the text begins with these words, ignoring case. *rest gets what follows. */
 static bool begins(struct bytes text, const char *words, struct bytes *rest) {
     size_t size = strlen(words);
-    if (text.size < size) return false;
-    for (size_t i = 0; i < size; i++)
-        if ((text.data[i] | 0x20) != (words[i] | 0x20)) return false;
-    *rest = trim(bytes_of(text.data + size, text.size - size));
+    if (!bytes_begins_any_case(text, words)) return false;
+    *rest = bytes_trimmed(bytes_of(text.data + size, text.size - size));
     return true;
 }
 
@@ -47,8 +37,8 @@ static void refuse(struct reading *reading, struct bytes value, const char *why)
 }
 
 bool textlist_heading(struct bytes line, struct bytes *name) {
-    line = trim(line);
-    return line.size > 0 && line.data[0] == '#' && begins(trim(bytes_of(line.data + 1, line.size - 1)), "list:", name) &&
+    line = bytes_trimmed(line);
+    return line.size > 0 && line.data[0] == '#' && begins(bytes_trimmed(bytes_of(line.data + 1, line.size - 1)), "list:", name) &&
            name->size > 0 && name->size <= LISTS_NAME_BYTES_MAX;
 }
 
@@ -60,7 +50,7 @@ static void comment_take(struct reading *reading, struct bytes line) {
         reading->begun = false;
         reading->entries = 0;
     }
-    if (begins(trim(bytes_of(line.data + 1, line.size - 1)), "date:", &rest) && !reading->begun)
+    if (begins(bytes_trimmed(bytes_of(line.data + 1, line.size - 1)), "date:", &rest) && !reading->begun)
         text_cut_copy(reading->about.date, sizeof reading->about.date, rest);
 }
 
@@ -78,7 +68,7 @@ static void put(struct reading *reading, enum lists_match match, struct observab
 static struct bytes field_of(struct bytes line) {
     for (struct bytes left = line; memchr(line.data, ',', line.size);) {
         const uint8_t *comma = memchr(left.data, ',', left.size);
-        struct bytes field = trim(bytes_of(left.data, comma ? (size_t)(comma - left.data) : left.size));
+        struct bytes field = bytes_trimmed(bytes_of(left.data, comma ? (size_t)(comma - left.data) : left.size));
         if (field.size > 2 && field.data[0] == '"') field = bytes_of(field.data + 1, field.size - 2);
         if (memchr(field.data, '.', field.size)) return field;
         if (!comma) return bytes_of(line.data, 0);
@@ -117,7 +107,7 @@ static bool is_rank(struct bytes field) {
 }
 
 struct bytes textlist_field(struct bytes field, bool leads) {
-    field = trim(field);
+    field = bytes_trimmed(field);
     if (field.size > 2 && field.data[0] == '"' && field.data[field.size - 1] == '"')
         field = bytes_of(field.data + 1, field.size - 2);
     return leads && is_rank(field) ? bytes_of(field.data, 0) : field;
@@ -131,9 +121,9 @@ static void fields_take(struct reading *reading, struct bytes line) {
 }
 
 bool textlist_exception(struct bytes text, struct bytes *value) {
-    text = trim(text);
+    text = bytes_trimmed(text);
     if (!begins(text, "block anyway", value) && !begins(text, "block-anyway", value)) return false;
-    if (value->size > 0 && value->data[0] == ':') *value = trim(bytes_of(value->data + 1, value->size - 1));
+    if (value->size > 0 && value->data[0] == ':') *value = bytes_trimmed(bytes_of(value->data + 1, value->size - 1));
     return true;
 }
 
@@ -153,11 +143,11 @@ static void line_take(struct reading *reading, struct bytes line) {
     const uint8_t *comment = line.size > 0 ? memchr(line.data, '#', line.size) : NULL;
     reading->line++;
     if (comment) {
-        if (trim(bytes_of(line.data, (size_t)(comment - line.data))).size == 0)
+        if (bytes_trimmed(bytes_of(line.data, (size_t)(comment - line.data))).size == 0)
             comment_take(reading, bytes_of(comment, line.size - (size_t)(comment - line.data)));
         line.size = (size_t)(comment - line.data);
     }
-    line = trim(line);
+    line = bytes_trimmed(line);
     if (line.size > LINE_BYTES_MAX)
         refuse(reading, line, "the line is too long");
     else if (line.size > 0)

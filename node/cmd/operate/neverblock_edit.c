@@ -4,6 +4,7 @@
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
 #include "node/base/fields.h"
+#include "node/base/texts.h"
 #include "node/cmd/cli/settings_source.h"
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/operate/neverblock_make.h"
@@ -153,12 +154,6 @@ enum outcome neverblock_edit(const struct invocation *invocation) {
 
 /* --- show --- */
 
-static struct bytes trimmed(struct bytes text) {
-    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
-    return text;
-}
-
 enum outcome neverblock_show(const struct invocation *invocation) {
     char path[DIR_PATH_MAX];
     struct buf text = {0}, out = {0};
@@ -170,8 +165,8 @@ enum outcome neverblock_show(const struct invocation *invocation) {
     const enum err err = dir_read_path(&text, path, COLLECT_OWN_BYTES_MAX);
     if (err != OK && err != ERR_NOT_FOUND) outcome = command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
     for (struct bytes rest = bytes_of_buf(&text); outcome == OUTCOME_SUCCESS && rest.size > 0;) {
-        const struct bytes line = trimmed(fields_split(&rest, '\n'));
-        struct bytes note = line, entry = trimmed(fields_split(&note, '#')), freed;
+        const struct bytes line = bytes_trimmed(fields_split(&rest, '\n'));
+        struct bytes note = line, entry = bytes_trimmed(fields_split(&note, '#')), freed;
         if (entry.size == 0) continue;
         count++;
         if (!invocation->json) {
@@ -180,7 +175,7 @@ enum outcome neverblock_show(const struct invocation *invocation) {
         }
         const bool anyway = textlist_exception(entry, &freed);
         json_out_object(&json);
-        json_out_keys(&json, KEY("entry", anyway ? freed : entry), KEY("block_anyway", anyway), KEY("note", trimmed(note)));
+        json_out_keys(&json, KEY("entry", anyway ? freed : entry), KEY("block_anyway", anyway), KEY("note", bytes_trimmed(note)));
         json_out_object_end(&json);
         json_out_line(&json);
     }

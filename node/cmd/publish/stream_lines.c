@@ -3,10 +3,7 @@
 
 #include "node/formats/misp/misp.h"
 #include "node/formats/table/list.h"
-
-#include <ctype.h>
-
-#define BOM "\xef\xbb\xbf"
+#include "node/formats/text/blanks.h"
 
 enum err stream_lines_init(struct stream_lines *lines, enum intake_format format, enum tlp tlp) {
     *lines = (struct stream_lines){.format = format, .tlp = tlp};
@@ -46,23 +43,15 @@ size_t stream_lines_waiting(const struct stream_lines *lines) { return lines->op
 
 bool stream_lines_unended(const struct stream_lines *lines) { return lines->text.size > lines->open; }
 
-static struct bytes trimmed(struct bytes text) {
-    if (text.size >= strlen(BOM) && memcmp(text.data, BOM, strlen(BOM)) == 0)
-        text = bytes_of(text.data + strlen(BOM), text.size - strlen(BOM));
-    while (text.size > 0 && isspace(text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && isspace(text.data[text.size - 1])) text.size--;
-    return text;
-}
-
 /* Does the line look like JSON? A leading '[' is not enough, because "[2001:db8::1]" is an address. */
 static bool json_begins(struct bytes line) {
-    const struct bytes rest = trimmed(bytes_of(line.data + 1, line.size - 1));
+    const struct bytes rest = blanks_off(bytes_of(line.data + 1, line.size - 1));
     return line.data[0] == '{' || (line.data[0] == '[' && rest.size > 0 && strchr("{]", rest.data[0]));
 }
 
 /* Classifies one line of the stream, and sets its *format. `whole` includes the line end, if there is one. */
 static enum stream_kind kind_of(struct stream_lines *lines, struct bytes whole, enum intake_format *format) {
-    const struct bytes line = trimmed(whole);
+    const struct bytes line = blanks_off(whole);
     struct jsonwalk_fault fault;
     uint32_t root;
     bool more;

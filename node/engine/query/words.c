@@ -1,6 +1,6 @@
 #include "node/engine/query/words.h"
 
-static uint8_t lower(uint8_t byte) { return byte >= 'A' && byte <= 'Z' ? byte + 32 : byte; }
+#include "node/base/texts.h"
 
 void words_read(struct words *out, struct bytes text) {
     *out = (struct words){0};
@@ -9,7 +9,7 @@ void words_read(struct words *out, struct bytes text) {
         bool blank = text.data[i] == ' ' || text.data[i] == '\t';
         if (blank && out->sizes[out->count] > 0 && ++out->count == WORDS_MAX) return;
         if (!blank && out->sizes[out->count] < WORD_BYTES)
-            out->words[out->count][out->sizes[out->count]++] = (char)lower(text.data[i]);
+            out->words[out->count][out->sizes[out->count]++] = (char)ascii_lower(text.data[i]);
     }
     out->count += out->sizes[out->count] > 0;
 }
@@ -17,7 +17,7 @@ void words_read(struct words *out, struct bytes text) {
 static bool text_has(struct bytes text, const char *word, size_t size) {
     for (size_t i = 0; i + size <= text.size; i++) {
         size_t same = 0;
-        while (same < size && lower(text.data[i + same]) == (uint8_t)word[same]) same++;
+        while (same < size && ascii_lower(text.data[i + same]) == (uint8_t)word[same]) same++;
         if (same == size) return true;
     }
     return false;

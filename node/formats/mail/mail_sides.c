@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* memmem, memrchr */
 #include "node/formats/mail/mail_sides.h"
 
+#include "node/base/texts.h"
 #include "node/formats/values/valuescan.h"
 
 #include <ctype.h>
@@ -15,9 +16,7 @@ static struct bytes from(struct bytes text, const uint8_t *at) { return bytes_of
 
 /* Empty if the name is too long to be one. */
 static struct bytes lowered(uint8_t room[static NAME_BYTES], struct bytes name) {
-    if (name.size > NAME_BYTES) name.size = 0;
-    for (size_t i = 0; i < name.size; i++) room[i] = (uint8_t)tolower(name.data[i]);
-    return bytes_of(room, name.size);
+    return name.size > NAME_BYTES ? bytes_of(room, 0) : bytes_lowered(room, name);
 }
 
 static void name_add(struct mail_sides *sides, struct bytes name) {

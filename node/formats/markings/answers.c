@@ -1,6 +1,7 @@
 #include "node/formats/markings/answers.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/texts.h"
 #include "node/formats/markings/scheme.h"
 
 #include <stdlib.h>
@@ -11,12 +12,10 @@ void answers_free(struct answers *answers) {
     *answers = (struct answers){0};
 }
 
-static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? c | 0x20 : c; }
-
 static bool same(struct bytes a, struct bytes b) {
     if (a.size != b.size) return false;
     for (size_t i = 0; i < a.size; i++)
-        if (lower(a.data[i]) != lower(b.data[i])) return false;
+        if (ascii_lower(a.data[i]) != ascii_lower(b.data[i])) return false;
     return true;
 }
 

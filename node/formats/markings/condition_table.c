@@ -1,15 +1,11 @@
 #include "node/formats/markings/condition_table.h"
 
 #include "node/base/moment.h"
+#include "node/base/texts.h"
 #include "node/formats/json/document_map.h"
 
 #include <stddef.h>
 #include <string.h>
-
-static bool ends_with(struct bytes text, const char *end) {
-    const size_t size = strlen(end);
-    return text.size >= size && memcmp(text.data + text.size - size, end, size) == 0;
-}
 
 /* The offset of the first `part` in the text, or the text's size if there is none. */
 static size_t find(struct bytes text, const char *part) {
@@ -154,7 +150,7 @@ static bool level_read(void *member, struct bytes text) {
     struct marks_level level = {0};
     struct bytes name = condition_take(&text, ", releasable to ");
     if (!names_read(&level.releasable_to, text)) return false;
-    if (ends_with(name, ")") && find(name, " (") < name.size) {
+    if (bytes_ends(name, ")") && find(name, " (") < name.size) {
         struct bytes caveats = bytes_of(name.data, name.size - 1);
         name = condition_take(&caveats, " (");
         if (!names_read(&level.caveats, caveats)) return false;
@@ -253,7 +249,7 @@ static void grade_put(struct buf *out, const void *member, size_t index) {
 static bool grading_read(void *member, struct bytes text) {
     struct marks *marks = member;
     struct bytes code = condition_take(&text, " (");
-    if (marks->grade_count == MARKS_GRADES_MAX || code.size == 0 || !ends_with(text, ")")) return false;
+    if (marks->grade_count == MARKS_GRADES_MAX || code.size == 0 || !bytes_ends(text, ")")) return false;
     struct marks_grade *grade = &marks->grades[marks->grade_count++];
     *grade = (struct marks_grade){.scheme = bytes_of(text.data, text.size - 1)};
     const bool number = code.size == 1 && code.data[0] <= '9' && bytes_equal_text(grade->scheme, "admiralty");

@@ -1,5 +1,6 @@
 #include "node/formats/markings/scheme.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/markings/leveltag.h"
 #include "node/formats/markings/levelwords.h"
@@ -109,15 +110,9 @@ static enum scheme_said named_tag(struct bytes tag, struct marks *marks, enum tl
     return scheme_value(SCHEME_NAME_LEVEL, bytes_of(tag.data + at + 1, tag.size - at - 1), marks, tlp);
 }
 
-static struct bytes trimmed(struct bytes text, const char *of) {
-    while (text.size > 0 && text.data[0] && strchr(of, text.data[0])) text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && text.data[text.size - 1] && strchr(of, text.data[text.size - 1])) text.size--;
-    return text;
-}
-
 enum scheme_said scheme_tag(struct bytes tag, struct marks *marks, enum tlp *tlp) {
     char words[WORDS_BYTES];
-    tag = trimmed(tag, " \t\r\n");
+    tag = bytes_trimmed_of(tag, " \t\r\n");
     if (tag.size == 0) return SCHEME_OTHER;
     switch (leveltag_read(tag, marks)) {
     case LEVELTAG_GOOD: return SCHEME_GOOD;
@@ -171,9 +166,9 @@ bool scheme_part(struct bytes *list, struct bytes *part) {
     size_t size = 0;
     if (list->size == 0) return false;
     while (size < list->size && (list->data[size] == 0 || !strchr(SEPARATORS, list->data[size]))) size++;
-    *part = trimmed(bytes_of(list->data, size), " \t\r\n[]'");
+    *part = bytes_trimmed_of(bytes_of(list->data, size), " \t\r\n[]'");
     /* Strip the quotes from a value that begins with one ("x"), but leave a machine tag such as x="y" as it is. */
-    if (part->size > 1 && part->data[0] == '"') *part = trimmed(*part, "\"");
+    if (part->size > 1 && part->data[0] == '"') *part = bytes_trimmed_of(*part, "\"");
     size_t taken = size < list->size ? size + 1 : size;
     *list = bytes_of(list->data + taken, list->size - taken);
     return true;

@@ -1,5 +1,6 @@
 /* Evaluates the content of a pattern's brackets for one object, following the paths from that object (STIX 2.1, 9.5 and 9.7). */
 #include "node/formats/pattern/pattern_match.h"
+#include "node/base/texts.h"
 #include "node/formats/pattern/pattern_value.h"
 
 #include <assert.h>
@@ -18,13 +19,8 @@ static bool spent(struct pattern_match *match) {
     return match->budget == 0;
 }
 
-static bool ends_with(struct bytes name, const char *end) {
-    size_t size = strlen(end);
-    return name.size > size && memcmp(name.data + name.size - size, end, size) == 0;
-}
-
 static enum pattern_coding coding_of(struct bytes name) {
-    return ends_with(name, "_hex") ? PATTERN_CODED_HEX : ends_with(name, "_bin") ? PATTERN_CODED_BASE64 : PATTERN_PLAIN;
+    return bytes_ends(name, "_hex") ? PATTERN_CODED_HEX : bytes_ends(name, "_bin") ? PATTERN_CODED_BASE64 : PATTERN_PLAIN;
 }
 
 /* Resolves a STIX reference, the JSON string at `node`: returns the JSON node of the object that it names, or 0 if the same
@@ -52,8 +48,8 @@ static bool path_fits(const struct walk *walk, uint32_t node, uint32_t at, enum 
     bool last = at + 1 == walk->part->step_count, exists = last && walk->part->relation == PATTERN_EXISTS;
     if (!step->index) {
         uint32_t member = jsontree_member(tree, node, step->name);
-        if (member != 0 && !exists && ends_with(step->name, "_ref")) member = referred(walk, member);
-        return path_fits(walk, member, at + 1, coding_of(step->name), ends_with(step->name, "_refs"));
+        if (member != 0 && !exists && bytes_ends(step->name, "_ref")) member = referred(walk, member);
+        return path_fits(walk, member, at + 1, coding_of(step->name), bytes_ends(step->name, "_refs"));
     }
     if (jsontree_at(tree, node)->kind != JSONTREE_ARRAY || step->name.data[0] == '-') return false;
     bool all = step->name.data[0] == '*';

@@ -7,6 +7,7 @@
 #include <stdlib.h>
 #include <string.h>
 #include <uninorm.h>
+#include <unistr.h>
 
 #define HEAP_KIB_MAX 16384 /* limit in KiB on the memory that PCRE2 may use for backtracking */
 
@@ -38,10 +39,8 @@ static struct bytes normal(struct bytes text, uint8_t **made) {
 
 /* Returns the character at *at and advances past it. The text must be valid UTF-8. */
 static uint32_t character(struct bytes text, size_t *at) {
-    uint8_t lead = text.data[(*at)++];
-    if (lead < 0x80) return lead;
-    uint32_t value = lead & (lead < 0xe0 ? 0x1f : lead < 0xf0 ? 0x0f : 0x07);
-    while (*at < text.size && (text.data[*at] & 0xc0) == 0x80) value = value << 6 | (text.data[(*at)++] & 0x3f);
+    ucs4_t value;
+    *at += (size_t)u8_mbtouc(&value, text.data + *at, text.size - *at);
     return value;
 }
 

@@ -1,10 +1,10 @@
 #include "node/formats/stix/prescan.h"
 
+#include "node/base/texts.h"
+
 #include <string.h>
 
 #define BLOCK 1024
-
-static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c; }
 
 /* --- labels that stand as words: "tlp:amber" among tags and in texts, {"x_tlp": "amber"}, "tlp_2_0", a colour alone, or hidden
    behind escapes --- */
@@ -33,14 +33,14 @@ WIDE static bool words_begin(const uint8_t *at) {
     return found != 0;
 }
 
-static bool letter(uint8_t c) { return (lower(c) >= 'a' && lower(c) <= 'z') || (c >= '0' && c <= '9'); }
+static bool letter(uint8_t c) { return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || (c >= '0' && c <= '9'); }
 
 /* Handles an occurrence of "tlp". Inside a longer word, such as a domain or a path, it is not a label. */
 static void word_read(struct prescan *prescan, const uint8_t *first, const uint8_t *at, const uint8_t *end) {
     const uint8_t *stop = at + 3;
     enum tlp tlp;
     if (at > first && (letter(at[-1]) || strchr("/.-", at[-1]))) return;
-    if (stop < end && (strchr("/.", *stop) || (letter(*stop) && lower(*stop) != 'v'))) return;
+    if (stop < end && (strchr("/.", *stop) || (letter(*stop) && ascii_lower(*stop) != 'v'))) return;
     if (stop < end && *stop == ':') stop++;
     while (stop < end && (letter(*stop) || *stop == '+')) stop++;
     if (stop - at > 4 && tlp_parse(&tlp, bytes_of(at, (size_t)(stop - at))))
@@ -71,7 +71,8 @@ static void words_look(struct prescan *prescan, struct bytes window, size_t done
         bool whole = from + BLOCK + 3 <= window.size;
         if (whole && !words_begin(window.data + from)) continue;
         for (const uint8_t *at = window.data + from; at < window.data + from + BLOCK && end - at > 3; at++) {
-            if (lower(at[0]) == 't' && lower(at[1]) == 'l' && lower(at[2]) == 'p') word_read(prescan, window.data, at, end);
+            if (ascii_lower(at[0]) == 't' && ascii_lower(at[1]) == 'l' && ascii_lower(at[2]) == 'p')
+                word_read(prescan, window.data, at, end);
             if (at[0] == '"') colour_read(prescan, at, end);
             if (at[0] == '\\' && at[1] == 'u' && at[2] == '0') escape_read(prescan, at, end);
         }

@@ -1,6 +1,7 @@
 #include "node/formats/stix/references.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/base/texts.h"
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/properties.h"
 #include "node/formats/values/stixid.h"
@@ -9,16 +10,6 @@
 #include <string.h>
 
 SCHEMA(reference, STR(id), BOOL(inside));
-
-static bool begins(struct bytes text, const char *head) {
-    size_t size = strlen(head);
-    return text.size >= size && memcmp(text.data, head, size) == 0;
-}
-
-static bool ends(struct bytes text, const char *tail) {
-    size_t size = strlen(tail);
-    return text.size >= size && memcmp(text.data + text.size - size, tail, size) == 0;
-}
 
 /* --- finding all ids in a text --- */
 
@@ -39,8 +30,9 @@ static void on_close(void *context, bool object) {
 
 static void on_key(void *context, struct bytes key) {
     struct references_walk *walking = context;
-    walking->next = (ends(key, "_ref") || ends(key, "_refs")) && !ends(key, "marking_ref") && !ends(key, "marking_refs");
-    if (walking->next) walking->creator = ends(key, "_by_ref");
+    walking->next = (bytes_ends(key, "_ref") || bytes_ends(key, "_refs")) && !bytes_ends(key, "marking_ref") &&
+                    !bytes_ends(key, "marking_refs");
+    if (walking->next) walking->creator = bytes_ends(key, "_by_ref");
     if (walking->others && stixid_type(key).size > 0) walking->visit(walking->context, key, REFERENCE_OTHER);
 }
 
@@ -105,14 +97,14 @@ struct indexing {
 bool references_ties_file(const struct item *item) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     return bytes_equal_text(item->type, "relationship") &&
-           begins(jsonpick_string(item->text, "source_ref", room, sizeof room), "file--");
+           bytes_begins(jsonpick_string(item->text, "source_ref", room, sizeof room), "file--");
 }
 
 static void on_indexed(void *context, struct bytes id, enum reference_kind kind) {
     struct indexing *indexing = context;
     if (indexing->count == REFERENCES_INDEXED_MAX || !references_is_id(id) || bytes_equal(id, indexing->item->id)) return;
-    if (begins(id, "identity--") && (kind != REFERENCE_PROPERTY || !references_ties_file(indexing->item))) return;
-    if (begins(id, "marking-definition--") || begins(id, "extension-definition--")) return;
+    if (bytes_begins(id, "identity--") && (kind != REFERENCE_PROPERTY || !references_ties_file(indexing->item))) return;
+    if (bytes_begins(id, "marking-definition--") || bytes_begins(id, "extension-definition--")) return;
     indexing->count++;
     indexing->visit(indexing->context, id, kind);
 }

@@ -1,6 +1,7 @@
 #include "node/formats/stix/title.h"
 
 #include "gossip/statements/inquiry.h"
+#include "node/base/texts.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/pattern/pattern.h"
 #include "node/formats/stix/references.h"
@@ -25,10 +26,6 @@ struct draft {
     uint32_t root; /* 0: the text is no JSON object */
 };
 
-static bool begins(struct bytes text, const char *head) {
-    return text.size >= strlen(head) && memcmp(text.data, head, strlen(head)) == 0;
-}
-
 static struct bytes after(struct bytes text, size_t count) { return bytes_of(text.data + count, text.size - count); }
 
 static const char *finish(struct title *out, struct bytes text, size_t most) {
@@ -45,7 +42,7 @@ static const char *finish(struct title *out, struct bytes text, size_t most) {
 const char *title_of_type(struct title *out, struct bytes type) {
     static const char *const prefixes[] = {"x-", "comity-", "misp-", "mitre-", "opencti-"};
     for (size_t i = 0; i < sizeof prefixes / sizeof *prefixes; i++)
-        if (begins(type, prefixes[i])) type = after(type, strlen(prefixes[i]));
+        if (bytes_begins(type, prefixes[i])) type = after(type, strlen(prefixes[i]));
     finish(out, type.size > 0 ? type : bytes_of_text("object"), TITLE_BYTES_MAX);
     for (char *dash = out->text; (dash = strchr(dash, '-'));) *dash = ' ';
     if (out->text[0] >= 'a' && out->text[0] <= 'z') out->text[0] = (char)(out->text[0] - 'a' + 'A');
@@ -74,7 +71,7 @@ static bool pattern_put(struct draft *draft, struct bytes text) {
     struct pattern_fault fault;
     draft->value_count = 0;
     draft->more = false;
-    if (!begins(text, "[") && !begins(text, "(")) return false;
+    if (!bytes_begins(text, "[") && !bytes_begins(text, "(")) return false;
     if (pattern_read(text, PATTERN_21, &draft->tree.arena, on_comparison, draft, &fault) != OK && draft->value_count == 0)
         return false;
     for (size_t i = 0; i < draft->value_count; i++) {
@@ -110,7 +107,7 @@ static bool only_known_kinds(const struct item *item) {
 /* Writes the first line of a text in Markdown, without its marks and the addresses of its links. */
 static void headline_put(struct draft *draft, struct bytes text) {
     text = blanks_off(text);
-    while (begins(text, "#")) text = after(text, 1);
+    while (bytes_begins(text, "#")) text = after(text, 1);
     const uint8_t *end = text.size > 0 ? memchr(text.data, '\n', text.size) : NULL;
     text = blanks_off(end ? bytes_of(text.data, (size_t)(end - text.data)) : text);
     if (technical(text) || pattern_put(draft, text)) return;
@@ -118,12 +115,12 @@ static void headline_put(struct draft *draft, struct bytes text) {
     for (size_t at = 0; at < text.size; at++) {
         const struct bytes rest = after(text, at);
         const uint8_t *close = rest.data[0] == '[' ? memchr(rest.data, ']', rest.size) : NULL;
-        const uint8_t *link_end = begins(rest, "](") ? memchr(rest.data, ')', rest.size) : NULL;
+        const uint8_t *link_end = bytes_begins(rest, "](") ? memchr(rest.data, ')', rest.size) : NULL;
         if (link_end)
             at += (size_t)(link_end - rest.data);
-        else if (begins(rest, "**"))
+        else if (bytes_begins(rest, "**"))
             at++;
-        else if (rest.data[0] != '`' && !(close && begins(after(rest, (size_t)(close - rest.data)), "](")))
+        else if (rest.data[0] != '`' && !(close && bytes_begins(after(rest, (size_t)(close - rest.data)), "](")))
             buf_put_u8(&draft->text, rest.data[0]);
     }
     if (draft->text.size > 0) draft->most = HEADLINE_BYTES;
@@ -175,7 +172,7 @@ static void relationship_try(struct draft *draft) {
 
 /* Is the object mainly a text that somebody wrote? Its values are then only what the text is about. */
 static bool is_message(struct bytes type) {
-    return begins(type, "x-comity-") || bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion");
+    return bytes_begins(type, "x-comity-") || bytes_equal_text(type, "note") || bytes_equal_text(type, "opinion");
 }
 
 static void object_draft(struct draft *draft, const struct item *item) {

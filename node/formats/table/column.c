@@ -1,5 +1,6 @@
 #include "node/formats/table/column.h"
 
+#include "node/base/texts.h"
 #include "node/formats/table/column_names.h"
 #include "node/formats/table/rowstatus.h"
 #include "node/base/fields.h"
@@ -32,7 +33,7 @@ static struct bytes lowered(uint8_t out[static NAME_BYTES], struct bytes name) {
     if (name.size == 0 || name.size > NAME_BYTES) return bytes_of(NULL, 0);
     for (size_t i = 0; i < name.size; i++) {
         const uint8_t c = name.data[i];
-        out[i] = c >= 'A' && c <= 'Z' ? c | 0x20 : c;
+        out[i] = ascii_lower(c);
         if (i == 0 || (name.data[i - 1] & 0xe0) != 0xc0 || (c & 0xc0) != 0x80) continue;
         const uint32_t letter = latin_lower((name.data[i - 1] & 0x1fu) << 6 | (c & 0x3f));
         if (letter < 0x80 || letter > 0x7ff) continue;

@@ -1,6 +1,7 @@
 #include "node/formats/table/untaken.h"
 
 #include "gossip/codec/pack.h"
+#include "node/base/texts.h"
 #include "node/formats/text/identifier_scan.h"
 
 #include <string.h>
@@ -78,10 +79,6 @@ static void identifier_look(void *context, const struct identifier_found *found)
 
 /* --- single words --- */
 
-static bool begins(struct bytes word, const char *start) {
-    return word.size >= strlen(start) && strncasecmp((const char *)word.data, start, strlen(start)) == 0;
-}
-
 /* Has the word this form? In `form`, '9' is a digit, '*' any further digits, and a letter itself in either case. */
 static bool has_form(struct bytes word, const char *form) {
     size_t at = 0;
@@ -103,13 +100,13 @@ static bool is_handle(struct bytes word) {
         hex += is_digit(word.data[i]) || ((word.data[i] | 32) >= 'a' && (word.data[i] | 32) <= 'f');
     }
     if (word.data[0] == '@') return word.size > 3 && plain == word.size - 1;
-    return hex == word.size && (hex == 76 || (hex == 66 && begins(word, "05")));
+    return hex == word.size && (hex == 76 || (hex == 66 && bytes_begins_any_case(word, "05")));
 }
 
 static bool is_path(struct bytes word) {
     const bool rooted =
         word.size > 3 && word.data[0] == '/' && is_letter(word.data[1]) && memchr(word.data + 2, '/', word.size - 2);
-    if (rooted || begins(word, "~/")) return true;
+    if (rooted || bytes_begins_any_case(word, "~/")) return true;
     const bool drive = word.size > 3 && is_letter(word.data[0]) && word.data[1] == ':' && word.data[2] == '\\';
     return drive || (word.size > 3 && word.data[0] == '%' && memchr(word.data, '\\', word.size));
 }
@@ -118,7 +115,8 @@ static enum untaken_kind kind_of(struct bytes word) {
     if (has_form(word, "CVE-9999-9999*")) return UNTAKEN_VULNERABILITY;
     if (has_form(word, "T1999") || has_form(word, "T1999.999") || has_form(word, "T0999")) return UNTAKEN_TECHNIQUE;
     if (has_form(word, "AS999*") || has_form(word, "ASN999*")) return UNTAKEN_NETWORK_NUMBER;
-    if (begins(word, "HKEY_") || begins(word, "HKLM\\") || begins(word, "HKCU\\")) return UNTAKEN_REGISTRY_KEY;
+    if (bytes_begins_any_case(word, "HKEY_") || bytes_begins_any_case(word, "HKLM\\") || bytes_begins_any_case(word, "HKCU\\"))
+        return UNTAKEN_REGISTRY_KEY;
     return is_handle(word) ? UNTAKEN_HANDLE : is_path(word) ? UNTAKEN_PATH : UNTAKEN_KINDS;
 }
 

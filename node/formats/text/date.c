@@ -2,6 +2,7 @@
 #include "node/formats/text/date.h"
 
 #include "crypto/units.h"
+#include "node/base/texts.h"
 #include "node/formats/text/blanks.h"
 #include "node/base/moment.h"
 #include "node/formats/text/month_words.h"
@@ -24,8 +25,7 @@ struct day {
 };
 
 static bool digit(uint8_t c) { return c >= '0' && c <= '9'; }
-static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? c | 0x20 : c; }
-static bool letter(uint8_t c) { return (lower(c) >= 'a' && lower(c) <= 'z') || c >= 0x80; }
+static bool letter(uint8_t c) { return (ascii_lower(c) >= 'a' && ascii_lower(c) <= 'z') || c >= 0x80; }
 static bool left(const struct reader *reader) { return reader->at < reader->end; }
 
 static bool take(struct reader *reader, char c) {
@@ -125,7 +125,7 @@ static bool zone(struct reader *reader, long *east) {
     for (size_t i = 0; i < 3; i++) {
         static const char *const names[] = {"utc", "gmt", "z"};
         size_t size = strlen(names[i]), same = 0;
-        while (same < size && reader->at + same < reader->end && lower(reader->at[same]) == (uint8_t)names[i][same]) same++;
+        while (same < size && reader->at + same < reader->end && ascii_lower(reader->at[same]) == (uint8_t)names[i][same]) same++;
         if (same < size) continue;
         reader->at += size;
         return !bracket || take(reader, ')');
@@ -155,9 +155,10 @@ static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long
     if (take(reader, '.') || take(reader, ','))
         for (; left(reader) && digit(*reader->at); weight /= 10) *ms += weight * (unsigned)(*reader->at++ - '0');
     blanks(reader);
-    if (reader->end - reader->at >= 2 && lower(reader->at[1]) == 'm' && (lower(*reader->at) == 'a' || lower(*reader->at) == 'p')) {
+    if (reader->end - reader->at >= 2 && ascii_lower(reader->at[1]) == 'm' &&
+        (ascii_lower(*reader->at) == 'a' || ascii_lower(*reader->at) == 'p')) {
         if (hour < 1 || hour > 12) return false;
-        hour = hour % 12 + (lower(*reader->at) == 'p' ? 12 : 0);
+        hour = hour % 12 + (ascii_lower(*reader->at) == 'p' ? 12 : 0);
         reader->at += 2;
         blanks(reader);
     }

@@ -208,8 +208,7 @@ enum foreign_shape foreign_shape(struct bytes line) {
     static const char *const kinds[] = {"CVE-", "HKLM\\",    "HKCU\\", "HKEY_",  "Global\\", "Local\\", "\\\\.\\pipe",
                                         "C:\\", "%APPDATA%", "%TEMP%", "mutex:", "imphash:", "ssdeep:", NULL};
     static const char *const statements[] = {"import ", "def ", "return ", "function ", "echo ", "export ", "const ", "var ", NULL};
-    while (line.size > 0 && line.data[0] <= ' ') line = bytes_of(line.data + 1, line.size - 1);
-    while (line.size > 0 && line.data[line.size - 1] <= ' ') line.size--;
+    line = bytes_trimmed(line);
     if (line.size == 0) return FOREIGN_WORDS;
     const uint8_t first = line.data[0], last = line.data[line.size - 1];
     if (opens_any(line, kinds) || file_named(line)) return FOREIGN_INDICATOR;

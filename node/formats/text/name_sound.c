@@ -3,6 +3,7 @@
 #include "node/formats/text/name.h"
 
 #include "node/base/hashtable.h"
+#include "node/base/texts.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -12,7 +13,6 @@
 /* most letters with two pronunciations that vary independently in one word; any later ones vary together with the last of these */
 #define CHOICES_MAX 3
 
-static bool begins(const char *text, const char *front) { return strncmp(text, front, strlen(front)) == 0; }
 static bool vowel(char letter) {
     return letter == 'a' || letter == 'e' || letter == 'i' || letter == 'o' || letter == 'u' || letter == 'y';
 }
@@ -146,13 +146,13 @@ static struct sound sound_at(const struct name_word *word, size_t at, size_t *ta
     const char *text = word->latin + at;
     *taken = 2;
     /* The Arabic article, alone and in "Abdul...". Names such as Alexander get a second reading, which does no harm. */
-    const bool article = (at == 0 || ((at == 3 || at == 4) && begins(word->latin, "abd"))) && vowel(text[0]) && text[1] == 'l';
+    const bool article = (at == 0 || ((at == 3 || at == 4) && text_begins(word->latin, "abd"))) && vowel(text[0]) && text[1] == 'l';
     if (article && word->size >= at + 5 && (at > 0 || (strchr("ae", text[0]) && (!vowel(text[2]) || word->script == LATIN_ABJAD))))
         return (struct sound){.first = "L", .second = ""};
     /* an initial "ou" before a vowel sounds like w: Oualid, Walid */
-    if (at == 0 && begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"};
+    if (at == 0 && text_begins(text, "ou") && vowel(text[2])) return (struct sound){.first = "F"};
     for (size_t i = row_possible(text, word->size - at) ? 0 : COUNT(sounds); i < COUNT(sounds); i++) {
-        if (sounds[i].from[0] != text[0] || !begins(text, sounds[i].from)) continue;
+        if (sounds[i].from[0] != text[0] || !text_begins(text, sounds[i].from)) continue;
         if (sounds[i].script != 0 && sounds[i].script != word->script) continue;
         *taken = strlen(sounds[i].from);
         return sounds[i];
@@ -230,7 +230,7 @@ static const struct respelling {
 
 static const struct respelling *respelling_at(const struct name_word *word, size_t at, unsigned way) {
     for (const struct respelling *row = respellings; row < respellings + COUNT(respellings); row++) {
-        if (row->script != word->script || !(row->ways & way) || !begins(word->latin + at, row->from)) continue;
+        if (row->script != word->script || !(row->ways & way) || !text_begins(word->latin + at, row->from)) continue;
         if (row->place == ANYWHERE || (row->place == AT_START ? at == 0 : at + strlen(row->from) == word->size)) return row;
     }
     return NULL;
@@ -338,13 +338,13 @@ static void pairs_add(struct keys *keys, const struct unit *units, size_t count,
 
 /* Is this the article, as a word of its own before `next`: "al", or "ur" before "Rahman"? */
 static bool article_alone(const char *word, size_t size, const struct name_word *next) {
-    const bool assimilated = size > 1 && strchr(SUN_LETTERS, word[1]) && begins(next->latin, word + 1);
+    const bool assimilated = size > 1 && strchr(SUN_LETTERS, word[1]) && text_begins(next->latin, word + 1);
     return size > 1 && size < 4 && vowel(word[0]) && (assimilated || strcmp(word + 1, "l") == 0);
 }
 
 /* Takes the article off the one of two neighbours that has it: "Nurul Islam", "نور الإسلام". False: neither has. */
 static bool article_off(struct name_word *first, struct name_word *second) {
-    if (second->script == LATIN_ABJAD && second->size > 3 && begins(second->latin, "al")) {
+    if (second->script == LATIN_ABJAD && second->size > 3 && text_begins(second->latin, "al")) {
         second->size -= 2;
         memmove(second->latin, second->latin + 2, second->size + 1);
         return true;

@@ -2,6 +2,7 @@
 #include "node/formats/values/logscan.h"
 
 #include "crypto/units.h"
+#include "node/base/texts.h"
 #include "node/formats/text/unescape.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/logurl.h"
@@ -26,8 +27,6 @@ static const struct {
 
 const char *logscan_doubt_name(enum logscan_doubt doubt) { return doubts[doubt].name; }
 const char *logscan_doubt_text(enum logscan_doubt doubt) { return doubts[doubt].text; }
-
-static uint8_t lower(uint8_t byte) { return byte >= 'A' && byte <= 'Z' ? byte | 0x20 : byte; }
 
 void logline_tell(const struct logline *line, struct observable held, enum logscan_doubt doubt) {
     line->scan->found(line->scan->context, line->written, held, line->guessed && doubt == LOGSCAN_SURE ? LOGSCAN_AMBIGUOUS : doubt);
@@ -64,7 +63,7 @@ static void name_meet(const struct logline *line, struct bytes name) {
     struct bytes last = bytes_of(dot + 1, (size_t)(name.data + name.size - dot) - 1);
     bool international = last.size > 4 && strncasecmp((const char *)last.data, "xn--", 4) == 0;
     for (size_t i = 0; i < name.size; i++) {
-        lowered[i] = lower(name.data[i]);
+        lowered[i] = ascii_lower(name.data[i]);
         bool letter = lowered[i] >= 'a' && lowered[i] <= 'z';
         if (name.data + i > dot && !letter && !international) return;
         if (lowered[i] == '.' && i > 0 && lowered[i - 1] == '.') return;
@@ -80,7 +79,7 @@ static void names_look(const struct logline *line, struct bytes name) {
     uint64_t hash = valueset_begin(set);
     size_t dots = 0;
     for (size_t i = name.size; i-- > 0 && name.size - i <= DOMAIN_BYTES_MAX;) {
-        hash = valueset_byte(hash, lower(name.data[i]));
+        hash = valueset_byte(hash, ascii_lower(name.data[i]));
         dots += name.data[i] == '.';
         if (dots > 0 && (i == 0 || name.data[i - 1] == '.') && valueset_has_hash(set, valueset_end(hash, OBSERVABLE_DOMAIN)) &&
             normal(line, &held, OBSERVABLE_DOMAIN, bytes_of(name.data + i, name.size - i)))
@@ -110,7 +109,7 @@ static void reverse_look(const struct logline *line, struct bytes name) {
 static void ascii_name_look(const struct logline *line, struct bytes name) {
     if (line->scan->met) name_meet(line, name);
     if (line->scan->set->kinds[OBSERVABLE_DOMAIN]) names_look(line, name);
-    if (lower(name.data[name.size - 1]) == 'a') reverse_look(line, name);
+    if (ascii_lower(name.data[name.size - 1]) == 'a') reverse_look(line, name);
 }
 
 /* Looks for a name with non-ASCII characters in Punycode, the form in which the set has it. False: it is no valid name. */

@@ -2,6 +2,7 @@
 #include "node/formats/values/reading.h"
 
 #include "crypto/units.h"
+#include "node/base/texts.h"
 #include "node/formats/values/address.h"
 #include "node/formats/values/prose.h"
 #include "node/formats/values/valuescan.h"
@@ -338,7 +339,6 @@ struct bytes reading_plain(struct bytes text, struct arena *arena) {
         }
         if (out) text = bytes_of(out, size);
     }
-    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    text = bytes_trimmed(text);
     return text;
 }

@@ -1,6 +1,7 @@
 /* Parses address ranges, netmasks and wildcards; implements reading_networks of reading.h. */
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/formats/values/address.h"
+#include "node/base/texts.h"
 #include "node/formats/values/reading.h"
 
 #include <string.h>
@@ -10,16 +11,10 @@ struct range {
     uint8_t first[16], last[16];
 };
 
-static struct bytes trimmed(struct bytes text) {
-    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
-    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
-    return text;
-}
-
 /* Parses one IP address without a prefix length into `out`. Returns its size in bytes, 4 or 16; 0: the text is no such address. */
 static size_t address_read(uint8_t out[static 16], struct bytes text) {
     uint8_t address[ADDRESS_IPV6_BYTES];
-    text = trimmed(text);
+    text = bytes_trimmed(text);
     if (text.size == 0 || memchr(text.data, '/', text.size)) return 0;
     size_t size = address_ipv4(address, text) ? 4 : address_ipv6(address, text) ? 16 : 0;
     if (size > 0) memcpy(out, address, size);
@@ -29,7 +24,7 @@ static size_t address_read(uint8_t out[static 16], struct bytes text) {
 /* Reads the "31" of 192.0.2.16-31: the range's last octet. */
 static bool octet_read(uint8_t *out, struct bytes text) {
     unsigned number = 0;
-    text = trimmed(text);
+    text = bytes_trimmed(text);
     for (size_t i = 0; i < text.size; i++) {
         if (text.data[i] < '0' || text.data[i] > '9' || i == 3) return false;
         number = number * 10 + (text.data[i] - '0');

@@ -1,5 +1,7 @@
 #include "node/formats/values/refang.h"
 
+#include "node/base/texts.h"
+
 #include <string.h>
 
 static const struct fang {
@@ -12,16 +14,7 @@ static const struct fang {
     {".]", ".", false},   {"\\.", ".", false},
 };
 
-static uint8_t lower(uint8_t c) { return c >= 'A' && c <= 'Z' ? (uint8_t)(c + ('a' - 'A')) : c; }
 static bool blank(uint8_t c) { return c == ' ' || c == '\t'; }
-
-static bool starts(struct bytes text, const char *start) {
-    size_t size = strlen(start);
-    if (text.size < size) return false;
-    for (size_t i = 0; i < size; i++)
-        if (lower(text.data[i]) != (uint8_t)start[i]) return false;
-    return true;
-}
 
 /* Recognises a defanged scheme ("hxxp", "h**p", "h[tt]p", "[hxxp", "meow") by its letters, ignoring anything between them. Returns
    the size of the real scheme in `out`; 0 if there is none. */
@@ -31,7 +24,7 @@ static size_t scheme_of(char out[static 6], struct bytes text) {
     for (size_t i = 0; i < text.size; i++) {
         if (strchr("[](){}", text.data[i])) continue;
         if (count == 5) return 0;
-        letters[count++] = (char)lower(text.data[i]);
+        letters[count++] = (char)ascii_lower(text.data[i]);
     }
     bool web = count >= 4 && letters[0] == 'h' && letters[3] == 'p' && (count == 4 || letters[4] == 's');
     web = web || strcmp(letters, "meow") == 0;
@@ -93,8 +86,10 @@ static bool fanged(struct bytes text) {
         if (signs[text.data[i]]) return true;
     /* Detect defanged URL schemes such as "hxxp:". Require a colon near the start, so that the many domain names that merely begin
        with an h are not taken for one. */
-    if (text.size < 7 || lower(text.data[0]) == 't' || memchr(text.data, ':', text.size < 8 ? text.size : 8) == NULL) return false;
-    return !starts(text, "http") && (lower(text.data[0]) == 'h' || lower(text.data[0]) == 'f' || starts(text, "meow:"));
+    if (text.size < 7 || ascii_lower(text.data[0]) == 't' || memchr(text.data, ':', text.size < 8 ? text.size : 8) == NULL)
+        return false;
+    return !bytes_begins_any_case(text, "http") &&
+           (ascii_lower(text.data[0]) == 'h' || ascii_lower(text.data[0]) == 'f' || bytes_begins_any_case(text, "meow:"));
 }
 
 struct bytes observable_refang(struct bytes text, struct arena *arena) {
@@ -105,7 +100,7 @@ struct bytes observable_refang(struct bytes text, struct arena *arena) {
     size_t size = 0, i = 0;
     while (i < text.size) {
         size_t fang = 0, count = sizeof fangs / sizeof *fangs;
-        while (fang < count && !starts(bytes_of(text.data + i, text.size - i), fangs[fang].from)) fang++;
+        while (fang < count && !bytes_begins_any_case(bytes_of(text.data + i, text.size - i), fangs[fang].from)) fang++;
         if (fang == count) {
             out[size++] = text.data[i++];
             continue;
@@ -123,7 +118,7 @@ size_t observable_spaced_fang_size(struct bytes text) {
     size_t fang = 0, i = 0, count = sizeof fangs / sizeof *fangs;
     while (i < text.size && blank(text.data[i])) i++;
     struct bytes rest = bytes_of(text.data + i, text.size - i);
-    while (fang < count && !(fangs[fang].blanks && starts(rest, fangs[fang].from))) fang++;
+    while (fang < count && !(fangs[fang].blanks && bytes_begins_any_case(rest, fangs[fang].from))) fang++;
     if (fang == count) return 0;
     i += strlen(fangs[fang].from);
     while (i < text.size && blank(text.data[i])) i++;

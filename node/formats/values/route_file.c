@@ -1,19 +1,15 @@
 #include "node/formats/values/route_file.h"
 
+#include "node/base/texts.h"
+
 #include <ctype.h>
 
 static bool is_one_of(uint8_t byte, const char *bytes) { return byte != 0 && strchr(bytes, byte); }
 
-static struct bytes trimmed(struct bytes text, const char *blanks) {
-    while (text.size > 0 && is_one_of(text.data[text.size - 1], blanks)) text.size--;
-    while (text.size > 0 && is_one_of(text.data[0], blanks)) text = bytes_of(text.data + 1, text.size - 1);
-    return text;
-}
-
 /* The next line that has more than a comment. */
 static bool line_next(struct bytes *line, struct bytes *text, size_t *number) {
     while (fields_line(line, text, number)) {
-        *line = trimmed(fields_split(line, '#'), " \t\r");
+        *line = bytes_trimmed_of(fields_split(line, '#'), " \t\r");
         if (line->size > 0) return true;
     }
     return false;
@@ -39,10 +35,10 @@ static bool has_host_bits(struct bytes entry, const struct route_scope *scope, s
 
 static enum err plain_line(struct route_file *file, struct bytes line, bool first, struct arena *arena) {
     struct route_scope scope;
-    size_t at = (line = trimmed(line, ",;\" \t")).size, member = 0;
+    size_t at = (line = bytes_trimmed_of(line, ",;\" \t")).size, member = 0;
     while (at > 0 && !is_one_of(line.data[at - 1], ",; \t")) at--;
-    const struct bytes entry = trimmed(bytes_of(line.data, at), ",;\" \t");
-    const struct bytes name = trimmed(bytes_of(line.data + at, line.size - at), "\"");
+    const struct bytes entry = bytes_trimmed_of(bytes_of(line.data, at), ",;\" \t");
+    const struct bytes name = bytes_trimmed_of(bytes_of(line.data + at, line.size - at), "\"");
     if (entry.size == 0) return refuse(file, "give an entry and a member, such as 192.0.2.0/24,NAME");
     if (!route_scope_read(&scope, entry, arena)) {
         bool header = first;

@@ -8,13 +8,8 @@
 #include <string.h>
 
 static struct bytes lowered(struct bytes text, uint8_t *room) {
-    bool changed = false;
-    for (size_t i = 0; i < text.size; i++) {
-        bool capital = text.data[i] >= 'A' && text.data[i] <= 'Z';
-        room[i] = capital ? text.data[i] | 0x20 : text.data[i];
-        changed = changed || capital;
-    }
-    return changed ? bytes_of(room, text.size) : text;
+    const struct bytes lower = bytes_lowered(room, text);
+    return bytes_equal(lower, text) ? text : lower;
 }
 
 /* Abbreviates the hive: "hkey_local_machine\\..." becomes "hklm\\...". */

@@ -1,5 +1,6 @@
 #include "node/formats/values/tlsprint.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/fold.h"
 
 #include <ctype.h>
@@ -29,18 +30,16 @@ static bool ja4_form(struct bytes text) {
 static const struct tlsprint_kind KINDS[TLSPRINT_COUNT] = {
     [TLSPRINT_NONE] = {.label = ""}, [TLSPRINT_OTHER] = {.label = "nofile"}, TLSPRINTS(KIND)};
 
-static bool begins(const char *word, const char *start) { return strncmp(word, start, strlen(start)) == 0; }
-
 static enum tlsprint word_named(const char *word) {
     for (enum tlsprint print = TLSPRINT_NONE + 1; print < TLSPRINT_COUNT; print++)
         if (strcmp(word, KINDS[print].label) == 0) return print;
-    if (begins(word, "ja3s") && !begins(word, "ja3str")) return TLSPRINT_JA3S;
-    if (begins(word, "ja3")) return TLSPRINT_JA3;
-    if (begins(word, "ja4hash")) return TLSPRINT_JA4;
-    if (begins(word, "ja4") || begins(word, "jarm") || begins(word, "hassh") || begins(word, "imphash") ||
-        begins(word, "authentihash"))
+    if (text_begins(word, "ja3s") && !text_begins(word, "ja3str")) return TLSPRINT_JA3S;
+    if (text_begins(word, "ja3")) return TLSPRINT_JA3;
+    if (text_begins(word, "ja4hash")) return TLSPRINT_JA4;
+    if (text_begins(word, "ja4") || text_begins(word, "jarm") || text_begins(word, "hassh") || text_begins(word, "imphash") ||
+        text_begins(word, "authentihash"))
         return TLSPRINT_OTHER;
-    if (begins(word, "x509") || begins(word, "certificat") || begins(word, "thumbprint") ||
+    if (text_begins(word, "x509") || text_begins(word, "certificat") || text_begins(word, "thumbprint") ||
         fold_find("cert certs ssl tls zertifikat", word))
         return TLSPRINT_CERTIFICATE;
     return TLSPRINT_NONE;

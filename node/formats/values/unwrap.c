@@ -139,10 +139,6 @@ static void hash_put(struct unwrap *unwrap, struct buf *out, struct piece first)
 
 static bool has(struct bytes word, const char *part) { return memmem(word.data, word.size, part, strlen(part)) != NULL; }
 
-static bool ends(struct bytes word, const char *end) {
-    return word.size >= strlen(end) && memcmp(word.data + word.size - strlen(end), end, strlen(end)) == 0;
-}
-
 /* Does this word begin a new URL, with or without a scheme, rather than continue a URL that was wrapped at the end of the previous
    line? */
 static bool url_begins(struct bytes word) {
@@ -156,11 +152,12 @@ static bool url_begins(struct bytes word) {
 static bool continues(struct bytes last, struct bytes first, size_t width) {
     const bool url = has(last, "://") || has(last, "]//") || (has(last, "[.]") && has(last, "/"));
     if (last.size < 2 || first.size == 0 || has(first, "://") || has(first, "]//")) return false;
-    if (ends(last, "[.]") || ends(last, "[.") || ends(last, "://") || ends(last, "[:]//") || bytes_begins(first, "[.]"))
+    if (bytes_ends(last, "[.]") || bytes_ends(last, "[.") || bytes_ends(last, "://") || bytes_ends(last, "[:]//") ||
+        bytes_begins(first, "[.]"))
         return true;
-    if (ends(last, "[") && bytes_begins(first, ".]")) return true;
+    if (bytes_ends(last, "[") && bytes_begins(first, ".]")) return true;
     if (!isalnum(first.data[0]) && first.data[0] != '%') return false;
-    if (ends(last, "-") && isalnum(last.data[last.size - 2]) && (url || has(first, "[.]") || url_begins(first))) return true;
+    if (bytes_ends(last, "-") && isalnum(last.data[last.size - 2]) && (url || has(first, "[.]") || url_begins(first))) return true;
     if (!url || width < WRAP_WIDTH_MIN || url_begins(first) || strchr(".,;)>\"'", last.data[last.size - 1])) return false;
     return strchr("&%_?", last.data[last.size - 1]) || has(first, "=") || (has(first, "/") && (has(first, ".") || first.size > 12));
 }
