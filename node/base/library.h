@@ -1,5 +1,5 @@
-/* library: large libraries that only one process needs, and loads itself. The Makefile gives each the name of the file that the build
-   was made against. */
+/* library: large libraries that only one process needs, and loads itself. The Makefile gives each the name of the file that the
+   build was made against. */
 #ifndef NODE_LIBRARY_H
 #define NODE_LIBRARY_H
 

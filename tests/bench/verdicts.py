@@ -155,7 +155,7 @@ def lists_measure(bench: Any, node: Node, firewall: Firewall, reports: int) -> N
         settle(node)
         add("%d changes since a position" % (count * INDICATORS), "ms of CPU",
             1000 * cost(node, lambda lines=count * INDICATORS: firewall.changes(lines)))
-        node.must("recall", "--query", "author = %s" % node.name, "--reason", "measured")
+        node.must("recall", "--filter", "author = %s" % node.name, "--reason", "measured")
         settle(node)
         firewall.changes(count * INDICATORS)
 

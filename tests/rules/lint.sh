@@ -43,7 +43,8 @@ lint() {
 
 # A Python file with an annotated function outside tests/ promises types: mypy holds it to them.
 annotated=$(added '*.py' | grep -v '^tests/' | while read -r file; do grep -lE '^ *def .*(->|: *[A-Za-z])' "$file"; done)
-flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd expat gmime-3.0 libxml-2.0 2>/dev/null | sed 's,-I\([^ ]*libxml2\),-isystem \1,')
+flags=$(pkg-config --cflags libczmq libzmq msgpack gnutls libsystemd expat gmime-3.0 libxml-2.0 2>/dev/null |
+    sed 's,-I\([^ ]*libxml2\),-isystem \1,')
 for name in SONAME_CURL SONAME_GMIME SONAME_XML SONAME_YARA PUBLIC_SUFFIXES; do flags="$flags -D$name=__FILE__"; done
 
 # Two tests include the list of tables that make generates, and the console that of its files.

@@ -3,7 +3,6 @@
 #include "node/cmd/cli/error_line.h"
 #include "node/cmd/cli/setup.h"
 #include "node/control/answer.h"
-#include "node/control/refusal_tags.h"
 #include "node/control/requests_node.h"
 #include "node/formats/json/document.h"
 
@@ -51,7 +50,6 @@ enum outcome client_open(struct client *client, const struct invocation *invocat
         channel_init(&client->link.channel, dup(given));
         return client->link.channel.fd >= 0 ? OUTCOME_SUCCESS : client_lost(client, ERR_IO);
     }
-    if (invocation->json) client->link.asked = client->link.answered = REFUSAL_TAGS_BASE;
     enum err err = control_connect(&client->link.channel, invocation->dir);
     switch (err) {
     case OK: return grounds_tell(client);
@@ -142,7 +140,7 @@ enum outcome client_counts(struct client *client, const struct link_question *qu
                                                                                              : outcome;
 }
 
-/* A node of an earlier release refuses the request. If the connection fails, the next request reports that. */
+/* If the connection fails, the next request reports that. */
 bool client_recalling(struct client *client) {
     const struct link_question question = {.type = FRAME_ASK_RECALLING};
     struct link_end end = {0};

@@ -14,8 +14,8 @@ bool document_file_begins(struct bytes head);
 
 /* Reads `file`, the descriptor of an unnamed temporary file with such a beginning, a mail or a web page, into the empty `text`.
    `left_out` gets lines about what is not in the text. For tables, prose documents are refused. Without `archive`, only a ZIP
-   archive of one file is read. `encoding` is the one that the user has named, or null. *converted: the text is UTF-8 already, and no
-   file's own bytes. Any error fills in `reason`. */
+   archive of one file is read. `encoding` is the one that the user has named, or null. *converted: the text is UTF-8 already, and
+   no file's own bytes. Any error fills in `reason`. */
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
                             struct archive_wish *archive, const char *encoding, bool *converted,
                             char reason[static DOCUMENT_FILE_REASON_BYTES]) MUST_USE;

@@ -42,8 +42,8 @@ bool textlabel_beyond(const struct textlabel *label, enum tlp tlp);
 /* Writes "TLP:RED; PAP:AMBER", which textlabel_read and a table's column of markings read back. */
 void textlabel_put(struct buf *out, const struct textlabel *label);
 
-/* A marking binds in whatever code page it was saved. Returns the line so that one in it can be read (encoding_legible). The functions
-   above do that themselves. */
+/* A marking binds in whatever code page it was saved. Returns the line so that one in it can be read (encoding_legible). The
+   functions above do that themselves. */
 struct bytes textlabel_legible(struct buf *room, struct bytes line);
 
 #endif

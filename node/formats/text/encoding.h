@@ -34,8 +34,8 @@ bool encoding_choose(struct encoding *encoding, char room[static ENCODING_NAME_B
 /* Copies the known name that follows "charset=" or "encoding=" in a header or declaration. False: there is none. */
 bool encoding_declared(char out[static ENCODING_NAME_BYTES], struct bytes text) MUST_USE;
 
-/* The C library loads a converter as code, which a sandbox forbids. This loads those that encoding_legible needs and, with `common`,
-   all that programs commonly save in. After entering the sandbox, a process knows no others. */
+/* The C library loads a converter as code, which a sandbox forbids. This loads those that encoding_legible needs and, with
+   `common`, all that programs commonly save in. After entering the sandbox, a process knows no others. */
 void encoding_load(bool common);
 
 /* Converts the next piece, and at last what is left over. A byte order mark stays in the text. The result is the piece itself, or a
@@ -45,8 +45,8 @@ struct bytes encoding_end(struct encoding *encoding);
 /* The same for a whole input. */
 struct bytes encoding_whole(struct encoding *encoding, struct bytes input);
 
-/* Finds out from the converted start of the input whether its lines end in a carriage return alone, and returns that start with line
-   feeds. `last`: no more follows. */
+/* Finds out from the converted start of the input whether its lines end in a carriage return alone, and returns that start with
+   line feeds. `last`: no more follows. */
 struct bytes encoding_lines(struct encoding *encoding, struct bytes start, bool last);
 
 /* The number of the first line that is not UTF-8, from 1; 0: there is none. */
@@ -55,7 +55,8 @@ uint64_t encoding_fault_line(struct bytes text);
 bool encoding_unmarked_wide(struct bytes text);
 
 /* For text that is never stored, but may hold a known word: a marking in a comment, or a column's name. Returns UTF-8 as it is.
-   Other bytes are read in each of the usual code pages; the first reading to which `sense` gives the most is returned, in `room`. */
+   Other bytes are read in each of the usual code pages; the first reading to which `sense` gives the most is returned, in
+   `room`. */
 struct bytes encoding_legible(struct buf *room, struct bytes text, size_t (*sense)(struct bytes reading, void *context),
                               void *context);
 
