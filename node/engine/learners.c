@@ -7,6 +7,7 @@
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/notify/notifications.h"
 #include "node/engine/publications/whole_recall.h"
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/recall/recalls.h"
@@ -36,6 +37,8 @@ static const struct memory_kind fact_kinds[] = {
     {FACT_PUBLICATION_PARTS, register_learned},
     {FACT_PUBLICATION_RECALLED, register_learned},
     {FACT_PUBLICATION_RECALLED, whole_recalls_learned},
+    {FACT_PUBLICATION_RECALLED, notifications_recalled},
+    {FACT_PUBLICATION_HANDED, whole_recalls_handed},
     {0},
 };
 

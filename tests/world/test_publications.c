@@ -247,14 +247,15 @@ static void test_a_later_node_lacks_parts(void **state) {
     const size_t later = sibling_add(world);
     assert_has(world_must(world, later, "publication show %s --json", before.text), "\"state\":\"unknown\"");
     const struct id after = publish(world, A, "three.example\nfour.example\n", "--tlp green --to b");
-    world_refused(world, later, "lacks parts", "publication recall %s --reason x", before.text);
+    assert_has(world_must(world, later, "publication recall %s --dry-run --reason x", before.text),
+               "would recall the earlier parts");
     assert_int_equal(world_ask(world, later, "recall --filter 'value = one.example' --reason x"), 1);
     assert_has(world_blamed(world), "lacks the earlier objects");
     assert_int_equal(world_ask(world, A, "recall nine.example --reason x"), 1);
     assert_lacks(world_blamed(world), "lacks the earlier objects");
-    recall(world, A, before, "2 parts withdrawn");
+    recall(world, later, before, "recalls the earlier parts");
     assert_false(world_finds(world, B, "one.example"));
-    recall(world, later, before, "0 parts withdrawn");
+    recall(world, A, before, "0 parts withdrawn");
     world_must(world, later, "recall three.example --reason x");
     world_run(world, MINUTE);
     world_stop(world, A);

@@ -36,6 +36,9 @@ enum fact_kind {
     FACT_PUBLICATION_COMMENTS = 62, /* publication: an enum comments_to (1 byte) */
     /* The key is the hold's id. The value is the byte 1 and a struct standing_hold, or the byte 2 once it is released. */
     FACT_STANDING_HOLD = 63,
+    /* publication: a node that lacks parts has recalled it (1 byte: 1 as an erasure, otherwise 0). publication, node: that node has
+       taken the recall up (no value). */
+    FACT_PUBLICATION_HANDED = 64,
     FACT_NEWS_READ = 70, /* keyed hashes of a reader, and of the reader with the news: the key of the news (8 bytes) */
 };
 

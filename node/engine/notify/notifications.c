@@ -6,6 +6,8 @@
 #include "node/engine/objects/walk.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/policy/secrecy_of.h"
+#include "node/engine/publications/parts.h"
+#include "node/engine/publications/whole_recall.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/rows.h"
 
@@ -138,6 +140,11 @@ void notifications_withdrawn(struct engine *engine, struct store_batch *batch, c
     notification_touch(engine, notification_key(engine, object->author, head.notification));
 }
 
+void notifications_recalled(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    (void)batch;
+    if (fact->key.size == 8) notification_touch(engine, notification_key(engine, engine->agency_id, get_be64(fact->key.data)));
+}
+
 /* --- counting --- */
 
 struct counting {
@@ -208,6 +215,19 @@ enum err notification_members(struct engine *engine, const struct notification *
     return tally(engine, notification, &counted, out);
 }
 
+/* The stored parts say what this agency has sent. So they bring back a head that was lost with a node, and those that come after
+   their notification's recall end too. */
+static enum err sent_follow(struct engine *engine, const struct notification *notification, const struct buf *members) {
+    struct page_head head;
+    struct item part;
+    struct bytes encoded;
+    const bool read = store_item(engine->store, notification->first, &head, &part, &encoded) == OK;
+    for (size_t at = 0; read && at < members->size; at += sizeof(struct member_counts))
+        parts_notified(engine, notification->number, &part, members->data + at, NULL);
+    const enum err err = register_recalled(engine, notification->number);
+    return err == OK ? whole_recall_repeat(engine, notification->number) : err == ERR_NOT_FOUND ? OK : err;
+}
+
 enum err notifications_count(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
     struct buf members = {0};
@@ -219,6 +239,8 @@ enum err notifications_count(struct engine *engine) {
         while (err == OK && (notification = hashtable_at(&state->table, slot)) && notification->stale) {
             buf_clear(&members);
             err = tally(engine, notification, &counted, &members);
+            if (err == OK && counted.all.rows > 0 && agency_is_own(engine, counted.author))
+                err = sent_follow(engine, &counted, &members);
             if (err != OK) break;
             *notification = counted;
             if (counted.all.rows == 0) hashtable_remove(&state->table, notification);

@@ -1,6 +1,6 @@
 /* notifications: a national team has 5,000 infected hosts, and each member must get its own. The team's node splits the rows by
    its routing table (notify_run.c), and seals each member's as objects for that member alone (formats/affected/finding_part.h).
-   Together they are one *notification*, which is one publication in the register. A member reads and marks its rows
+   Together they are one *notification*, whose number each part carries; the register has only its head. A member reads and marks its rows
    (finding_rows.c), and its answers (finding_states.h) make the sender's table (notification_list.c).
 
    This file: which parts are stored, so that nothing has to search the store. Each part has a row under its cursor, and memory
@@ -9,6 +9,7 @@
 #define NODE_NOTIFICATIONS_H
 
 #include "node/base/hashtable.h"
+#include "node/engine/memory/memory.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/runtime/module.h"
 #include "node/engine/runtime/state.h"
@@ -72,6 +73,7 @@ void notifications_free(struct engine *engine);
 void notifications_work(struct engine *engine);
 void notifications_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void notifications_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+memory_handler notifications_recalled;
 void notifications_matters(struct engine *engine, const struct matter_visitor *visitor); /* notification_list.c */
 
 #endif

@@ -1,18 +1,13 @@
-#include "node/base/ids.h"
 #include "node/engine/notify/notifications.h"
 #include "node/engine/notify/notify_run.h"
-#include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/parts.h"
 #include "node/engine/publish/outbox.h"
-#include "node/engine/ownlog/exclusion.h"
-#include "node/engine/recall/receipts/recalled.h"
 #include "node/engine/routing/routing.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/formats/stix/request_object.h"
 
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/param.h>
 
 struct making {
     struct publication publication;
@@ -87,8 +82,10 @@ static enum err part_publish(struct engine *engine, struct client *client, const
     struct item_verdict verdict = {0};
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
     if (!why && !is_reached(engine, run, member, publication)) why = "a recipient was suspended, or has left the group";
+    if (!why && register_recalled(engine, run->number) == OK) why = "the notification was recalled";
     enum err err = why ? OK : outbox_item(engine, publication, bytes_of_buf(&making->encoded), 0, &verdict);
     if (err == OK && verdict.err != OK) why = verdict.reason;
+    if (err == OK && !why && !member->has_parts) parts_notified(engine, run->number, &making->item, member->id, run->user.by);
     if (err == OK && !why) err = outbox_put(engine, publication);
     if (err == ERR_FULL) why = "the outbox is full, and waits for a link: see `comity peers`";
     if (why) return server_refuse_as(client, ERR_DENIED, "notify.stopped", WITH(why, why));
@@ -101,14 +98,10 @@ enum err notify_member_flush(struct engine *engine, struct client *client, struc
     enum err err = part_make(&making, engine, client, run, member);
     if (err == OK) err = part_publish(engine, client, run, member, making);
     if (err == OK) {
-        const struct item *item = &making->item;
-        const struct part part = {recalled_mark(engine, NULL, item->id), part_version(item)};
         struct store_batch *batch = store_batch_new(engine->store);
-        notified_put(batch, &member->notified, part_mark(engine, member->id, item->id), run->until_ms);
+        notified_put(batch, &member->notified, part_mark(engine, member->id, making->item.id), run->until_ms);
         store_commit(engine->store, batch, 0);
-        buf_put_raw(&run->parts, &part, sizeof part);
-        if (run->parts.failed) engine_fail(engine, "out of memory for a notification");
-        if (run->part_count++ == 0) secrecy_join(&run->source, secrecy_of_item(engine, item, engine->agency_id, NULL));
+        run->part_count++;
         member->has_parts = true;
         engine->counters.published++;
         outbox_of(engine)->urgent_end = outbox_of(engine)->next;
@@ -130,54 +123,23 @@ enum err notify_member_add(struct engine *engine, struct client *client, struct 
     return alone ? notify_member_flush(engine, client, run, member) : OK;
 }
 
-/* --- the register --- */
-
 /* All nodes of the agency give a source's day the same number. One that was recalled is not continued. */
 enum err notify_number_choose(struct engine *engine, struct notify_run *run) {
     struct buf name = {0};
     uint8_t hash[HASH_BYTES];
+    enum err err;
     run->number = register_id_new(engine);
-    run->first_ms = engine_wall_ms(engine);
     if (run->ask.source.size == 0) return OK;
-    enum err err = register_open(engine);
     buf_put_raw(&name, engine->agency_id, AGENCY_ID_BYTES);
     buf_put_raw(&name, run->group_id, HASH_BYTES);
-    buf_put_u64(&name, run->first_ms / DAY_MS);
+    buf_put_u64(&name, engine_wall_ms(engine) / DAY_MS);
     buf_put_u8(&name, (uint8_t)run->terms.tlp);
-    while (err == OK && (err = buf_result(&name)) == OK) {
-        struct publication_head head;
+    do {
         hash_of(hash, "comity notification", bytes_of_buf(&name), run->ask.source);
         run->number = get_be64(hash) | 1;
-        const struct registered *row = register_find(engine, run->number, &head);
-        if (row && row->recalled_ms == 0) {
-            run->head_ms = head.time_ms;
-            run->first_ms = head.first_ms;
-            run->source = head.source;
-            buf_put(&run->readers, head.readers);
-        }
-        if (!row || row->recalled_ms == 0) break;
         buf_put_u8(&name, 0);
-    }
+        err = name.failed ? ERR_MEMORY : register_recalled(engine, run->number);
+    } while (err == OK);
     buf_free(&name);
-    return err;
-}
-
-void notify_register(struct engine *engine, struct notify_run *run) {
-    static const uint8_t nobody[1 + HASH_BYTES] = {EXCLUSION_BUT_TO};
-    if (run->parts.size == 0) return;
-    run->head_ms = MAX(engine_wall_ms(engine), run->head_ms + 1);
-    struct publication_head head = {.time_ms = run->head_ms,
-                                    .first_ms = run->first_ms,
-                                    .last_count = run->part_count,
-                                    .withheld = bytes_of(nobody, sizeof nobody),
-                                    .source = run->source};
-    memcpy(head.group_id, run->group_id, HASH_BYTES);
-    memcpy(head.by, run->user.by, sizeof head.by);
-    for (const struct notify_member *member = run->members; member < run->members + run->member_count; member++)
-        if (member->has_parts && !agency_is_own(engine, member->id) &&
-            !ids_have(bytes_of_buf(&run->readers), member->id, REGISTER_READER_BYTES))
-            buf_put_raw(&run->readers, member->id, REGISTER_READER_BYTES);
-    parts_readers_set(&head, &run->readers);
-    register_put(engine, run->number, &head, (const struct part *)(void *)run->parts.data, run->parts.size / sizeof(struct part));
-    buf_clear(&run->parts);
+    return err == ERR_NOT_FOUND ? OK : err;
 }

@@ -34,8 +34,6 @@ void notify_left(struct engine *engine, struct client *client) {
     routes_free(&run->routes);
     notified_set_free(&run->had);
     buf_free(&run->request);
-    buf_free(&run->parts);
-    buf_free(&run->readers);
     free(run);
 }
 
@@ -227,13 +225,10 @@ static enum err row_route(struct engine *engine, struct client *client, struct n
     return err;
 }
 
-/* Makes the ledger and the register follow what was published, also if the input ends here with an error. */
+/* Makes the ledger follow what was published, also if the input ends here with an error. */
 static enum err request_end(struct engine *engine, struct client *client, enum err err) {
     struct notify_run *run = notifying_of(client)->run;
-    if (run && !run->ask.dry_run) {
-        stricter_record(engine, NULL, client, &run->user);
-        notify_register(engine, run);
-    }
+    if (run && !run->ask.dry_run) stricter_record(engine, NULL, client, &run->user);
     if (err != OK) notify_left(engine, client);
     return err;
 }

@@ -37,11 +37,7 @@ struct notify_run {
     struct notified_set had;
     uint64_t fates[FATE_COUNT];
     char warning[STRICTER_REASON_BYTES], stricter[STRICTER_REASON_BYTES]; /* the first of each */
-    /* The parts that the register does not have yet, and what it has to know of all. */
-    struct buf parts;
-    struct secrecy source;
-    uint64_t part_count, head_ms, first_ms;
-    struct buf readers; /* of the day's earlier inputs */
+    uint64_t part_count;
     struct item probe;
 };
 
@@ -64,7 +60,5 @@ enum err notify_member_flush(struct engine *engine, struct client *client, struc
                              struct notify_member *member) MUST_USE;
 /* Chooses the notification's number: a new one, or that of the source's day. */
 enum err notify_number_choose(struct engine *engine, struct notify_run *run) MUST_USE;
-/* Enters the parts that were published since the last call in the register. */
-void notify_register(struct engine *engine, struct notify_run *run);
 
 #endif

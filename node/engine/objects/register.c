@@ -185,13 +185,22 @@ bool register_has_version(struct engine *engine, const struct item *item, uint64
     return false;
 }
 
-enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) {
+enum err register_head(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) {
     uint8_t key[8];
     put_be64(key, id);
-    enum err err = memory_get(engine, FACT_PUBLICATION_RECALLED, bytes_of(key, sizeof key), NULL);
-    if (err != ERR_NOT_FOUND) return err == OK ? ERR_NOT_FOUND : err;
-    err = memory_get(engine, FACT_PUBLICATION, bytes_of(key, sizeof key), value);
+    const enum err err = memory_get(engine, FACT_PUBLICATION, bytes_of(key, sizeof key), value);
     return err == OK && !publication_head_read(head, bytes_of_buf(value)) ? ERR_CORRUPT : err;
+}
+
+enum err register_recalled(const struct engine *engine, uint64_t id) {
+    uint8_t key[8];
+    put_be64(key, id);
+    return memory_get(engine, FACT_PUBLICATION_RECALLED, bytes_of(key, sizeof key), NULL);
+}
+
+enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) {
+    const enum err err = register_recalled(engine, id);
+    return err == ERR_NOT_FOUND ? register_head(engine, id, head, value) : err == OK ? ERR_NOT_FOUND : err;
 }
 
 /* --- writing --- */
@@ -207,10 +216,19 @@ static void fact_put(struct engine *engine, struct store_batch *batch, uint8_t k
 
 void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count) {
     struct buf value = {0};
-    uint8_t key[8 + HASH_BYTES];
+    uint8_t key[8];
     put_be64(key, id);
     value.failed = publication_head_write(&value, head) != OK;
-    fact_put(engine, NULL, FACT_PUBLICATION, bytes_of(key, 8), &value);
+    fact_put(engine, NULL, FACT_PUBLICATION, bytes_of(key, sizeof key), &value);
+    register_parts_put(engine, NULL, id, head->time_ms, parts, count);
+    buf_free(&value);
+}
+
+void register_parts_put(struct engine *engine, struct store_batch *batch, uint64_t id, uint64_t time_ms, const struct part *parts,
+                        size_t count) {
+    struct buf value = {0};
+    uint8_t key[8 + HASH_BYTES];
+    put_be64(key, id);
     for (size_t first = 0; first < count; first += PARTS_PER_FACT) {
         buf_clear(&value);
         for (size_t i = first; i < count && i < first + PARTS_PER_FACT; i++) {
@@ -218,8 +236,8 @@ void register_put(struct engine *engine, uint64_t id, const struct publication_h
             buf_put_u32(&value, parts[i].version);
         }
         hash_of(key + 8, "comity-parts", bytes_of_buf(&value), bytes_of(NULL, 0));
-        put_be64(key + 16, head->time_ms);
-        fact_put(engine, NULL, FACT_PUBLICATION_PARTS, bytes_of(key, PARTS_KEY_BYTES), &value);
+        put_be64(key + 16, time_ms);
+        fact_put(engine, batch, FACT_PUBLICATION_PARTS, bytes_of(key, PARTS_KEY_BYTES), &value);
     }
     buf_free(&value);
 }

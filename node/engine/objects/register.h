@@ -1,7 +1,7 @@
 /* register: this agency's publications, as facts of its memory, so that all of its nodes list and recall them alike. A publication
    is what one command, upload or POST sent: its recipients, and its parts. A part stands under its mark
-   (recall/receipts/recalled.h), so the register has no id, value or title that an erasure would have to find. gossip/AGENCY.md
-   6.6 */
+   (recall/receipts/recalled.h), so the register has no id, value or title that an erasure would have to find. The parts of a
+   notification name it themselves, and are entered only when they are recalled, for their receipts. gossip/AGENCY.md 6.6 */
 #ifndef NODE_REGISTER_H
 #define NODE_REGISTER_H
 
@@ -53,6 +53,9 @@ bool publication_grouped(const struct publication_head *head);
 uint64_t register_id_new(struct engine *engine);
 /* Records a publication, or continues it with more parts. */
 void register_put(struct engine *engine, uint64_t id, const struct publication_head *head, const struct part *parts, size_t count);
+/* Adds parts and leaves the head as it is. */
+void register_parts_put(struct engine *engine, struct store_batch *batch, uint64_t id, uint64_t time_ms, const struct part *parts,
+                        size_t count);
 void register_recall(struct engine *engine, struct store_batch *batch, uint64_t id);
 
 /* Who reads a comment that is meant for the readers of a publication to a group. The numbers are stored, and the greater wins. */
@@ -102,7 +105,13 @@ struct inclusions register_of_object(struct engine *engine, struct bytes id);
    publication is entered before its last block is stored, so a crash may have kept the item in. */
 bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms);
 
-/* Needs no index: a publication's head, which points into `value`. ERR_NOT_FOUND: unknown, or recalled. */
+/* --- reading without the index --- */
+
+/* A publication's head, which points into `value`. ERR_NOT_FOUND: unknown. */
+enum err register_head(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;
+/* OK: it was recalled. ERR_NOT_FOUND: it was not. */
+enum err register_recalled(const struct engine *engine, uint64_t id) MUST_USE;
+/* Like register_head. ERR_NOT_FOUND: unknown, or recalled. */
 enum err register_standing(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;
 
 void register_id_text(char out[static REGISTER_ID_CHARS + 1], uint64_t id);

@@ -38,6 +38,13 @@ void parts_left(struct engine *engine, struct client *client);
    them like any other part. */
 bool parts_bar(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
 
+/* Is the own item a part of this publication? Call register_open first. */
+bool parts_include(struct engine *engine, uint64_t id, const struct item *item);
+/* Makes the head of the notification `id` name the agency to which `part` goes. `by`: the user who sends it now; null: the part is
+   stored, and the head may have been lost with a node. */
+void parts_notified(struct engine *engine, uint64_t id, const struct item *part, const uint8_t to[static AGENCY_ID_BYTES],
+                    const char *by);
+
 /* Begins the head for what a publication sends now. The head points into `readers` and `publication`. */
 void parts_head_make(struct engine *engine, const struct publication *publication, struct publication_head *head,
                      struct buf *readers);

@@ -11,24 +11,29 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/asking.h"
+#include "node/engine/publications/parts.h"
 #include "node/engine/publications/staying.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/outbox_record.h"
 #include "node/engine/recall/ends/awaited.h"
+#include "node/engine/recall/ends/belongings.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/history.h"
+#include "node/formats/affected/finding_part.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
-#define STEP_ITEMS  8192 /* that one step of a job looks at */
-#define TURN_PARTS  1024 /* that a request weighs in one round */
-#define RETRY_MS    10000
-#define LACKS_PARTS "this node was added later, and lacks parts of this publication; nothing was recalled. "
+#define STEP_ITEMS      8192 /* that one step of a job looks at */
+#define TURN_PARTS      1024 /* that a request weighs in one round */
+#define RETRY_MS        10000
+#define PAUSE_MS        500
+#define SIBLINGS_REASON "its publications were recalled"
 
 SCHEMA(whole_job, IS(1), UINT(id), UINT(after), UINT(before), BOOL(erasure), STR(reason, 0, RECALL_REASON_BYTES_MAX),
        BOOL(repeated));
@@ -37,11 +42,8 @@ static enum err job_keep(struct store_batch *batch, const struct whole_job *job)
     return rows_put_record(batch, ROW_KEY(ROW_WHOLE_RECALL, job->id), whole_job_schema(), job);
 }
 
-static bool is_part(struct engine *engine, uint64_t publication, struct bytes id) {
-    const struct inclusions found = register_of_object(engine, id);
-    for (size_t i = 0; i < found.count; i++)
-        if (found.list[i].id == publication) return true;
-    return false;
+static struct part part_of(struct engine *engine, const struct item *item) {
+    return (struct part){recalled_mark(engine, NULL, item->id), part_version(item)};
 }
 
 /* --- a step of a job --- */
@@ -55,6 +57,7 @@ struct step {
     struct buf *records; /* for the outbox, one for each set of readers */
     size_t record_count, record_capacity;
     struct buf keepers; /* the ids of the publications that keepers_note has stored */
+    struct buf found;   /* struct part: of a notification */
 };
 
 /* Takes no record before number *first, and moves that behind its own, so that an object's versions keep their order. */
@@ -125,6 +128,10 @@ static enum err part_end(struct step *step, struct bytes id) {
                                 (struct recalled_publication){step->job->id, &step->head, step->job->erasure}, id, NULL);
     if (err == OK && staying->claimed) keepers_note(step, id);
     if (err != OK || staying->fate == FATE_GONE || staying->fate == FATE_UNCHANGED) return err;
+    /* An erasure that is taken up late spares what was published on purpose since. */
+    if (step->job->repeated && step->job->erasure && staying_claimed(engine, id) &&
+        staying->written_ms > register_find(engine, step->job->id, NULL)->recalled_ms)
+        return OK;
     const bool dropped = staying->fate == FATE_NARROWS || staying->claimed;
     if (step->job->repeated && dropped && !staying->surplus) return OK;
     if ((err = store_item(engine->store, staying->cursor, &page, &item, &encoded)) != OK) return err;
@@ -134,6 +141,24 @@ static enum err part_end(struct step *step, struct bytes id) {
     for (size_t i = 0, first = 0; i < staying->count && err == OK; i++) err = stay_queue(step, &staying->list[i], &first);
     if (err == OK) end_put(step, id, staying->modified_ms, dropped ? END_DROPPED : END_RECALLED, said);
     return err;
+}
+
+/* Findings go to one agency in one notification, so nothing of them stays. */
+static void findings_end(struct step *step, const struct item *item) {
+    const struct part part = part_of(step->engine, item);
+    buf_put_raw(&step->found, &part, sizeof part);
+    end_put(step, item->id, item->modified_ms, END_RECALLED, 0);
+}
+
+/* A part that waits in the outbox leaves it, unless it waits for the readers of another publication. */
+static bool waiting_take(void *context, const struct item *item, const struct outbox_record *record) {
+    struct step *step = context;
+    struct engine *engine = step->engine;
+    if (list_set(record->list) || !parts_include(engine, step->job->id, item)) return false;
+    if (!step->job->erasure && !finding_part_is(item) && staying_awaited(engine, item->id, record->agencies)) return false;
+    if (stored_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
+        end_put(step, item->id, item->modified_ms, END_RECALLED, ends_said(engine, step->batch, item));
+    return true;
 }
 
 static uint64_t foreign_skip(void *context, uint64_t cursor) {
@@ -160,12 +185,18 @@ static enum err step_make(struct step *step, struct whole_job *job) {
     enum err err = OK;
     while (err == OK && walk_next(&walk, &view)) {
         const bool own = !view.via && memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
-        if (own && is_part(engine, job->id, view.item.id)) err = part_end(step, view.item.id);
+        if (!own || !parts_include(engine, job->id, &view.item)) continue;
+        if (finding_part_is(&view.item))
+            findings_end(step, &view.item);
+        else
+            err = part_end(step, view.item.id);
         if (err != OK) walk_back(&walk);
     }
     const enum err read = walk_end(&walk);
     for (size_t i = 0; i < step->record_count; i++)
         if (!step->records[i].failed) outbox_add(engine, step->batch, bytes_of_buf(&step->records[i]));
+    register_parts_put(engine, step->batch, job->id, step->head.time_ms, (const void *)step->found.data,
+                       step->found.size / sizeof(struct part));
     if (err == OK) err = read;
     job->after = walk.after;
     if (err == OK && walk.done)
@@ -188,12 +219,92 @@ void whole_recalls_learned(struct engine *engine, struct store_batch *batch, con
     whole_recalls_of(engine)->heard = true;
 }
 
+static struct bytes handed_key(uint8_t out[static 8 + NODE_ID_BYTES], uint64_t id, const uint8_t *node_id) {
+    put_be64(out, id);
+    if (node_id) memcpy(out + 8, node_id, NODE_ID_BYTES);
+    return bytes_of(out, node_id ? 8 + NODE_ID_BYTES : 8);
+}
+
+/* With `node_id`: has that node taken it up? */
+static bool is_handed(const struct engine *engine, uint64_t id, const uint8_t *node_id) {
+    uint8_t key[8 + NODE_ID_BYTES];
+    return memory_get(engine, FACT_PUBLICATION_HANDED, handed_key(key, id, node_id), NULL) == OK;
+}
+
+static enum err taken_note(struct engine *engine, struct store_batch *batch, uint64_t id) {
+    uint8_t key[8 + NODE_ID_BYTES];
+    return memory_put(engine, batch,
+                      &(struct memory_fact){.kind = FACT_PUBLICATION_HANDED, .key = handed_key(key, id, engine->node_id)});
+}
+
+/* The reason may name a person, so only the siblings that are linked get it. */
+static enum err hand_on(struct engine *engine, struct store_batch *batch, const struct whole_job *job) {
+    uint8_t key[8 + NODE_ID_BYTES];
+    const uint8_t erasure = job->erasure;
+    const struct memory_fact fact = {.kind = FACT_PUBLICATION_HANDED,
+                                     .key = handed_key(key, job->id, NULL),
+                                     .value = bytes_of(&erasure, 1),
+                                     .hint = job->reason};
+    const enum err err = memory_put(engine, batch, &fact);
+    return err == OK ? taken_note(engine, batch, job->id) : err;
+}
+
+void whole_recalls_handed(struct engine *engine, struct store_batch *batch, const struct memory_fact *fact) {
+    if (fact->key.size != 8 || fact->value.size != 1) return;
+    const bool worded = fact->hint.size > 0 && fact->hint.size <= RECALL_REASON_BYTES_MAX && pack_utf8_valid(fact->hint);
+    const struct whole_job job = {
+        get_be64(fact->key.data), 0, 0, fact->value.data[0] == 1, worded ? fact->hint : bytes_of_text(SIBLINGS_REASON), true};
+    if (job_keep(batch, &job) != OK || taken_note(engine, batch, job.id) != OK) engine_fail(engine, "a recall cannot be stored");
+    whole_recalls_of(engine)->due = true;
+    engine_wake_at(engine, 0);
+}
+
+/* For the facts that came with a backup, or while this node ran a release that only kept them. */
+static bool handed_load(void *context, const struct memory_fact *fact) {
+    struct engine *engine = context;
+    if (fact->key.size != 8 || is_handed(engine, get_be64(fact->key.data), engine->node_id)) return true;
+    struct store_batch *batch = store_batch_new(engine->store);
+    whole_recalls_handed(engine, batch, fact);
+    store_commit(engine->store, batch, 0);
+    return true;
+}
+
+bool whole_recall_awaited(struct engine *engine, uint64_t id) {
+    const uint8_t *holder;
+    return is_handed(engine, id, NULL) && history_lacks(engine, &holder) != 0 && !is_handed(engine, id, holder);
+}
+
+enum err whole_recall_repeat(struct engine *engine, uint64_t id) {
+    struct whole_job job = {.id = id, .reason = bytes_of_text(SIBLINGS_REASON), .repeated = true};
+    struct buf running = {0};
+    bool found;
+    enum err err = rows_get(engine->store, ROW_KEY(ROW_WHOLE_RECALL, id), &running, &found);
+    if (err == OK && found && !whole_job_read(&job, bytes_of_buf(&running))) err = ERR_CORRUPT;
+    job.before = store_cursor_end(engine->store);
+    if (err == OK) {
+        struct store_batch *batch = store_batch_new(engine->store);
+        err = job_keep(batch, &job);
+        store_commit(engine->store, batch, 0);
+        whole_recalls_of(engine)->due = true;
+        engine_wake_at(engine, 0);
+    }
+    buf_free(&running);
+    return err;
+}
+
+/* A job that was handed here gets its range, and takes its parts out of the outbox, once the facts about them have come. */
+static enum err handed_begin(struct step *step, struct whole_job *job) {
+    job->before = store_cursor_end(step->engine->store) + 1;
+    const enum err err = outbox_take_back(step->engine, step->batch, waiting_take, step, &(uint64_t){0});
+    return err == OK ? job_keep(step->batch, job) : err;
+}
+
 static enum err keeper_look(void *context, const struct stored_row *row) {
     struct engine *engine = context;
     if (row->value.size != 8) return ERR_CORRUPT;
     const struct whole_job job = {.id = get_be64(row->value.data),
                                   .before = store_cursor_end(engine->store),
-                                  .reason = bytes_of_text("its publications were recalled"),
+                                  .reason = bytes_of_text(SIBLINGS_REASON),
                                   .repeated = true};
     enum err err = memory_get(engine, FACT_PUBLICATION_RECALLED, row->value, NULL);
     if (err != OK) return err == ERR_NOT_FOUND ? OK : err;
@@ -226,19 +337,25 @@ void whole_recalls_work(struct engine *engine) {
     struct buf value = {0};
     if (recalls->heard && !recalls->due) keepers_look(engine);
     if (!recalls->due) return;
-    engine_wake_at(engine, recalls->retry_ms);
-    if (engine_monotonic_ms(engine) < recalls->retry_ms) return;
+    engine_wake_at(engine, MAX(recalls->retry_ms, recalls->pause_ms));
+    if (engine_monotonic_ms(engine) < MAX(recalls->retry_ms, recalls->pause_ms)) return;
     engine_settle(engine);
     enum err err = rows_each(engine->store, ROW_RANGE(ROW_WHOLE_RECALL), job_first, &value);
     recalls->due = err != OK || value.size > 0;
     if (err == OK && recalls->due) err = whole_job_read(&job, bytes_of_buf(&value)) ? register_open(engine) : ERR_CORRUPT;
-    if (err == OK && recalls->due && !register_find(engine, job.id, &step.head)) err = ERR_CORRUPT;
-    if (err == OK && recalls->due) {
+    const bool runs = err == OK && recalls->due;
+    if (runs && job.repeated && (engine->replaying || memory_lagging(engine, MEMORY_ARRIVING, NULL) > 0)) {
+        recalls->pause_ms = engine_monotonic_ms(engine) + PAUSE_MS;
+    } else if (runs && !register_find(engine, job.id, &step.head)) {
+        err = ERR_CORRUPT;
+    } else if (runs) {
+        const bool begins = job.repeated && job.before == 0;
         step.batch = store_batch_new(engine->store);
         step.job = &job;
-        err = step_make(&step, &job);
+        err = begins ? handed_begin(&step, &job) : step_make(&step, &job);
         recalls->wait.end = ending_of(engine)->next;
         store_commit(engine->store, step.batch, 0);
+        if (begins) engine_settle(engine); /* the outbox reads its records again */
     }
     if (err != OK && recalls->retry_ms == 0)
         engine_event(engine, LOG_RECALL_FAILED, NULL, "a publication cannot be recalled whole: %s; the node keeps trying",
@@ -247,6 +364,7 @@ void whole_recalls_work(struct engine *engine) {
     for (size_t i = 0; i < step.record_count; i++) buf_free(&step.records[i]);
     free(step.records);
     buf_free(&step.keepers);
+    buf_free(&step.found);
     staying_free(&step.staying);
     buf_free(&value);
 }
@@ -257,7 +375,7 @@ enum err whole_recalls_load(struct engine *engine) {
     enum err err = rows_any(engine->store, ROW_RANGE(ROW_WHOLE_RECALL), &recalls->due);
     if (err == OK) err = rows_any(engine->store, ROW_RANGE(ROW_WHOLE_KEPT), &kept);
     recalls->heard = recalls->due || kept;
-    return err;
+    return err == OK ? memory_each(engine, FACT_PUBLICATION_HANDED, bytes_of(NULL, 0), handed_load, engine) : err;
 }
 
 /* --- the request --- */
@@ -268,7 +386,8 @@ static enum err answer(const struct engine *engine, struct client *client, bool 
     char id[REGISTER_ID_CHARS + 1] = "";
     const bool unlinked = !dry && client->principal.role == BY_LOGIN && awaited_unlinked(engine);
     if (asking->id != 0) register_id_text(id, asking->id);
-    document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended), KEY("id", id), KEY("kept", asking->kept),
+    document_map(&body, KEY("dry_run", dry), KEY("ended", asking->ended),
+                 KEY_IF(asking->holder[0], KEY("handed_to", asking->holder)), KEY("id", id), KEY("kept", asking->kept),
                  KEY("parts", asking->ended + asking->kept), KEY_IF(unlinked, KEY("unlinked", unlinked)));
     return server_document(client, client->tag, &body);
 }
@@ -280,17 +399,6 @@ static enum err job_await(struct engine *engine, struct client *client) {
     if (err == OK) return outbox_awaits(engine, outbox_of(engine)->urgent_end) ? OK : answer(engine, client, false);
     if (err != ERR_BUSY) return server_refuse_as(client, err, "recall.parts-pending");
     return why ? server_refuse_as(client, ERR_DENIED, "recall.unsent", WITH(why, why)) : OK;
-}
-
-/* A part that waits in the outbox leaves it, unless it waits for the readers of another publication. */
-static bool waiting_take(void *context, const struct item *item, const struct outbox_record *record) {
-    struct step *step = context;
-    struct engine *engine = step->engine;
-    if (list_set(record->list) || !is_part(engine, step->job->id, item->id)) return false;
-    if (!step->job->erasure && staying_awaited(engine, item->id, record->agencies)) return false;
-    if (stored_versions(engine, item->id).count == 0 && (step->job->erasure || !staying_claimed(engine, item->id)))
-        end_put(step, item->id, item->modified_ms, END_RECALLED, ends_said(engine, step->batch, item));
-    return true;
 }
 
 /* A run becomes a publication of the register first. */
@@ -316,6 +424,7 @@ static enum err job_begin(struct engine *engine, struct client *client, const st
     register_recall(engine, step.batch, asking->id);
     rows_drop(step.batch, ROW_KEY(ROW_WHOLE_KEPT, asking->id));
     enum err err = job_keep(step.batch, &job);
+    if (err == OK && asking->holder[0]) err = hand_on(engine, step.batch, &job);
     if (err == OK) err = outbox_take_back(engine, step.batch, waiting_take, &step, &waited);
     register_id_text(id, asking->id);
     ledger_act(engine, step.batch, client, "publication recall", id);
@@ -334,19 +443,40 @@ static enum err not_whole(struct client *client) {
     return server_refuse_as(client, ERR_DENIED, "recall.partly-hidden", WITH(role, principal_role_name(client->principal.role)));
 }
 
-/* A node ends only the parts that it holds, and its siblings would take the publication for recalled. */
-static enum err parts_here(struct engine *engine, struct client *client, const struct row *row, uint64_t first_ms) {
+/* A node ends only the parts that it holds. The register does not count those of a notification. */
+static enum err holder_find(struct engine *engine, struct client *client, const struct row *row, uint64_t first_ms) {
     const uint8_t *holder;
-    char hex[9];
     const struct registered *entry = register_find(engine, row->id, NULL);
-    if (!entry || entry->recalled_ms != 0 || row->parts >= entry->parts) return OK;
+    if (!entry || (entry->parts > 0 && row->parts >= entry->parts)) return OK;
     if (history_lacks(engine, &holder) > first_ms) {
-        hex_encode(hex, bytes_of(holder, 4));
-        return server_refuse(client, ERR_DENIED, LACKS_PARTS "Recall it at this agency's node %s", hex);
+        hex_encode(publication_asking_of(client)->holder, bytes_of(holder, 4));
+        return OK;
     }
-    if (row->parts > 0 || history_lost(engine) <= first_ms) return OK;
+    if (entry->recalled_ms != 0 || row->parts > 0 || history_lost(engine) <= first_ms) return OK;
     return server_refuse(client, ERR_DENIED,
-                         LACKS_PARTS "Unless they have ended, restore the node that published them, or ask the readers to erase");
+                         "this node was added later, and lacks parts of this publication; nothing was recalled. Unless they have "
+                         "ended, restore the node that published them, or ask the readers to erase");
+}
+
+/* Notes a member of a run, with what belongs to it: a file's content fills blocks of its own, which are runs by themselves. */
+static void run_note(struct engine *engine, struct publication_asking *asking, struct object_view view) {
+    struct belongings belongings = {0};
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    for (size_t at = 0, found = 1; found;) {
+        const struct part part = part_of(engine, &view.item);
+        buf_put_raw(&asking->parts, &part, sizeof part);
+        secrecy_join(&asking->secrecy, object_secrecy(engine, &view));
+        belongings_add(&belongings, engine, engine->agency_id, &view.item);
+        for (found = 0; !found && at < belongings.ids.size;) {
+            struct pack_reader rest = pack_reader_of(bytes_of(belongings.ids.data + at, belongings.ids.size - at));
+            const struct bytes id = pack_read_str(&rest);
+            at = id.size > 0 ? belongings.ids.size - rest.cursor.left : belongings.ids.size;
+            found = id.size > 0 && id.size <= sizeof room &&
+                    object_view_newest(engine, &view, bytes_of(memcpy(room, id.data, id.size), id.size), engine->agency_id) == OK;
+        }
+    }
+    asking->parts.failed |= belongings.ids.failed;
+    belongings_free(&belongings);
 }
 
 static enum err members_weigh(struct engine *engine, struct client *client, struct recalled_publication recalled) {
@@ -360,11 +490,11 @@ static enum err members_weigh(struct engine *engine, struct client *client, stru
         uint8_t room[ITEM_ID_BYTES_MAX];
         if (object_view_at(engine, &view, members[asking->at].cursor) != OK) continue;
         const struct bytes id = bytes_of(memcpy(room, view.item.id.data, view.item.id.size), view.item.id.size);
-        if (recalled.id == 0) {
-            buf_put_raw(&asking->parts, &(struct part){recalled_mark(engine, NULL, id), part_version(&view.item)},
-                        sizeof(struct part));
-            secrecy_join(&asking->secrecy, object_secrecy(engine, &view));
+        if (finding_part_is(&view.item)) {
+            asking->ended++;
+            continue;
         }
+        if (recalled.id == 0) run_note(engine, asking, view);
         err = staying_find(&staying, engine, recalled, id, &client->principal);
         if (err == OK && staying.unseen) err = not_whole(client);
         asking->ended += staying.fate == FATE_ENDS;
@@ -391,7 +521,7 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&
         (sorting->hidden || !secrecy_shown(engine, &client->principal, &head.source)))
         err = not_whole(client);
-    if (err == OK) err = parts_here(engine, client, row, head.first_ms);
+    if (err == OK) err = holder_find(engine, client, row, head.first_ms);
     if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
     if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);
     buf_free(&readers);

@@ -3,6 +3,9 @@
    outbox, in the same batch. A part may stay for a publication that a sibling has recalled meanwhile. So when this node hears of
    such a recall, it repeats it for the parts that somebody still has without a standing publication.
 
+   A node that was added later lacks the earlier parts. It *hands* the recall to its siblings, and each of them runs the job on
+   what it holds, at once or when it is back.
+
    Meta key "secret/whole-recall/PUBLICATION": a struct whole_job, deleted when every part has its end.
    "secret/whole-kept/PUBLICATION": its id; this node has let parts stay for it. */
 #ifndef NODE_WHOLE_RECALL_H
@@ -23,13 +26,18 @@ SCHEMA_FOR(whole_job);
 struct whole_recalls {
     bool due;                /* a job may be stored */
     bool heard;              /* a sibling may have recalled a publication for which parts have stayed */
+    uint64_t pause_ms;       /* a repeated job waits for a sibling's facts until then */
     uint64_t retry_ms;       /* the last step has failed; 0: it has not */
     struct ending_wait wait; /* the ends of the jobs so far */
 };
 MODULE_STATE(whole_recalls);
 
 enum err whole_recalls_load(struct engine *engine) MUST_USE;
-memory_handler whole_recalls_learned;
+memory_handler whole_recalls_learned, whole_recalls_handed;
+/* For a recalled notification of which parts are stored: they have come late. No write may be in progress. */
+enum err whole_recall_repeat(struct engine *engine, uint64_t id) MUST_USE;
+/* Was the recall handed on, and has the sibling with the earlier parts yet to take it up? */
+bool whole_recall_awaited(struct engine *engine, uint64_t id);
 void whole_recalls_work(struct engine *engine);
 
 #endif
