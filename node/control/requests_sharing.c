@@ -31,7 +31,8 @@ static bool ask_sighting_sound(const void *record) {
 SCHEMA_WITH(ask_sighting, 0, ask_sighting_sound, STR(object), STR_OR_NIL(author), UINT(kind, 0, SIGHTING_OPINION),
             UINT(count, 0, SIGHTING_COUNT_MAX / 2));
 
-SCHEMA_SHORT(ask_correct, 6, NULL, WORD("make"), STR(id), STR(reason), BIN(text), STRS(changes), STR(own_source), UINT(version_ms));
+SCHEMA_SHORT(ask_correct, 6, NULL, WORD("make"), STR(id), STR(reason), BIN(text), STRS(changes), STR(own_source), UINT(version_ms),
+             UINT(tlp, 0, TLP_RED));
 SCHEMA(ask_numbered, UINT(verb), STR(id));
 SCHEMA_SHORT(ask_request_send, 10, NULL, IS(VERB_REQUEST_SEND), STR(asked), UINT(inquiry.kind), UINT(inquiry.urgency),
              UINT(inquiry.deadline_ms), UINT(inquiry.about), STR(inquiry.about_text), STR(inquiry.legal_basis),

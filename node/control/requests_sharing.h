@@ -209,6 +209,7 @@ struct ask_correct {
     struct schema_list changes;
     struct bytes own_source; /* as in struct ask_publish */
     uint64_t version_ms;     /* the `modified` of the version that the user has edited; ERR_EXISTS if another is current. 0: any */
+    enum tlp tlp;            /* a stricter label; TLP_NONE: it keeps its own */
 };
 SCHEMA_FOR(ask_correct);
 

@@ -37,8 +37,9 @@ static enum outcome make_run(const struct invocation *invocation) {
     struct ask_correct ask = {.id = asked_text(invocation->arguments[0]),
                               .reason = asked_text(command_value(invocation, "reason"))};
     struct buf text = {0}, changes = {0}, document = {0};
-    if (!path && !command_has(invocation, "set"))
-        return command_usage(invocation, "say what is right: --set PROPERTY=VALUE, or a FILE with the whole object");
+    if (!path && !command_has(invocation, "set") && !command_has(invocation, "tlp"))
+        return command_usage(invocation, "say what is right: --set PROPERTY=VALUE, --tlp LABEL, or a FILE with the whole object");
+    if (dealing_label(invocation, "tlp", &ask.tlp) != OUTCOME_SUCCESS) return OUTCOME_USAGE;
     if (command_has(invocation, "dry-run") || command_has(invocation, "right") || command_has(invocation, "keep"))
         return command_usage(invocation, "--right, --keep and --dry-run belong to `rest`");
     if (command_has(invocation, "from")) return command_usage(invocation, "--from belongs to `show`: only the author corrects");
@@ -71,6 +72,8 @@ static enum outcome run(const struct invocation *invocation) {
     const bool shows = strcmp(invocation->arguments[0], "show") == 0;
     if (!shows && asked_text(command_value(invocation, "reason")).size == 0)
         return command_usage(invocation, "say what was wrong: --reason TEXT; the recipients read it");
+    if (command_has(invocation, "tlp") && (shows || strcmp(invocation->arguments[0], "rest") == 0))
+        return command_usage(invocation, "--tlp belongs to the correction of one object");
     if (!shows) return strcmp(invocation->arguments[0], "rest") == 0 ? correct_rest(invocation) : make_run(invocation);
     if (invocation->argument_count != 2 || command_has(invocation, "set"))
         return command_usage(invocation, "which correction? comity correct show OBJECT-ID");
@@ -80,6 +83,7 @@ static enum outcome run(const struct invocation *invocation) {
 
 static const struct command_option options[] = {
     {"set", "PROPERTY=VALUE", "the right value, such as x_date_of_birth=1980-03-04; an empty value removes it; may be repeated"},
+    {"tlp", "LABEL", "a stricter label: each recipient gets it, or a recall if it may not have it"},
     {"reason", "TEXT", "what was wrong, for the recipients; with show, the reason for looking, for the ledger"},
     {"own-source", "TEXT", "your own source for values that this node stores under a stricter label"},
     {"right", "DATA", "the right name and date, or value; without it, all that has the wrong data is recalled", "rest"},
@@ -90,7 +94,7 @@ static const struct command_option options[] = {
 };
 
 static const struct command_form forms[] = {
-    {NULL, "OBJECT-ID [FILE]", "[--set PROPERTY=VALUE] --reason TEXT"},
+    {NULL, "OBJECT-ID [FILE]", "[--set PROPERTY=VALUE] [--tlp LABEL] --reason TEXT"},
     {"show", "OBJECT-ID", "", .marks = FORM_LOOKS},
     {"rest", "WRONG", "[--right DATA] --reason TEXT"},
     {0},
@@ -101,7 +105,7 @@ const struct command cmd_correct = {
     .forms = forms,
     .summary = "correct a published object at everybody who has it; read a partner's correction",
     .details =
-        "The correction goes to the agencies that got the object, under the same label and conditions. Those that passed it on\n"
+        "The correction goes to the agencies that got the object, each under its label and conditions. Those that passed it on\n"
         "pass the correction on too. Whoever may not or cannot get it loses the wrong version by a recall. FILE holds the whole\n"
         "corrected object in JSON. Any node of the agency that knows its recipients can correct an object.\n"
         "Of a person from a table or from MISP, --set takes the fields name, alias, date_of_birth, phone, email, iban, wallet,\n"

@@ -58,8 +58,7 @@ enum err proposal_replace(struct engine *engine, struct client *client, const st
         const struct ask_correct correct = {.id = wrong->id,
                                             .reason = words.reason.size > 0 ? words.reason : bytes_of_text(USUAL_REASON),
                                             .changes = {1u + named, bytes_of_buf(&changes)},
-                                            .own_source = words.own_source,
-                                            .version_ms = wrong->modified_ms};
+                                            .own_source = words.own_source};
         struct frame asked = *frame;
         asked.record = &correct;
         err = changes.failed ? ERR_MEMORY : correction_ask_make(engine, client, &asked);

@@ -191,7 +191,7 @@ bool following_look(struct engine *engine, struct store_batch *batch, struct sai
     const bool completed = row_complete(row, said);
     if (is_carried(engine, row)) return completed;
     struct object_view quoted;
-    enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
+    enum err err = said_subject_find(said, engine);
     if (err == OK && own && said->comment.quotes.size > 0)
         err = object_view_newest(engine, &quoted, said->comment.quotes, said->comment.quoted);
     const bool accepted = own && err == OK && row->accepted_ms == 0 && said_accepted(said, engine);

@@ -98,6 +98,22 @@ enum err comment_subject_find(struct comment_subject *out, struct engine *engine
     return statement_is(view.item.type) ? ERR_NOT_FOUND : subject_of_view(out, engine, &view);
 }
 
+enum err comment_subject_for(struct comment_subject *out, struct engine *engine, struct bytes id,
+                             const uint8_t author[static AGENCY_ID_BYTES], const uint8_t party[static AGENCY_ID_BYTES]) {
+    struct object_view view;
+    const bool ours = agency_is_own(engine, author) && !agency_is_own(engine, party);
+    const struct stored_version *held = ours ? holders_version_at(engine, stored_rivals(engine, id), party) : NULL;
+    if (!held || held->current || object_view_at(engine, &view, held->cursor) != OK || statement_is(view.item.type))
+        return comment_subject_find(out, engine, id, author);
+    return subject_of_view(out, engine, &view);
+}
+
+enum err said_subject_find(struct said *said, struct engine *engine) {
+    const struct comment *comment = &said->comment;
+    const bool to_party = agency_is_own(engine, said->agency_id) && comment->addressed;
+    return comment_subject_for(&said->subject, engine, comment->about, comment->author, to_party ? comment->to : said->agency_id);
+}
+
 bool comment_subject_shown(const struct comment_subject *subject, struct engine *engine, const struct client *client) {
     if (subject->request[0] && client->principal.role == BY_READER) return false;
     return secrecy_shown(engine, &client->principal, &subject->secrecy);
@@ -215,8 +231,7 @@ bool said_entitled(const struct said *said, struct engine *engine) {
 
 bool said_shown(struct said *said, struct engine *engine, const struct client *client, const struct remark *row) {
     return said_load(said, engine, row) == OK && secrecy_shown(engine, &client->principal, &said->secrecy) &&
-           comment_subject_find(&said->subject, engine, row->about, row->about_author) == OK &&
-           comment_subject_shown(&said->subject, engine, client) &&
+           said_subject_find(said, engine) == OK && comment_subject_shown(&said->subject, engine, client) &&
            said->subject.item.tlp <= said->item.tlp /* otherwise its node is about to recall it */ && said_entitled(said, engine);
 }
 
@@ -240,7 +255,7 @@ enum err said_named(struct said *said, struct engine *engine, struct client *cli
     err = said_of_view(said, engine, &view);
     if (err != OK) return err == ERR_NOT_FOUND ? subject_of_view(&said->subject, engine, &view) : err;
     *is_comment = true;
-    err = comment_subject_find(&said->subject, engine, said->comment.about, said->comment.author);
+    err = said_subject_find(said, engine);
     if (err == ERR_NOT_FOUND ||
         (err == OK && !(comment_subject_shown(&said->subject, engine, client) && said_entitled(said, engine))))
         return server_refuse_as(client, ERR_NOT_FOUND, "comment.subject-gone");

@@ -73,6 +73,12 @@ struct bytes said_cut(struct bytes text, size_t most);
 /* ERR_NOT_FOUND: it has ended, or never was here. */
 enum err comment_subject_find(struct comment_subject *out, struct engine *engine, struct bytes id,
                               const uint8_t author[static AGENCY_ID_BYTES]) MUST_USE;
+/* The same for what is said to or by `party`. An own object may have gone to further partners since, under other labels or with
+   other details, so this is the version that `party` has. */
+enum err comment_subject_for(struct comment_subject *out, struct engine *engine, struct bytes id,
+                             const uint8_t author[static AGENCY_ID_BYTES], const uint8_t party[static AGENCY_ID_BYTES]) MUST_USE;
+/* After said_load: comment_subject_for the comment's writer or addressee. */
+enum err said_subject_find(struct said *said, struct engine *engine) MUST_USE;
 bool comment_subject_shown(const struct comment_subject *subject, struct engine *engine, const struct client *client);
 /* May the agency have got this own object, from here or second-hand? Views end. */
 bool comment_subject_reached(const struct comment_subject *subject, struct engine *engine,

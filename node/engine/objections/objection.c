@@ -254,6 +254,8 @@ static void sighting_tell(struct finding_state *state, const struct lead *lead) 
     uint8_t who[NODE_ID_BYTES + 1 + 8];
     struct sighting_told row;
     if (!dialogue_at(engine, &dialogue_sightings, lead->index, &row)) return;
+    if (comment_subject_for(&state->said->subject, engine, row.sighting.object_id, row.sighting.author, row.agency_id) != OK)
+        return;
     const bool mended = is_mended(item, row.sighting.last_ms);
     objection.kind = row.sighting.kind == SIGHTING_OPINION ? OBJECTION_DISAGREEMENT : OBJECTION_FALSE_POSITIVE;
     objection.at_ms = MIN(lead->at_ms, engine_wall_ms(engine));
@@ -278,7 +280,8 @@ static void comment_tell(struct finding_state *state, const struct lead *lead) {
     struct objection objection = state->like;
     struct said *said = state->said;
     struct remark row;
-    if (!remarks_at(engine, lead->index, &row) || said_load(said, engine, &row) != OK) return;
+    if (!remarks_at(engine, lead->index, &row) || said_load(said, engine, &row) != OK || said_subject_find(said, engine) != OK)
+        return;
     if (said->subject.item.tlp > said->item.tlp) return; /* its node is about to recall it */
     if (lead->by_author) {
         if (said->comment.declines.size == 0 || !is_seen(state, &said->secrecy)) return;

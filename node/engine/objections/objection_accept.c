@@ -45,8 +45,9 @@ static void leave(struct accepting *accepting, const struct chosen *list, size_t
     accepting->refused = err;
 }
 
-static enum err subject_load(struct accepting *accepting, struct bytes id) {
-    return comment_subject_find(&accepting->said->subject, accepting->engine, id, accepting->engine->agency_id);
+static enum err subject_load(struct accepting *accepting, const struct chosen *chosen) {
+    struct engine *engine = accepting->engine;
+    return comment_subject_for(&accepting->said->subject, engine, chosen->about, engine->agency_id, chosen->agency_id);
 }
 
 static enum err values_add(struct accepting *accepting, const struct chosen *list, size_t count) {
@@ -57,7 +58,7 @@ static enum err values_add(struct accepting *accepting, const struct chosen *lis
         if (!known) pack_write_str(&values.values, list[i].value);
         values.count += !known;
     }
-    enum err err = values.values.failed ? ERR_MEMORY : subject_load(accepting, list->about);
+    enum err err = values.values.failed ? ERR_MEMORY : subject_load(accepting, list);
     if (err == OK && values.count > 0)
         err = proposals_add(accepting->engine, accepting->client, &accepting->said->subject,
                             (struct schema_list){values.count, bytes_of_buf(&values.values)}, accepting->ask->own_source,
@@ -115,7 +116,7 @@ static enum err choice_accept(struct accepting *accepting, const struct frame *f
     const struct wish wish = wish_of(choice_list(&accepting->choice), count);
     if (choice_object_end(&accepting->choice, 0) < count || wish.right.size == 0 || wish.rivals)
         return all_accept(accepting, frame);
-    const enum err err = subject_load(accepting, choice_list(&accepting->choice)->about);
+    const enum err err = subject_load(accepting, choice_list(&accepting->choice));
     if (err != OK) return err;
     return proposal_replace(accepting->engine, accepting->client, frame, &accepting->said->subject, wish.right,
                             (struct proposal_words){ask->reason, ask->own_source});

@@ -105,13 +105,15 @@ static int agency_compare(const void *one, const void *other) {
 }
 
 static enum err object_decline(struct declining *declining, struct chosen *list, size_t count) {
-    enum err err = comment_subject_find(&declining->said->subject, declining->engine, list->about, declining->engine->agency_id);
+    struct engine *engine = declining->engine;
+    enum err err = OK;
     qsort(list, count, sizeof *list, agency_compare);
     for (size_t at = 0, end; err == OK && at < count; at = end) {
         for (end = at;
              end < count && end - at < NAMED_MAX && memcmp(list[end].agency_id, list[at].agency_id, AGENCY_ID_BYTES) == 0;)
             end++;
-        err = agency_decline(declining, list + at, end - at);
+        err = comment_subject_for(&declining->said->subject, engine, list->about, engine->agency_id, list[at].agency_id);
+        if (err == OK) err = agency_decline(declining, list + at, end - at);
     }
     return err;
 }

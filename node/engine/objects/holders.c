@@ -143,27 +143,52 @@ static size_t first_from(struct stored_versions stored, uint64_t modified_ms) {
     return BISECT(i, 0, stored.count, stored.list[i].version.modified_ms < modified_ms);
 }
 
-void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,
-                struct holders *out) {
+static void version_add(struct engine *engine, struct holders *out, struct stored_versions stored,
+                        const struct stored_version *version) {
+    const struct item_place first = holders_first_place(engine, version);
+    if (first.seq != version->seq) readers_add(engine, out, address_of(engine, version->node_id, version->seq));
+    const struct addressed *block = address_of(engine, version->node_id, first.seq);
+    out->unknown |= !block->has_readers;
+    out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
+    out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
+    readers_add(engine, out, block);
+    waiting_add(engine, out, &block->address, &first, version->cursor);
+    out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
+    if (version->shown) shown_note(engine, out, version, block, first.index);
+    copies_add(engine, out, stored, version);
+    if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
+        engine_fail(engine, "out of memory for an object's readers");
+}
+
+static void holders_clear(struct holders *out, struct stored_versions stored) {
     *out = (struct holders){.agencies = out->agencies, .nodes = out->nodes, .withheld = out->withheld, .unknown = stored.err != OK};
     buf_clear(&out->agencies);
     buf_clear(&out->nodes);
     buf_clear(&out->withheld);
-    for (size_t i = first_from(stored, modified_ms); i < stored.count && stored.list[i].version.modified_ms == modified_ms; i++) {
+}
+
+void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,
+                struct holders *out) {
+    holders_clear(out, stored);
+    for (size_t i = first_from(stored, modified_ms); i < stored.count && stored.list[i].version.modified_ms == modified_ms; i++)
+        if (holders_own(engine, &stored.list[i]) && (!like || is_like(engine, &stored.list[i], like)))
+            version_add(engine, out, stored, &stored.list[i]);
+}
+
+const struct stored_version *holders_version_at(struct engine *engine, struct stored_versions stored, const uint8_t *agency_id) {
+    const struct stored_version *found = NULL;
+    struct holders holders = {0};
+    for (size_t i = stored.count; i-- > 0;) {
         const struct stored_version *version = &stored.list[i];
-        if (!holders_own(engine, version) || (like && !is_like(engine, version, like))) continue;
-        const struct item_place first = holders_first_place(engine, version);
-        if (first.seq != version->seq) readers_add(engine, out, address_of(engine, version->node_id, version->seq));
-        const struct addressed *block = address_of(engine, version->node_id, first.seq);
-        out->unknown |= !block->has_readers;
-        out->awaited |= !block->has_readers && block->has_address && !address_retired(engine, version->node_id);
-        out->stranger |= !block->has_readers && address_retired(engine, version->node_id);
-        readers_add(engine, out, block);
-        waiting_add(engine, out, &block->address, &first, version->cursor);
-        out->unknown |= queued_each(engine, &first, queued_add, out) != OK;
-        if (version->shown) shown_note(engine, out, version, block, first.index);
-        copies_add(engine, out, stored, version);
+        const uint64_t modified_ms = version->version.modified_ms;
+        if (found && found->version.modified_ms != modified_ms) break;
+        if (!version->shown || !holders_own(engine, version) || (found && !version->current)) continue;
+        holders_clear(&holders, stored);
+        for (size_t k = first_from(stored, modified_ms); k < stored.count && stored.list[k].version.modified_ms == modified_ms; k++)
+            if (stored.list[k].form == version->form && holders_own(engine, &stored.list[k]))
+                version_add(engine, &holders, stored, &stored.list[k]);
+        if (holders_agency(&holders, agency_id)) found = version;
     }
-    if (out->agencies.failed || out->nodes.failed || out->withheld.failed)
-        engine_fail(engine, "out of memory for an object's readers");
+    holders_free(&holders);
+    return found;
 }

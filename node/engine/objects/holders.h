@@ -31,6 +31,8 @@ enum err holders_copies(const struct engine *engine, struct stored_versions stor
    read, so `like` must be in the caller's memory. */
 void holders_of(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, const struct item *like,
                 struct holders *out);
+/* Of the own versions that the agency was sent, the one that counts there. Null: it was sent none that is shown here. */
+const struct stored_version *holders_version_at(struct engine *engine, struct stored_versions stored, const uint8_t *agency_id);
 /* Where the version was first published, also if this node has it from a replacement. */
 struct item_place holders_first_place(const struct engine *engine, const struct stored_version *version);
 /* Has the policy refused a copy of this version that waited for the agency? */

@@ -1,4 +1,5 @@
 /* The author's side of corrections.h. */
+#include "node/base/ids.h"
 #include "node/control/requests_publish.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/cases/case_correct.h"
@@ -8,24 +9,25 @@
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/passing/correct_text.h"
 #include "node/engine/passing/corrected.h"
 #include "node/engine/policy/facts.h"
 #include "node/engine/policy/lifetime.h"
 #include "node/engine/policy/permission_row.h"
+#include "node/engine/policy/principals.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/publish/stricter.h"
+#include "node/engine/recall/ends/narrow.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/passing/corrections.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/exchange/dialogue.h"
-#include "node/formats/intake.h"
-#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/mending.h"
 #include "node/engine/policy/groups.h"
@@ -48,6 +50,8 @@ void correcting_left(struct engine *engine, struct client *client) {
     buf_free(&correcting->item);
     buf_free(&correcting->before);
     buf_free(&correcting->leaves);
+    buf_free(&correcting->behind);
+    buf_free(&correcting->spared);
     buf_free(&correcting->warning);
     buf_free(&correcting->readers.values);
     *correcting = (struct correcting){0};
@@ -55,50 +59,19 @@ void correcting_left(struct engine *engine, struct client *client) {
 
 /* --- the corrected object --- */
 
-struct making {
-    const struct item *before;
-    struct buf *out;
-    char refusal[INTAKE_REASON_BYTES];
-};
-
-static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
-    struct making *making = context;
-    struct item marked = *item;
-    (void)place;
-    if (item->tlp > making->before->tlp) snprintf(making->refusal, sizeof making->refusal, "its text asks for a stricter label");
-    if (making->out->size > 0 || !bytes_equal(item->id, making->before->id)) return OK;
-    marked.tlp = making->before->tlp;
-    marked.marks = making->before->marks;
-    /* The end that --valid-for gave it is not in its text. */
-    if (item->valid_until_ms == 0 && !jsonpick_exists(making->before->text, "valid_until"))
-        marked.valid_until_ms = making->before->valid_until_ms;
-    return item_encode(making->out, &marked);
-}
-
-static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    struct making *making = context;
-    (void)place;
-    (void)id;
-    snprintf(making->refusal, sizeof making->refusal, "%s", reason);
-}
-
-static enum err item_make(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct item *before) {
-    const uint64_t now_ms = engine_wall_ms(engine);
-    const struct correction correction = {before->text, ask->text, ask->changes, ask->reason, MAX(now_ms, before->modified_ms + 1)};
-    struct making making = {.before = before, .out = &correcting_of(client)->item};
-    struct intake_options options = {
-        .format = INTAKE_STIX, .now_ms = now_ms, .tlp = before->tlp, .context = &making, .accept = on_accept, .refuse = on_refuse};
-    struct buf text = {0};
-    memcpy(options.agency_id, engine->agency_id, sizeof options.agency_id);
-    const char *why = correction_write(&text, &correction);
-    struct intake *intake = why ? NULL : intake_new(&options);
-    enum err err = intake ? intake_feed(intake, bytes_of_buf(&text)) : ERR_MEMORY;
-    if (err == OK) err = intake_finish(intake);
-    intake_free(intake);
-    buf_free(&text);
-    if (!why && making.refusal[0]) why = making.refusal;
-    if (!why && (err != OK || making.out->size == 0)) why = err_text(err == OK ? ERR_FORMAT : err);
-    return why ? server_refuse_as(client, ERR_DENIED, "correction.invalid", WITH(why, why)) : OK;
+static enum err item_make(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct item *before,
+                          uint64_t modified_ms) {
+    struct correcting *correcting = correcting_of(client);
+    const struct correction correction = {
+        .text = ask->text, .changes = ask->changes, .reason = ask->reason, .modified_ms = modified_ms};
+    const enum tlp tlp = correct_text_label(engine, ask->text, tlp_stricter(ask->tlp, before->tlp));
+    char unmade[INTAKE_REASON_BYTES];
+    const char *why = NULL;
+    if (tlp > before->tlp) correcting->raised = tlp;
+    if (ask->tlp != TLP_NONE && ask->tlp < before->tlp) why = "a correction lowers no label";
+    if (!why && tlp > before->tlp) why = principal_sends(engine, client, false, NULL, 0, tlp);
+    const enum err err = why ? ERR_DENIED : correct_text_make(engine, &correcting->item, before, correction, tlp, unmade);
+    return err == ERR_DENIED ? server_refuse_as(client, err, "correction.invalid", WITH(why, why ? why : unmade)) : err;
 }
 
 /* --- its recipients --- */
@@ -113,7 +86,7 @@ static bool earlier_elsewhere(const struct engine *engine, struct stored_version
 
 /* Returns null if the agency may have the correction, or else why not. */
 static const char *refusal_for(struct engine *engine, const struct publication *publication, const uint8_t *agency_id,
-                               const struct item *item) {
+                               const struct item *item, size_t readers) {
     static struct verdict verdict;
     struct policy_facts facts;
     struct policy_object object;
@@ -122,6 +95,7 @@ static const char *refusal_for(struct engine *engine, const struct publication *
     if (!policy_object_of(&object, &marks, item)) return "the object's marks cannot be read";
     policy_context_fill(&facts, engine, POLICY_PUBLISH, agency_id);
     facts.reader.named = publication->named;
+    facts.reader.recipients = readers;
     policy_decide(&verdict, &object, &facts.reader, &facts.context);
     return verdict.allow ? NULL : verdict.reason;
 }
@@ -147,7 +121,8 @@ static enum err readers_add(struct engine *engine, struct publication *publicati
     publication->named = !publication->everybody;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && err == OK; i++) {
         const uint8_t *id = gossip_agency(engine->gossip, i)->id;
-        if ((holders_agency(holders, id) || is_newcomer(engine, holders, id)) && !refusal_for(engine, publication, id, item))
+        if ((holders_agency(holders, id) || is_newcomer(engine, holders, id)) &&
+            !refusal_for(engine, publication, id, item, holders->agencies.size / 8))
             err = recipients_add(engine, publication, i, NULL);
     }
     recipients_close(engine, publication);
@@ -179,24 +154,52 @@ static struct list_id list_of_version(const struct engine *engine, struct stored
     return list;
 }
 
-/* Adds a form with the label and marks of `before`. ERR_NOT_FOUND: this node does not know its readers. */
-static enum err form_add(struct engine *engine, struct correcting *correcting, const struct sender *user,
-                         const struct item *before) {
+/* Keeps the holders at which a version of this date counts. */
+static void holders_narrow(struct engine *engine, struct stored_versions stored, uint64_t modified_ms, struct holders *holders) {
+    size_t kept = 0;
+    for (size_t at = 0; at < holders->agencies.size; at += 8) {
+        const struct stored_version *counts = holders_version_at(engine, stored, holders->agencies.data + at);
+        if (!counts || counts->version.modified_ms != modified_ms) continue;
+        memmove(holders->agencies.data + kept, holders->agencies.data + at, 8);
+        kept += 8;
+    }
+    holders->agencies.size = kept;
+}
+
+/* Adds a form of `corrected` with the label and marks of `before`. ERR_NOT_FOUND: this node does not know its readers. */
+static enum err form_add(struct engine *engine, struct correcting *correcting, const struct sender *user, const struct item *before,
+                         const struct buf *corrected) {
     struct correction_form *form = &correcting->forms[correcting->form_count++];
     struct holders holders = {0};
-    struct item item;
+    struct item item = {0};
     const struct stored_versions stored = stored_versions(engine, before->id);
     holders_of(engine, stored, before->modified_ms, before, &holders);
+    if (corrected != &correcting->item) holders_narrow(engine, stored, before->modified_ms, &holders);
     const bool known = readers_known(engine, &holders);
-    enum err err = known ? item_decode(&item, bytes_of_buf(&correcting->item)) : ERR_NOT_FOUND;
-    item.tlp = before->tlp;
+    enum err err = known ? item_decode(&item, bytes_of_buf(corrected)) : ERR_NOT_FOUND;
+    item.tlp = tlp_stricter(before->tlp, correcting->raised);
     item.marks = before->marks;
+    form->modified_ms = item.modified_ms;
     form->publication.user = *user;
     if (known) form->publication.list = list_of_version(engine, stored, holders.shown);
     if (err == OK) err = item_encode(&form->item, &item);
     if (err == OK) err = readers_add(engine, &form->publication, &holders, &item);
+    /* The label is raised even if nobody may have it so. */
+    form->publication.inside = correcting->raised != TLP_NONE && form->publication.recipients == 0;
     holders_free(&holders);
     return err;
+}
+
+/* A further form that cannot be corrected is left out, so its readers get a recall. */
+static void form_try(struct engine *engine, struct correcting *correcting, const struct sender *user, const struct item *before,
+                     const struct buf *corrected) {
+    struct correction_form *form = &correcting->forms[correcting->form_count];
+    struct item_verdict verdict = {.err = ERR_DENIED};
+    if (form_add(engine, correcting, user, before, corrected) == OK)
+        items_lint(engine, &form->publication, bytes_of_buf(&form->item), 0, &verdict);
+    if (verdict.err == OK && !verdict.ends) return;
+    form_drop(engine, form);
+    correcting->form_count--;
 }
 
 static bool same_form(const struct item *one, const struct item *other) {
@@ -212,15 +215,16 @@ static bool is_further_form(struct engine *engine, struct client *client, uint64
     struct item item;
     if (object_view_at(engine, &view, cursor) != OK || same_form(&view.item, current)) return false;
     if (!corrected_in_form(current, &view.item)) return false;
-    for (size_t i = 0; i < correcting->form_count; i++)
-        if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &view.item)) return false;
+    struct item raised = view.item;
+    raised.tlp = tlp_stricter(raised.tlp, correcting->raised);
+    for (size_t i = correcting->older_count; i < correcting->form_count; i++)
+        if (item_decode(&item, bytes_of_buf(&correcting->forms[i].item)) == OK && same_form(&item, &raised)) return false;
     buf_clear(out);
     buf_put(out, view.encoded);
     const struct secrecy secrecy = object_secrecy(engine, &view);
     return secrecy_shown(engine, &client->principal, &secrecy);
 }
 
-/* A form that cannot be corrected is left out, so its readers get a recall. */
 static void further_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current) {
     struct correcting *correcting = correcting_of(client);
     const struct stored_versions stored = stored_versions(engine, current->id);
@@ -230,19 +234,93 @@ static void further_forms_add(struct engine *engine, struct client *client, cons
         if (stored.list[i].version.modified_ms == current->modified_ms && holders_own(engine, &stored.list[i]))
             buf_put_u64(&cursors, stored.list[i].cursor);
     for (size_t at = 0; at < cursors.size && correcting->form_count + 1 < CORRECTION_FORMS_MAX; at += 8) {
-        struct correction_form *form = &correcting->forms[correcting->form_count];
-        struct item_verdict verdict = {.err = ERR_DENIED};
         if (!is_further_form(engine, client, get_be64(cursors.data + at), current, &encoded)) continue;
-        if (item_decode(&before, bytes_of_buf(&encoded)) != OK) continue;
-        if (form_add(engine, correcting, user, &before) == OK)
-            items_lint(engine, &form->publication, bytes_of_buf(&form->item), 0, &verdict);
-        if (verdict.err == OK && !verdict.ends) continue;
-        form_drop(engine, form);
-        correcting->form_count--;
+        if (item_decode(&before, bytes_of_buf(&encoded)) == OK) form_try(engine, correcting, user, &before, &correcting->item);
     }
     buf_free(&cursors);
     buf_free(&encoded);
 }
+
+/* --- partners with an older version --- */
+
+/* A value that went to further partners with another list has a later version, which its first readers never get. Appends, for each
+   such partner, its id and the cursor of the version that counts there. */
+static void older_find(struct engine *engine, struct correcting *correcting, const struct item *current, struct buf *out) {
+    const uint64_t kept_ms = narrow_oldest_kept(engine, current->id);
+    const struct stored_versions stored = stored_rivals(engine, current->id);
+    struct holders holders = {0};
+    for (size_t i = 1; stored.count > 0 && i < gossip_agency_count(engine->gossip); i++) {
+        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        const struct stored_version *held = holders_version_at(engine, stored, id);
+        if (!held || held->version.modified_ms < kept_ms || held->version.modified_ms >= current->modified_ms) continue;
+        buf_put_raw(out, id, AGENCY_ID_BYTES);
+        buf_put_u64(out, held->cursor);
+    }
+    /* Then no version ends by leaving readers out, so those that are not pinned need the recall of all. */
+    for (size_t i = 0; out->size > 0 && i < stored.count && !correcting->recalls; i++) {
+        size_t pinned = 0;
+        if (!stored.list[i].shown || !holders_own(engine, &stored.list[i])) continue;
+        holders_of(engine, stored, stored.list[i].version.modified_ms, NULL, &holders);
+        for (size_t k = 1; k < gossip_agency_count(engine->gossip); k++)
+            pinned += holders_agency(&holders, gossip_agency(engine->gossip, k)->id);
+        correcting->recalls = holders.unknown || holders.stranger || pinned < holders.agencies.size / 8;
+    }
+    holders_free(&holders);
+}
+
+/* Adds a form for the readers of the older version at `cursor`. False: the correction leaves that version alone. */
+static bool older_form_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current,
+                           uint64_t cursor, struct bytes reason) {
+    struct correcting *correcting = correcting_of(client);
+    struct buf encoded = {0}, text = {0}, made = {0};
+    struct object_view view;
+    struct item older, corrected;
+    char why[INTAKE_REASON_BYTES];
+    if (object_view_at(engine, &view, cursor) != OK) return true;
+    buf_put(&encoded, view.encoded);
+    const struct secrecy secrecy = object_secrecy(engine, &view);
+    enum err err =
+        secrecy_shown(engine, &client->principal, &secrecy) ? item_decode(&older, bytes_of_buf(&encoded)) : ERR_NOT_FOUND;
+    if (err == OK) err = item_decode(&corrected, bytes_of_buf(&correcting->item));
+    const bool raised = err == OK && correcting->raised > older.tlp;
+    if (err == OK) err = correction_transfer(&text, older.text, current->text, corrected.text);
+    if ((err == OK || (err == ERR_NOT_FOUND && raised)) && correcting->form_count + 1 < CORRECTION_FORMS_MAX) {
+        const struct correction correction = {.text = bytes_of_buf(&text),
+                                              .reason = reason,
+                                              .modified_ms = corrected.modified_ms - CORRECTION_FORMS_MAX + correcting->form_count};
+        if (correct_text_make(engine, &made, &older, correction, correcting->raised, why) == OK)
+            form_try(engine, correcting, user, &older, &made);
+    }
+    buf_free(&encoded);
+    buf_free(&text);
+    buf_free(&made);
+    return err != ERR_NOT_FOUND || raised;
+}
+
+static void older_forms_add(struct engine *engine, struct client *client, const struct sender *user, const struct item *current,
+                            struct bytes older, struct bytes reason) {
+    struct correcting *correcting = correcting_of(client);
+    const size_t row = AGENCY_ID_BYTES + 8;
+    for (size_t at = 0; at < older.size; at += row) {
+        const uint8_t *cursor = older.data + at + AGENCY_ID_BYTES;
+        struct buf ids = {0};
+        bool first = true, addressed = true;
+        for (size_t other = 0; other < older.size; other += row) {
+            if (memcmp(older.data + other + AGENCY_ID_BYTES, cursor, 8) != 0) continue;
+            const struct bytes name = bytes_of_text(engine_agency_name(engine, older.data + other));
+            first &= other >= at;
+            addressed &= client->principal.role != BY_API || principal_addresses(engine, &client->principal, name);
+            buf_put_raw(&ids, older.data + other, AGENCY_ID_BYTES);
+        }
+        const bool wrong = first && addressed && older_form_add(engine, client, user, current, get_be64(cursor), reason);
+        if (first) buf_put(wrong ? &correcting->behind : &correcting->spared, bytes_of_buf(&ids));
+        correcting->behind.failed |= ids.failed;
+        buf_free(&ids);
+    }
+    correcting->older_count = correcting->form_count;
+}
+
+/* --- what each gets --- */
 
 static bool gets_correction(const struct correcting *correcting, const uint8_t *agency_id) {
     for (size_t i = 0; i < correcting->form_count; i++) {
@@ -260,13 +338,13 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
     struct item item;
     size_t pinned = 0;
     holders_of(engine, stored, before->modified_ms, NULL, &holders);
-    correcting->recalls = earlier_elsewhere(engine, stored, before->modified_ms) || holders.unknown;
+    correcting->recalls |= correcting->raised || earlier_elsewhere(engine, stored, before->modified_ms) || holders.unknown;
     for (size_t i = 1; i < gossip_agency_count(engine->gossip) && item_decode(&item, bytes_of_buf(&current->item)) == OK; i++) {
         const struct agency *agency = gossip_agency(engine->gossip, i);
         const bool holds = holders_agency(&holders, agency->id), gets = gets_correction(correcting, agency->id);
-        if (!holds && !gets) continue;
+        if (!holds && !gets && !ids_have_agency(bytes_of_buf(&correcting->behind), agency->id)) continue;
         const bool basic = agency_is_basic(engine, agency->id); /* it would keep what is replaced */
-        const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item);
+        const char *note = gets ? NULL : refusal_for(engine, &current->publication, agency->id, &item, holders.agencies.size / 8);
         if (!gets && !note) note = "it has the object with another label or other marks";
         if (!note) note = basic ? "it runs a basic node, so the earlier version is recalled as well" : "";
         correcting->recalls |= !gets || basic;
@@ -276,6 +354,9 @@ static void readers_tell(struct engine *engine, struct correcting *correcting, c
     }
     /* A recall also reaches an agency that is no longer pinned. */
     correcting->recalls |= holders.stranger || pinned < holders.agencies.size / 8;
+    for (size_t at = 0; correcting->recalls && at < correcting->spared.size; at += AGENCY_ID_BYTES)
+        document_row(&correcting->readers, KEY("agency", AGENCY(engine, correcting->spared.data + at)), KEY("gets", "recall"),
+                     KEY("note", "it has an older version, which is recalled with the wrong one"));
     holders_free(&holders);
 }
 
@@ -386,9 +467,13 @@ static enum err form_publish(struct engine *engine, struct client *client, struc
     form->accepted = true;
     if (verdict.warning) stricter_warned(&publication->user);
     if (verdict.warning && correcting_of(client)->warning.size == 0) buf_put_text(&correcting_of(client)->warning, verdict.warning);
-    /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. */
-    for (size_t i = 0; correcting_of(client)->recalls && i <= CARRIAGE_DIRECT; i++)
-        if (publication->builders[i].effects.size > 0) publication->builders[i].effects.data[0] = EFFECT_ENDS_ALL;
+    /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. The forms of older
+       versions have earlier dates, and must not end. */
+    const struct correcting *correcting = correcting_of(client);
+    const bool ends_all = correcting->recalls && form->modified_ms == correcting->forms->modified_ms;
+    for (size_t i = 0; (ends_all || correcting->behind.size + correcting->spared.size > 0) && i <= CARRIAGE_DIRECT; i++)
+        if (publication->builders[i].effects.size > 0)
+            publication->builders[i].effects.data[0] = ends_all ? EFFECT_ENDS_ALL : EFFECT_NONE;
     return OK;
 }
 
@@ -442,13 +527,20 @@ static enum err before_find(struct engine *engine, struct client *client, struct
     return out->failed ? ERR_MEMORY : item_decode(item, bytes_of_buf(out));
 }
 
-static enum err forms_make(struct engine *engine, struct client *client, const struct sender *user, const struct item *before,
-                           const char *node) {
+static enum err forms_make(struct engine *engine, struct client *client, const struct ask_correct *ask, const struct sender *user,
+                           const struct item *before, const char *node) {
     struct correcting *correcting = correcting_of(client);
+    struct buf older = {0};
+    older_find(engine, correcting, before, &older);
+    const uint64_t first_ms = MAX(engine_wall_ms(engine), before->modified_ms + 1);
     correcting->forms = calloc(CORRECTION_FORMS_MAX, sizeof *correcting->forms);
-    if (!correcting->forms) return ERR_MEMORY;
+    enum err err = correcting->forms ? buf_result(&older) : ERR_MEMORY;
+    if (err == OK) err = item_make(engine, client, ask, before, first_ms + (older.size > 0 ? CORRECTION_FORMS_MAX : 0));
+    if (err == OK) older_forms_add(engine, client, user, before, bytes_of_buf(&older), ask->reason);
+    buf_free(&older);
+    if (err != OK || correcting->behind.failed || correcting->spared.failed) return err != OK ? err : ERR_MEMORY;
     further_forms_add(engine, client, user, before);
-    const enum err err = form_add(engine, correcting, user, before);
+    err = form_add(engine, correcting, user, before, &correcting->item);
     if (err == OK) readers_tell(engine, correcting, before);
     if (err != ERR_NOT_FOUND) return err;
     return server_refuse_as(client, ERR_DENIED, "correction.other-node", WITH(node, node));
@@ -470,10 +562,9 @@ enum err correction_ask_make(struct engine *engine, struct client *client, const
     if (err == OK && ask->version_ms != 0 && ask->version_ms != before.modified_ms)
         err = server_refuse_as(client, ERR_EXISTS, "correction.changed");
     if (err == OK) err = sender_of_client(&user, client, ask->own_source);
-    if (err == OK) err = item_make(engine, client, ask, &before);
     if (err == OK) buf_put(&correcting->before, bytes_of_buf(&encoded));
     if (err == OK) err = leaves_find(engine, &before, &correcting->leaves);
-    if (err == OK) err = forms_make(engine, client, &user, &before, node);
+    if (err == OK) err = forms_make(engine, client, ask, &user, &before, node);
     buf_free(&encoded);
     if (err != OK) {
         correcting_left(engine, client);

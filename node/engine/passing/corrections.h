@@ -49,6 +49,7 @@ MODULE_STATE(corrections);
 struct correction_form {
     struct publication publication;
     struct buf item; /* the corrected object, encoded */
+    uint64_t modified_ms;
     bool accepted;
 };
 
@@ -56,10 +57,14 @@ struct correction_form {
 struct correcting {
     struct correction_form *forms; /* the current form is the last */
     size_t form_count;
-    struct buf item;   /* the corrected object in the current form, encoded */
-    struct buf before; /* the version that is corrected, encoded */
-    struct buf leaves; /* of that version, in each block that has it */
+    size_t older_count; /* the first forms are those of older versions */
+    struct buf item;    /* the corrected object in the current form, encoded */
+    struct buf before;  /* the version that is corrected, encoded */
+    struct buf leaves;  /* of that version, in each block that has it */
     struct document_rows readers;
+    enum tlp raised; /* the stricter label that all forms get; TLP_NONE: each keeps its own */
+    /* Partners that have an older version, as from another list: those whose version is wrong too, and the others. Ids. */
+    struct buf behind, spared;
     struct buf warning; /* of stricter.h, about the first form that has one */
     bool recalls;       /* the earlier versions are recalled, because some reader may not hand the correction on */
 };

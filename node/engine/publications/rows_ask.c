@@ -3,6 +3,8 @@
 #include "node/base/ids.h"
 #include "node/control/answer.h"
 #include "node/engine/publications/asking.h"
+#include "node/engine/publications/parts.h"
+#include "node/engine/publications/whole_recall.h"
 
 #include "gossip/core/delivery.h"
 #include "node/control/requests_publications.h"
@@ -147,7 +149,7 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
                   KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""),
                   KEY("heading", heading.text[0] ? bytes_of_text(heading.text) : bytes_of_buf(&title)), KEY("id", id),
                   KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
-                  KEY("parts", row->parts), KEY("published", whole ? entry->parts : row->parts),
+                  KEY("parts", row->parts), KEY("published", whole && entry->parts > 0 ? entry->parts : row->parts),
                   KEY("reason", bytes_of_buf(&reason)), KEY("recalled_ms", entry ? entry->recalled_ms : 0),
                   KEY_IF(row->rough, KEY("rough", row->rough)), KEY("time_ms", entry ? head.time_ms : row->time_ms),
                   KEY("title", bytes_of_buf(&title)), KEY("to", &to), KEY("to_all", head.everybody), KEY("types", &types));
@@ -284,7 +286,7 @@ static void block_note(void *context, uint64_t mark, struct own_block block) {
 static bool queued_note(void *context, const struct item *item, const struct outbox_record *record) {
     struct answers *answers = context;
     (void)record;
-    answers->queued |= register_includes(answers->engine, answers->id, recalled_mark(answers->engine, NULL, item->id));
+    answers->queued |= parts_include(answers->engine, answers->id, item);
     return false;
 }
 
@@ -432,7 +434,7 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
     if (err == OK && !recalled) err = progress_note(&answers, sorting, &head);
-    if (err == OK && !recalled && row->id != 0 && row->parts < register_find(engine, row->id, NULL)->parts)
+    if (err == OK && !recalled && row->id != 0 && row->parts != register_find(engine, row->id, NULL)->parts)
         err = outbox_take_back(engine, NULL, queued_note, &answers, &(uint64_t){0});
     if (err == OK && !recalled && row->id != 0) permitted_note(&answers, client);
     later_find(engine, row, &later);
@@ -446,7 +448,7 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
         const char *through = direct ? NULL : answers.by_name[i].through;
         if (!direct && !through) continue;
         if (!state && through) state = "passed";
-        if (!state && recalled) state = "nothing recalled";
+        if (!state && recalled) state = whole_recall_awaited(engine, row->id) ? "not reached" : "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
         const char *arrival = strcmp(state, "waits") == 0 ? "not yet" : answers.by_name[i].arrival;
         document_row(out, KEY("agency", engine->names[i].name), KEY("arrival", arrival ? arrival : ""),
@@ -473,7 +475,7 @@ static void objects_put(struct engine *engine, const struct sorting *sorting, co
         buf_clear(&name);
         name_put(&name, &view.item, NULL);
         const char *value_kind = value_kind_of_item(&view.item);
-        document_row(out, KEY("heading", TITLE_OF(&view.item)), KEY("id", view.item.id), KEY("label", tlp_name(view.item.tlp)),
+        document_row(out, KEY("heading", TITLE_OF(&view.item)), KEY("id", view.item.id), KEY("label", tlp_name(members[i].tlp)),
                      KEY("name", bytes_of_buf(&name)), KEY("type", view.item.type), VALUE_KIND_KEY(value_kind));
     }
     buf_free(&name);

@@ -3,7 +3,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/memory/list_facts.h"
-#include "node/engine/objects/stored.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/recipients.h"
@@ -106,7 +106,7 @@ static struct row row_of_object(struct sorting *sorting, const struct object_vie
 
 static void member_add(struct sorting *sorting, size_t row, const struct row *object) {
     row_join(&sorting->rows[row - 1], object);
-    if (sorting->single) buf_put_raw(&sorting->members, &(struct member){object->first, row}, sizeof(struct member));
+    if (sorting->single) buf_put_raw(&sorting->members, &(struct member){object->first, row, object->tlp}, sizeof(struct member));
 }
 
 /* --- runs --- */
@@ -210,8 +210,11 @@ static size_t run_row(struct sorting *sorting, struct run *run, const struct obj
 /* --- the walk --- */
 
 /* The standing publications of an own object, each once. Returns their number. */
-static size_t standing_each(struct engine *engine, struct bytes id, struct buf *out) {
-    const struct inclusions found = register_of_object(engine, id);
+static size_t standing_each(struct engine *engine, const struct item *item, struct buf *out) {
+    struct finding_head head;
+    const bool findings = finding_head_pick(&head, item);
+    const struct inclusion said = {.id = head.notification};
+    const struct inclusions found = findings ? (struct inclusions){&said, 1} : register_of_object(engine, item->id);
     buf_clear(out);
     for (size_t i = 0; i < found.count; i++) {
         const struct registered *row = register_find(engine, found.list[i].id, NULL);
@@ -263,8 +266,24 @@ static enum err received_take(struct sorting *sorting, const struct sight *sight
     return OK;
 }
 
+/* The strictest label under which the readers of an own publication have the object. The current version may be another
+   publication's. */
+static enum tlp label_at_readers(struct engine *engine, uint64_t id, const struct object_view *view) {
+    const struct stored_versions stored = stored_rivals(engine, view->item.id);
+    struct publication_head head;
+    enum tlp tlp = TLP_NONE;
+    bool several = false;
+    for (size_t i = 0; i < stored.count; i++) several |= stored.list[i].shown && stored.list[i].version.tlp != view->item.tlp;
+    if (!several || !register_find(engine, id, &head)) return view->item.tlp;
+    for (size_t at = 0; at + REGISTER_READER_BYTES <= head.readers.size; at += REGISTER_READER_BYTES) {
+        const struct stored_version *held = holders_version_at(engine, stored, head.readers.data + at);
+        if (held) tlp = tlp_stricter(tlp, held->version.tlp);
+    }
+    return tlp != TLP_NONE ? tlp : view->item.tlp;
+}
+
 static enum err object_take(struct sorting *sorting, const struct sight *sight, const struct object_view *view, struct buf *ids) {
-    const size_t count = sorting->own ? standing_each(sorting->engine, view->item.id, ids) : 0;
+    const size_t count = sorting->own ? standing_each(sorting->engine, &view->item, ids) : 0;
     if (count == 0 && (comment_is(&view->item) || finding_part_is(&view->item))) return OK;
     if (!sorting->own) return received_take(sorting, sight, view);
     bool wanted = count == 0 ? sorting->only == 0 : !sorting->single;
@@ -281,6 +300,7 @@ static enum err object_take(struct sorting *sorting, const struct sight *sight, 
         if (sorting->single && id != sorting->only) continue;
         const struct row *row = sorting_row(sorting, id);
         if (!row) return ERR_MEMORY;
+        object.tlp = label_at_readers(sorting->engine, id, view);
         member_add(sorting, (size_t)(row - sorting->rows) + 1, &object);
     }
     const size_t row = run ? run_row(sorting, run, view) : 0;
@@ -421,6 +441,8 @@ enum err sorting_one(struct sorting *sorting, struct engine *engine, struct clie
                                        : object_find(engine, &client->principal, name, author.size ? author_id : NULL, &view);
     if (err != OK && err != ERR_NOT_FOUND) return err;
     const bool own = err == OK ? agency_is_own(engine, view.author) : ours;
+    struct finding_head findings;
+    if (own && err == OK && finding_head_pick(&findings, &view.item)) sorting->only = findings.notification;
     if (own && sorting->only == 0) sorting->only = newest_of(engine, &client->principal, name, err == OK);
     if (sorting->only != 0) {
         sorting_all(sorting, true, 0, store_cursor_end(engine->store));

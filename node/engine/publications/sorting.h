@@ -50,6 +50,7 @@ struct run {
 struct member {
     uint64_t cursor;
     size_t row;
+    enum tlp tlp; /* under which the publication's readers have it */
 };
 
 /* Zero-initialise, then call sorting_all or sorting_one. */

@@ -5,6 +5,7 @@
 #include "node/engine/policy/principals.h"
 #include "node/engine/recall/ends/narrow.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/stix/correction.h"
 #include "node/formats/table/generate.h"
 #include "node/store/read_failures.h"
 
@@ -23,6 +24,7 @@ struct shown {
     const struct stored_version *held;
     uint32_t version;
     bool listed; /* a value of a list: each list has a version of its own, and none replaces another */
+    bool corrects;
     struct holders holders;
 };
 
@@ -94,6 +96,7 @@ static enum err shown_gather(struct weighing *weighing, struct bytes id, const s
         struct shown *shown = &weighing->shown[weighing->shown_count++];
         *shown = (struct shown){.held = &stored.list[i], .version = version};
         shown->listed = stored.count > 1 && generate_made(engine->agency_id, &item);
+        shown->corrects = correction_is(item.text);
         buf_clear(&copy);
         buf_put(&copy, encoded); /* its page may leave the cache */
         err = copy.failed ? ERR_MEMORY : item_decode(&item, bytes_of_buf(&copy));
@@ -216,11 +219,24 @@ static struct stay *stay_of(struct weighing *weighing, const struct shown *shown
     return stay;
 }
 
+/* A correction is in no publication, and stands in for the version that the agency had then. Null: that was a later one, of the
+   recalled publication, so `sent` is wrong and has no correction of its own. */
+static const struct shown *as_corrected(const struct weighing *weighing, const struct shown *sent, const uint8_t *agency_id) {
+    bool overtaken = false;
+    for (const struct shown *later = sent; later-- > weighing->shown;) {
+        if (!holders_agency(&later->holders, agency_id)) continue;
+        if (later->corrects && overtaken) return NULL;
+        if (later->corrects) sent = later;
+        overtaken |= !later->corrects;
+    }
+    return sent;
+}
+
 /* The newest version that a standing publication sent the agency; otherwise the newest that it holds, if it is to keep that. */
 static const struct shown *kept_by(const struct weighing *weighing, const uint8_t *agency_id) {
     const struct shown *shown = weighing->shown, *end = shown + weighing->shown_count;
     for (const struct shown *each = shown; each < end; each++)
-        if (was_sent(weighing, each, agency_id)) return each;
+        if (was_sent(weighing, each, agency_id)) return as_corrected(weighing, each, agency_id);
     for (; shown < end && !holders_agency(&shown->holders, agency_id); shown++)
         if (shown->holders.unknown && !shown->listed) return NULL; /* it may have this one, and must not go back */
     return shown < end && !loses(weighing, agency_id, shown) ? shown : NULL;

@@ -52,12 +52,14 @@ static void decide_alone(struct engine *engine, const struct publication *public
 }
 
 /* Decides for each agency. One refusal refuses the object, and one `direct` verdict makes it go direct. But an acknowledged
-   object is not lost to the others because an agency that only waits for it is refused: its copy is decided again. */
-static void decide_each(struct engine *engine, struct publication *publication, const struct item *item,
+   object is not lost to the others because an agency that only waits for it is refused: its copy is decided again.
+   False: the decision may depend on the object's earlier versions, and serves for no other. */
+static bool decide_each(struct engine *engine, struct publication *publication, const struct item *item,
                         const struct policy_object *object, struct policy_facts *facts, struct verdict *out) {
     enum carriage carriage = CARRIAGE_RELAY;
     size_t asked = 0, allowed = 0;
     bool excepted = false;
+    bool raised = false, general = true;
     bool barred = false; /* an agency that the block would be sealed to is refused */
     struct verdict each;
     struct buf notes = {0};
@@ -77,7 +79,10 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         personal_facts(facts, engine, item);
         policy_decide(&each, object, &facts->reader, &facts->context);
         if (facts->reader.agreement_count > 0) publication->decision.agreements = true;
-        const bool spared = waits || (!each.allow && omitted_may(engine, publication, id));
+        bool spared = waits || (!each.allow && omitted_may(engine, publication, id));
+        general &= each.allow || spared;
+        if (!each.allow && !publication->acknowledged && omitted_for_label(engine, publication, item, id, &each))
+            spared = raised = true;
         if (spared && !waits) omitted_note(&notes, id, &each);
         if (!barred && (each.allow || !spared || allowed == 0)) *out = each;
         barred |= !each.allow && !spared;
@@ -90,15 +95,17 @@ static void decide_each(struct engine *engine, struct publication *publication, 
         allowed++;
     }
     if (asked == 0) decide_alone(engine, publication, object, false, out);
-    const bool alone = allowed == 0 && !out->allow && omitted_all_may(engine, publication, object->tlp, out);
+    const bool alone =
+        allowed == 0 && !out->allow && ((raised && !barred) || omitted_all_may(engine, publication, object->tlp, out));
     if (alone) decide_alone(engine, publication, object, true, out);
     if (!barred && out->allow) omitted_apply(engine, publication, &notes);
     if (notes.failed) *out = (struct verdict){.rule = "default", .reason = "out of memory"};
     buf_free(&notes);
     publication->decision.split = barred && allowed > 0 && publication->acknowledged;
-    if (allowed == 0 || !out->allow) return;
+    if (allowed == 0 || !out->allow) return general && !raised;
     out->carriage = carriage;
     if (excepted) out->rule = POLICY_RULE_EXCEPTION;
+    return general && !raised;
 }
 
 /* Leaves out the basic partners for which the item is not. False: no other partner is left. */
@@ -161,9 +168,10 @@ const struct verdict *items_decide(struct engine *engine, struct publication *pu
     if (!by_text && decided_before(engine, decision, item, object.tlp, until_ms, now_ms)) return &decision->verdict;
     if (marks_decode(&marks, item->marks) != OK) object.tlp = TLP_NONE; /* cannot happen: the item was decoded */
     if (item->marks.size == 0) object.marks = NULL;
-    decide_each(engine, publication, item, &object, &facts, &decision->verdict);
+    const bool general = decide_each(engine, publication, item, &object, &facts, &decision->verdict);
     if (decision->agreements) until_ms = item->valid_until_ms;
     decision->facts = engine->facts_changes;
     decision_remember(decision, item, object.tlp, until_ms, now_ms);
+    if (!general) decision->made_ms = 0;
     return &decision->verdict;
 }

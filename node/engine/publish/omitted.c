@@ -3,11 +3,14 @@
 #include "gossip/codec/schema_table.h"
 #include "node/control/matter.h"
 #include "node/engine/ownlog/node_levels.h"
+#include "node/engine/objects/holders.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/table/generate.h"
 #include "node/formats/text/name_list.h"
 #include "node/store/keys.h"
 #include "crypto/units.h"
@@ -41,6 +44,17 @@ bool omitted_may(const struct engine *engine, const struct publication *publicat
     if (publication->user.fetches) return true;
     if (!publication->parts || (publication->named && !publication->group_set) || publication->by_name.failed) return false;
     return follows_tie(engine, agency_id).label_max != TLP_NONE && !has_id(&publication->by_name, AGENCY_ID_BYTES, agency_id);
+}
+
+bool omitted_for_label(struct engine *engine, const struct publication *publication, const struct item *item,
+                       const uint8_t agency_id[static AGENCY_ID_BYTES], const struct verdict *refusal) {
+    if (!publication->parts || publication->copy || partner_suspended(engine, agency_id)) return false;
+    if (strcmp(refusal->rule, "reader.label") != 0 && strcmp(refusal->rule, "agreement.label") != 0) return false;
+    const struct list_row *list = list_set(publication->list) ? list_row_find(engine, publication->list) : NULL;
+    if (list && list->count > 0 && item->tlp == publication->tlp) return true;
+    if (versions_none(engine, item->id) || (!list && generate_made_any(engine->agency_id, item))) return false;
+    const struct stored_version *held = holders_version_at(engine, stored_versions(engine, item->id), agency_id);
+    return held && held->version.tlp < item->tlp && held->version.modified_ms < item->modified_ms + (list != NULL);
 }
 
 static const struct list_row *fetched_row(const struct engine *engine, const struct publication *publication) {

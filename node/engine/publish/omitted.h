@@ -17,6 +17,7 @@
 
 struct matter_visitor;
 struct audience;
+struct item;
 struct publication;
 
 struct omitted_note {
@@ -53,6 +54,11 @@ void omitted_list_settle(struct engine *engine, const char *list, const struct b
    the publisher did not name it. */
 bool omitted_may(const struct engine *engine, const struct publication *publication,
                  const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* A stricter label must reach every holder, if only as a recall (recall/ends/narrow.h). Is the recipient refused for the label of a
+   list's later edition, or of a later version of an object that it has under a weaker one? Then the publication goes on without it,
+   even if it is the only one. Views end. */
+bool omitted_for_label(struct engine *engine, const struct publication *publication, const struct item *item,
+                       const uint8_t agency_id[static AGENCY_ID_BYTES], const struct verdict *refusal);
 /* May it go on although all its recipients are refused like this, so that its removals reach them? Only a fetched list that has
    had an edition may, and only if the refusal is about the recipient and the list's own label. */
 bool omitted_all_may(const struct engine *engine, const struct publication *publication, enum tlp tlp,

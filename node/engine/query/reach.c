@@ -4,6 +4,7 @@
 #include "node/control/answer.h"
 #include "node/control/requests_reach.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/facts.h"
@@ -145,6 +146,8 @@ struct stored {
     struct bytes id;
     uint64_t cursor;
     uint8_t author[AGENCY_ID_BYTES];
+    enum tlp tlp;
+    unsigned labels; /* that the client may read, as bits */
     bool own;
     bool hidden; /* it went to a hidden group, whose admins pass it on to members that this node does not know */
     struct sightings_told sightings;
@@ -190,18 +193,26 @@ static void stored_put(const struct stored *stored, struct why *why, struct docu
     const bool receipt = stored->own && alert_receipt_of(engine, stored->id, agency_id, &seen_ms);
     const uint64_t sightings = sightings_by(stored, name);
     const bool received = confirmed || receipt || sightings > 0;
+    const struct stored_version *held =
+        stored->own ? holders_version_at(engine, stored_rivals(engine, stored->id), agency_id) : NULL;
+    const bool other = held && held->version.tlp != stored->tlp && (stored->labels >> held->version.tlp & 1);
+    const char *label = other ? tlp_name(held->version.tlp) : "";
     document_row(rows, KEY("agency", name), KEY("arrival", stored->own ? reach_arrival(engine, agency_id, &sent, received) : ""),
                  KEY("linked", linked(engine, agency_id)), KEY("may", verdict.allow),
                  KEY("passed_by", passed_by(stored, agency_id)), KEY("reason", verdict.reason), KEY("received", received),
-                 KEY("rule", verdict.rule), KEY("seen_ms", seen_ms), KEY("sent", sent.state), KEY("sightings", sightings));
+                 KEY("rule", verdict.rule), KEY("seen_ms", seen_ms), KEY("sent", sent.state),
+                 KEY_IF(other, KEY("sent_label", label)), KEY("sightings", sightings));
 }
 
-static void object_put(struct engine *engine, struct buf *out, struct bytes id, const struct object_view *view) {
+static void object_put(struct engine *engine, const struct principal *principal, struct buf *out, struct bytes id,
+                       const struct object_view *view) {
     struct stored stored = {.engine = engine, .id = id, .cursor = view->cursor, .own = same(view->author, engine->agency_id)};
     struct document_rows rows = {0};
     struct buf sighters = {0}, encoded = {0};
     struct marks marks;
-    const enum tlp tlp = view->item.tlp;
+    const enum tlp tlp = stored.tlp = view->item.tlp;
+    for (unsigned each = TLP_CLEAR; each <= TLP_RED; each++)
+        stored.labels |= (unsigned)secrecy_shown(engine, principal, &(struct secrecy){.tlp = (enum tlp)each}) << each;
     const bool grouped = marks_decode(&marks, view->item.marks) == OK && marks.group.size == HASH_BYTES;
     const struct group_known *group = grouped ? groups_find(engine, marks.group.data) : NULL;
     stored.hidden = group && !group->group;
@@ -278,7 +289,7 @@ enum err reach_ask_object(struct engine *engine, struct client *client, const st
     const bool stored = err == OK, recall = recalled.since_ms != 0 && (!stored || same(view.author, engine->agency_id));
     if (stored || (recall && err == ERR_NOT_FOUND)) {
         pack_write_map(&document, (stored ? OBJECT_KEYS : 0u) + (recall ? 4u : 0u));
-        if (stored) object_put(engine, &document, ask->name, &view);
+        if (stored) object_put(engine, &client->principal, &document, ask->name, &view);
         if (recall)
             document_keys(&document, KEY("reason", bytes_of_buf(&recalled.reason)), KEY("recalled_ms", recalled.since_ms),
                           KEY("receipts", &recalled.receipts), KEY("waiting", recalled.waiting));

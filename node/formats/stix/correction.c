@@ -291,11 +291,13 @@ static void field_name_put(void *json, struct bytes field, struct bytes before, 
 }
 
 /* The names stay with the correction, because a recipient may have lost the wrong version by the time somebody reads it. */
-static const char *fields_put(struct buf *out, size_t start, struct bytes before) {
+static const char *fields_put(struct buf *out, size_t start, const struct correction *correction) {
     struct buf names = {0};
     struct json_out json = json_out_of(&names);
     json_out_array(&json);
-    const bool compared = correction_fields(before, bytes_of(out->data + start, out->size - start), field_name_put, &json);
+    const bool compared =
+        correction_fields(correction->before, bytes_of(out->data + start, out->size - start), field_name_put, &json);
+    if (correction->relabels) json_out_text(&json, "object_marking_refs");
     const bool differs = names.size > 1;
     json_out_array_end(&json);
     out->size--;
@@ -343,7 +345,7 @@ const char *correction_write(struct buf *out, const struct correction *correctio
     earlier_put(&json, correction->before);
     buf_put_u8(out, '}');
     if (why || out->failed) return why ? why : err_text(ERR_MEMORY);
-    return fields_put(out, start, correction->before);
+    return fields_put(out, start, correction);
 }
 
 bool correction_member_set(struct buf *out, struct bytes text, const char *key, struct bytes value) {

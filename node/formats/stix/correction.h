@@ -14,11 +14,17 @@ struct correction {
     struct schema_list changes; /* strings "PROPERTY=VALUE"; without a value, the property is removed */
     struct bytes reason;
     uint64_t modified_ms;
+    bool relabels; /* it gets a stricter label, which is a change even if it is the only one */
 };
 
 /* Appends the corrected object. Its type, id, creation and markings are those of the earlier version. Returns null, or why there is
    no such correction; `out` may have failed in either case. */
 const char *correction_write(struct buf *out, const struct correction *correction) MUST_USE;
+
+/* Appends `other`, a further version of the object, with the changes from `before` to `after`, as far as it said the same as
+   `before`. So its readers get nothing that only `before` had. ERR_NOT_FOUND: none concerns it. ERR_DENIED: one concerns it and
+   cannot be made. ERR_MEMORY. */
+enum err correction_transfer(struct buf *out, struct bytes other, struct bytes before, struct bytes after) MUST_USE;
 
 /* Returns the reason of a correction, decoded into `room`; empty if the text is no correction. */
 struct bytes correction_reason(struct bytes text, uint8_t room[static CORRECTION_REASON_BYTES_MAX]);

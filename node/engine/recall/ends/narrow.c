@@ -44,9 +44,8 @@ enum err narrow_load(struct engine *engine) {
     return err;
 }
 
-/* Has the list published the object before, and nothing else has? A list decides about its own readers only. */
-static bool is_lists_own(struct engine *engine, struct list_id list, struct bytes id) {
-    if (list_kept(list) || publisher_of(engine)->hit_count == 0) return false;
+bool narrow_lists_own(struct engine *engine, struct list_id list, struct bytes id) {
+    if (list_kept(list)) return false;
     const struct stored_versions stored = stored_versions(engine, id);
     bool any = false;
     for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++) {
@@ -57,14 +56,13 @@ static bool is_lists_own(struct engine *engine, struct list_id list, struct byte
     return any && stored.err == OK;
 }
 
-/* A fetched list goes on without a recipient that may not have a row's stricter terms. That one must not keep the weaker. */
-static bool restricts_fetched(struct engine *engine, struct list_id list, const struct item *item) {
+/* A recipient that does not get a row's stricter terms with a list's edition must not keep the weaker. */
+static bool restricts_listed(struct engine *engine, struct list_id list, const struct item *item) {
     const struct publisher *publisher = publisher_of(engine);
-    const struct list_row *row = publisher->hit_count > 0 ? list_row_find(engine, list) : NULL;
     struct page_head head;
     struct item held;
     struct bytes encoded;
-    for (size_t i = 0; row && row->fetched && i < publisher->hit_count; i++)
+    for (size_t i = 0; list_set(list) && i < publisher->hit_count; i++)
         if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
             later_restricts(&held, item))
             return true;
@@ -78,8 +76,9 @@ enum address_effect narrow_effect(struct engine *engine, const struct publicatio
     struct item held;
     struct bytes encoded;
     /* Its date is that of reading the list, so the same list for another partner makes no real newer version. */
-    if ((flags & CONTROL_ITEM_GENERATED) && !restricts_fetched(engine, publication->list, item)) return EFFECT_NONE;
-    if (list_set(publication->list) && !is_lists_own(engine, publication->list, item->id)) return EFFECT_NONE;
+    if ((flags & CONTROL_ITEM_GENERATED) && !restricts_listed(engine, publication->list, item)) return EFFECT_NONE;
+    if (list_set(publication->list) && (publisher->hit_count == 0 || !narrow_lists_own(engine, publication->list, item->id)))
+        return EFFECT_NONE;
     for (size_t i = 0; sender_limited(&publication->user) && i < publisher->hit_count; i++)
         if (store_item(engine->store, publisher->hits[i], &head, &held, &encoded) == OK && bytes_equal(held.id, item->id) &&
             memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 && !sender_replaces(&publication->user, &held))

@@ -7,6 +7,7 @@
 #ifndef NODE_NARROW_H
 #define NODE_NARROW_H
 
+#include "gossip/records/list_id.h"
 #include "node/engine/memory/address.h"
 
 struct item;
@@ -16,6 +17,9 @@ enum err narrow_load(struct engine *engine) MUST_USE;
 /* What an item of this publication does to older versions. Call it after publisher_find. `flags`: CONTROL_ITEM_ bits. */
 enum address_effect narrow_effect(struct engine *engine, const struct publication *publication, const struct item *item,
                                   unsigned flags);
+
+/* Has the list published the object before, and nothing else has? A list decides about its own readers only. */
+bool narrow_lists_own(struct engine *engine, struct list_id list, struct bytes id);
 
 /* In both functions, `item` is a stored version in the caller's memory. */
 /* Compares the version with the ones before and after it. False: facts are on their way; ask again when they are here. */

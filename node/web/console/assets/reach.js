@@ -105,7 +105,11 @@ export function recall_rows(receipts) {
 
 /** @param {Recipient} each @param {boolean} own */
 function stored_row(each, own) {
-  const row = (/** @type {string} */ state, detail = "") => ({ ...each, state, detail });
+  const row = (/** @type {string} */ state, detail = "") => ({
+    ...each,
+    state,
+    detail: [each.sent_label, detail].filter(Boolean).join(" · "),
+  });
   if (["author", "via", "waits"].includes(each.sent)) return row(each.sent);
   if (each.seen || each.sightings > 0)
     return row("seen", each.seen ? t("reach.seen.person") : t("reach.sightings", { count: each.sightings }));

@@ -91,6 +91,7 @@ interface PlannedReach {
 }
 interface Recipient extends Omit<Api["ObjectRecipient"], "may" | "rule">, Ruling {
   passed_by?: string;
+  sent_label?: string;
 }
 interface ObjectReach extends Pick<Api["ObjectRecipients"], "recalled" | "reason" | "waiting"> {
   own: boolean;

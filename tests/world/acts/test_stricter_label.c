@@ -1,0 +1,91 @@
+/* A stricter label reaches every holder: it gets the new label, or a recall. a publishes; c may have only TLP:GREEN where said. */
+#include "tests/world/helpers/members.h"
+#include "tests/world/helpers/talking.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+
+#include <cmocka.h>
+
+#define ID         "indicator--2f8c5a14-6d93-4b07-a1e2-7c40b9d35e68"
+#define ONLY_GREEN "version: 1\nagencies:\n  c: {label_max: TLP:GREEN}\n"
+#define OBJECT(day, more)                                                                                                          \
+    "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"" ID "\",\"created\":\"2026-02-01T00:00:00.000Z\","                 \
+    "\"modified\":\"2026-02-" day "T00:00:00.000Z\",\"pattern\":\"[domain-name:value = 'osprey.example']\","                       \
+    "\"pattern_type\":\"stix\",\"valid_from\":\"2026-02-01T00:00:00.000Z\"" more "}"
+
+static int publish(struct world *world, const char *text, const char *how) {
+    const int code = world_ask(world, A, "publish %s %s", world_file(world, "input", text), how);
+    world_run(world, MINUTE);
+    return code;
+}
+
+/* `label` null: the node has nothing of the value, not even in its pages. */
+static void has(struct world *world, size_t node, const char *value, const char *label) {
+    if (label) talk_has(world_must(world, node, "get %s --json", talk_id_of(world, node, value).text), label);
+    if (!label && world_holds(world, node, value)) fail_msg("%c has %s", (int)('a' + node), value);
+}
+
+static void test_a_correction_raises_the_label(void **state) {
+    struct world *world = *state = world_open(3, 1);
+    members_policy_set(world, A, ONLY_GREEN);
+    assert_int_equal(publish(world, OBJECT("01", ""), "--tlp green --to-all"), 0);
+    world_refused(world, A, "lowers no label", "correct " ID " --tlp clear --reason x");
+    talk_has(world_must(world, A, "correct " ID " --tlp amber --reason 'it is watched' --json"), "\"c\",\"gets\":\"recall\"");
+    world_run(world, MINUTE);
+    has(world, B, "osprey.example", "TLP:AMBER");
+    talk_lacks(world_said(world), "34098fce-860f-48ae-8e50-ebd3cc5e41da"); /* the marking of TLP:GREEN */
+    has(world, C, "osprey.example", NULL);
+    (void)publish(world, OBJECT("01", ""), "--tlp green --to-all");
+    has(world, B, "osprey.example", "TLP:AMBER");
+    has(world, C, "osprey.example", NULL);
+    /* The file's own marking raises it too, and nobody was named for TLP:RED. */
+    const char *red = OBJECT("01", ",\"object_marking_refs\":[\"marking-definition--5e57c739-391a-4eb3-b6be-7d15ca92d5ed\"]");
+    world_must(world, A, "correct " ID " %s --reason 'an informer'", world_file(world, "red.json", red));
+    world_run(world, MINUTE);
+    has(world, A, "osprey.example", "TLP:RED");
+    has(world, B, "osprey.example", NULL);
+    world_close(world);
+}
+
+static void test_a_later_version_goes_on_without_a_holder(void **state) {
+    struct world *world = *state = world_open(3, 2);
+    members_policy_set(world, A, ONLY_GREEN);
+    assert_int_equal(publish(world, OBJECT("01", ""), "--tlp green --to b,c"), 0);
+    assert_int_equal(publish(world, "new.example\n", "--tlp amber --to b,c"), 3);
+    assert_int_equal(publish(world, OBJECT("02", ""), "--tlp amber --to b,c"), 0);
+    has(world, B, "osprey.example", "TLP:AMBER");
+    has(world, C, "osprey.example", NULL);
+    world_close(world);
+}
+
+static void test_an_edition_goes_on_under_a_stricter_label(void **state) {
+    static const char *const recipients[] = {"b", "b,c"};
+    for (size_t i = 0; i < 2; i++) {
+        struct world *world = *state = world_open(3, 3);
+        char how[64];
+        members_policy_set(world, A, ONLY_GREEN);
+        assert_int_equal(publish(world, "stays.example\nleaves.example\nlater.example\n", "--tlp green --to b,c --edition daily"),
+                         0);
+        snprintf(how, sizeof how, "--tlp amber --to %s --edition daily", recipients[i]);
+        assert_int_equal(publish(world, "fresh.example\nstays.example\nlater.example\n", how), 0);
+        has(world, B, "stays.example", "TLP:AMBER");
+        has(world, C, "stays.example", NULL);
+        assert_int_equal(publish(world, "fresh.example\nstays.example\n", how), 0);
+        assert_false(world_finds(world, B, "leaves.example") || world_finds(world, C, "leaves.example"));
+        assert_false(world_finds(world, B, "later.example") || world_finds(world, C, "fresh.example"));
+        world_close(world);
+    }
+}
+
+int main(int count, char **words) {
+    const struct CMUnitTest tests[] = {
+        world_test(test_a_correction_raises_the_label),
+        world_test(test_a_later_version_goes_on_without_a_holder),
+        world_test(test_an_edition_goes_on_under_a_stricter_label),
+    };
+    if (count > 1) cmocka_set_test_filter(words[1]);
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
