@@ -36,7 +36,11 @@ static void object_send(struct world *world, const char *text) {
 }
 
 static void person_send(struct world *world, const char *id, const char *options) {
-    world_must(world, A, "publish %s " TO_B " %s", police_person(world, id, "Ivo Example", "1979-03-04", ""), options);
+    const char *path = police_person(world, id, "Ivo Example", "1979-03-04", "");
+    if (options[0])
+        world_must(world, A, "publish %s " TO_B " %s", path, options);
+    else
+        police_unmarked(world, A, path, B);
 }
 
 static bool inside(struct diode *diode, const char *text) {
@@ -179,7 +183,7 @@ static void a_third_country_gets_no_belongings_unmarked(void **state) {
     struct world *world = world_open(3, 4);
     (void)state;
     person_send(world, PERSON_ID(1), "");
-    world_must(world, C, "publish %s --tlp amber --to a", police_person(world, PERSON_ID(2), "Una Example", "1981-07-19", ""));
+    police_unmarked(world, C, police_person(world, PERSON_ID(2), "Una Example", "1981-07-19", ""), A);
     object_send(world, part);
     object_send(world, picture);
     object_send(world, tie);

@@ -92,7 +92,7 @@ static void test_new_version(void **state) {
     struct world *world = story_begin(3, 3, "");
     char text[1000];
     snprintf(text, sizeof text, "%s",
-             police_read(police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"New Street 9\"")));
+             police_read(police_person(world, ANNA, "Anna Beispiel", "", ",\"description\":\"New Street 9\"")));
     strstr(text, "\"modified\":\"2020")[15] = '1';
     world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS, world_file(world, "later.json", text));
     world_run(world, 2 * MINUTE);
@@ -120,7 +120,7 @@ static void test_recalled_instead(void **state) {
     world_run(world, 2 * MINUTE);
     assert_true(!shows(world, D, "Street") && shows(world, B, "New Street") && !shows(world, C, "Old Street"));
 
-    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", ""));
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(2), "Bert Beispiel", "", ""));
     world_run(world, 5 * SECOND);
     world_announce(world, B, WORLD_BASIC);
     assert_true(police_says(world, A, "correct " PERSON_ID(2) " --set name=Berta --reason name --json", "\"recalled\":true"));
@@ -137,9 +137,9 @@ static void test_without_permissions(void **state) {
     world_must(world, B, "group create nightfall --hidden");
     world_must(world, B, "group add nightfall a d");
     world_run(world, 5 * SECOND);
-    world_must(world, A, "publish %s --tlp green --to b", police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ""));
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, ANNA, "Anna Beispiel", "", ""));
     world_must(world, A, "publish %s --tlp amber --to group:nightfall",
-               police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", ""));
+               police_person(world, PERSON_ID(2), "Bert Beispiel", "", ""));
     world_run(world, 5 * SECOND);
     world_must(world, B, "share " ANNA " --to c");
     world_run(world, 5 * SECOND);
@@ -154,7 +154,7 @@ static void test_without_permissions(void **state) {
     assert_true(shows(world, C, "Right") && !shows(world, D, "Right") && police_says(world, D, "get " PERSON_ID(2), "Right"));
     assert_true(!police_offer(world, B, "correction") && !police_offer(world, C, "correction"));
     const size_t second = police_sibling(world, A);
-    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(3), "Carl Beispiel", "1960-01-02", ""));
+    world_must(world, A, "publish %s --tlp green --to b", police_person(world, PERSON_ID(3), "Carl Beispiel", "", ""));
     world_run(world, 5 * SECOND);
     world_must(world, second, "correct " PERSON_ID(3) " --set name=Karl --reason name");
     world_run(world, 5 * SECOND);
@@ -167,7 +167,7 @@ static void test_without_permissions(void **state) {
 static void version_publish(struct world *world, char year, const char *options) {
     char text[1000];
     snprintf(text, sizeof text, "%s",
-             police_read(police_person(world, ANNA, "Anna Beispiel", "1980-03-04", ",\"description\":\"Old Street 7\"")));
+             police_read(police_person(world, ANNA, "Anna Beispiel", "", ",\"description\":\"Old Street 7\"")));
     strstr(text, "\"modified\":\"2020")[15] = year;
     world_must(world, A, "publish %s %s", world_file(world, "version.json", text), options);
     world_run(world, 10 * SECOND);

@@ -33,7 +33,7 @@ static void test_five_agencies(void **state) {
     assert_int_equal(score(world, E, "bad.example"), 50); /* the report states no confidence */
     filters_agree(world, E, "bad.example");
 
-    world_publish(world, B, "bad.example", "amber", "a,c,d,e");
+    world_publish(world, B, "bad.example", "amber", "a,c,d,e --own-source sensor");
     world_run(world, 2 * SECOND);
     assert_int_equal(score(world, E, "bad.example"), 75);
     filters_agree(world, E, "bad.example");
@@ -45,7 +45,7 @@ static void test_five_agencies(void **state) {
         "\"2026-01-01T00:00:00Z\",\"valid_from\":\"2026-01-01T00:00:00Z\",\"pattern_type\":\"stix\",\"pattern\":"
         "\"[domain-name:value = 'bad.example']\"}",
         first);
-    world_must(world, C, "publish %s --tlp amber --to a,b,d,e", world_file(world, "copy.json", copy));
+    world_must(world, C, "publish %s --tlp amber --to a,b,d,e --own-source feed", world_file(world, "copy.json", copy));
     world_run(world, 2 * SECOND);
     assert_int_equal(score(world, E, "bad.example"), 75); /* the copy and its original count as one source */
     assert_non_null(strstr(world_must(world, E, "search bad.example"), "(2 sources"));

@@ -103,7 +103,8 @@ static void alarms_check(struct world *world, const char *standing) {
 static void alarms_of_the_expelled_and_the_suspended_are_not_urgent(void **state) {
     struct world *world = members_founded(3, C, 4);
     (void)state;
-    world_must(world, C, "publish %s " TO_B, police_person(world, PERSON_ID(1), "Ivo Example", "1979-03-04", ""));
+    world_must(world, C, "publish %s " TO_B " --personal " GROUNDS,
+               police_person(world, PERSON_ID(1), "Ivo Example", "1979-03-04", ""));
     world_must(world, C, "alert send " TO_B " --kind wanted --urgent --text 'Ring us' --about " PERSON_ID(1));
     world_must(world, C, "request send " TO_B " --kind context --about some.example --urgency immediate");
     world_run(world, 5 * SECOND);

@@ -23,7 +23,7 @@ static void deny(struct item_verdict *verdict, const char *rule, const char *rea
 static bool is_unmarked_person(const struct publication *publication, const struct item *item) {
     struct marks marks;
     return publication->agencies.size > AGENCY_ID_BYTES && person_record_type(item->type) &&
-           (marks_decode(&marks, item->marks) != OK || !marks.personal) && about_person(item->type, item->text);
+           (marks_decode(&marks, item->marks) != OK || !(marks.personal || marks.police)) && about_person(item->type, item->text);
 }
 
 static void kind_judge(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {

@@ -1,6 +1,9 @@
 #include "tests/world/helpers/police.h"
 
 #include "node/base/dir.h"
+#include "node/engine/comments/draft.h"
+#include "node/engine/runtime/runtime.h"
+#include "tests/world/parts.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -34,6 +37,14 @@ const char *police_person(struct world *world, const char *id, const char *name,
              "\"2020-01-01T00:00:00.000Z\",\"identity_class\":\"individual\",\"name\":\"%s\",\"x_date_of_birth\":\"%s\"%s}",
              id, name, born, more);
     return world_file(world, "person.json", text);
+}
+
+void police_unmarked(struct world *world, size_t node, const char *path, size_t to) {
+    const struct bytes reader = bytes_of(world->nodes[to].engine->agency_id, AGENCY_ID_BYTES);
+    const struct draft_terms terms = {.tlp = TLP_AMBER};
+    assert_int_equal(draft_publish(world->nodes[node].engine, bytes_of_text(police_read(path)), &terms, reader), OK);
+    world->nodes[node].awake = true;
+    world_run(world, SECOND);
 }
 
 const char *police_photograph(struct world *world, size_t bytes) {

@@ -13,6 +13,8 @@ void police_policy(struct world *world, size_t node, const char *settings);
 size_t police_sibling(struct world *world, size_t node);
 /* Writes a file with one person. `more`: further properties, each after a comma. */
 const char *police_person(struct world *world, const char *id, const char *name, const char *born, const char *more);
+/* Sends such a file under TLP:AMBER without the mark of personal data, as only an earlier release or another program does. */
+void police_unmarked(struct world *world, size_t node, const char *path, size_t to);
 /* Writes a file of this many bytes that are no text, and returns its path. police_same_files compares two files. */
 const char *police_photograph(struct world *world, size_t bytes);
 bool police_same_files(const char *one, const char *other);

@@ -73,7 +73,8 @@ static void test_meetings(void **state) {
     world_must(world, A, "case add K-1 --value evil.example");
     world_publish(world, A, "evil.example", "amber", "b");
     world_publish(world, B, "early.example", "amber", "a");
-    world_must(world, B, "publish %s --tlp amber --to a", police_person(world, PERSON_ID(1), "Дмитрий Выдумкин", "1975-06-07", ""));
+    world_must(world, B, "publish %s --tlp amber --to a --personal " GROUNDS,
+               police_person(world, PERSON_ID(1), "Дмитрий Выдумкин", "1975-06-07", ""));
     world_run(world, 5 * SECOND);
     assert_null(police_offer(world, A, "case"));
     world_must(world, A, "case add K-1 --value 'Dmitri Vydumkin 1990-01-02'"); /* somebody else */

@@ -157,7 +157,7 @@ static void test_held_photograph(void **state) {
     snprintf(copy, sizeof copy, "%s/../copy.jpg", world_dir(world, A));
     world_must(world, A, "group create nightfall");
     world_must(world, A, "group add nightfall b");
-    world_must(world, A, "publish %s --tlp amber --to group:nightfall", police_person(world, ANNA, "A. B.", "1980-03-04", ""));
+    world_must(world, A, "publish %s --tlp amber --to group:nightfall", police_person(world, ANNA, "A. B.", "", ""));
     world_must(world, A, "publish %s --file --about 'Anna Beispiel' --linked-to " ANNA " --tlp amber --to group:nightfall " GROUNDS,
                photograph);
     world_run(world, 5 * SECOND);

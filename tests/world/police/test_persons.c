@@ -215,7 +215,7 @@ static void test_erasure_takes_requests_about_the_record(void **state) {
             world_stop(world, A);
             world_start(world, A);
         }
-        world_must(world, A, "publish %s --tlp amber --to b " GROUNDS,
+        world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS,
                    police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
         world_must(world, A, ASK_ABOUT "'Where does she live?' --about " PERSON_ID(1) " --attach %s",
                    world_file(world, "order.txt", "The order"));
@@ -240,7 +240,7 @@ static void test_erasure_takes_copies_and_follows_own_records(void **state) {
     struct world *world = world_open(3, 23);
     for (size_t node = A; node <= C; node++)
         police_policy(world, node, "own: {police: yes}\nagencies:\n  a: {police: yes}\n  b: {police: yes}\n  c: {police: yes}\n");
-    world_must(world, A, "publish %s --tlp amber --to b,c " GROUNDS,
+    world_must(world, A, "publish %s --tlp amber --to b,c --personal " GROUNDS,
                police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
     world_must(world, A, "case open K " GROUNDS);
     world_must(world, A, "case add K %s", police_person(world, PERSON_ID(2), "Carl Muster", "1970-03-04", ""));
