@@ -4,7 +4,7 @@
       0  magic "comity-k"          8
       8  version 1                 1
       9  kind: 1 node, 2 root, 3 ops 1
-     10  lock, 0 none, 1 Argon2id  1
+     10  lock, 0 none, 1 Argon2id, 2 recovery phrase 1
      11  zero                      1
      12  Argon2id passes           4   (zero without a passphrase)
      16  Argon2id memory in KiB    4   (likewise)
@@ -34,17 +34,19 @@
 #define ARGON_PASSES       crypto_pwhash_argon2id_OPSLIMIT_MODERATE
 #define ARGON_MEMORY_KIB   (crypto_pwhash_argon2id_MEMLIMIT_MODERATE / 1024)
 
-enum keyfile_lock_kind { LOCK_NONE = 0, LOCK_ARGON2ID = 1 };
+enum keyfile_lock_kind { LOCK_NONE = 0, LOCK_ARGON2ID = 1, LOCK_RECOVERY = 2 };
 
 _Static_assert(HEADER_BYTES + PLAIN_BYTES + TAG_BYTES == KEYFILE_BYTES, "the layout above");
 _Static_assert(sizeof((struct keyfile_lock *)0)->header == HEADER_BYTES, "a lock keeps the header");
 
-static void header_write(uint8_t out[static HEADER_BYTES], enum keyfile_kind kind, bool locked, struct random *random) {
+static void header_write(uint8_t out[static HEADER_BYTES], enum keyfile_kind kind, enum keyfile_lock_kind lock,
+                         struct random *random) {
+    const bool locked = lock == LOCK_ARGON2ID;
     memset(out, 0, HEADER_BYTES);
     memcpy(out, MAGIC, MAGIC_BYTES);
     out[8] = KEYFILE_VERSION;
     out[9] = (uint8_t)kind;
-    out[10] = locked ? LOCK_ARGON2ID : LOCK_NONE;
+    out[10] = (uint8_t)lock;
     put_be32(out + 12, locked ? ARGON_PASSES : 0);
     put_be32(out + 16, locked ? ARGON_MEMORY_KIB : 0);
     random_bytes(random, out + SALT_AT, NONCE_AT - SALT_AT);
@@ -58,14 +60,17 @@ static enum err header_check(struct bytes file) {
     if (file.size < HEADER_BYTES || memcmp(file.data, MAGIC, MAGIC_BYTES) != 0) return ERR_FORMAT;
     const uint8_t *head = file.data;
     if (head[8] != KEYFILE_VERSION) return ERR_VERSION;
-    if (file.size != KEYFILE_BYTES || !kind_valid(head[9]) || head[10] > LOCK_ARGON2ID) return ERR_FORMAT;
+    if (file.size != KEYFILE_BYTES || !kind_valid(head[9]) || head[10] > LOCK_RECOVERY) return ERR_FORMAT;
+    if (head[10] == LOCK_RECOVERY && head[9] != KEYFILE_ROOT) return ERR_FORMAT;
     bool locked = head[10] == LOCK_ARGON2ID;
     if (get_be32(head + 12) != (locked ? ARGON_PASSES : 0) || get_be32(head + 16) != (locked ? ARGON_MEMORY_KIB : 0))
         return ERR_FORMAT;
     return head[11] == 0 && memcmp(head + 20, zeros, sizeof zeros) == 0 ? OK : ERR_FORMAT;
 }
 
-bool keyfile_needs_passphrase(struct bytes file) { return header_check(file) == OK && file.data[10] == LOCK_ARGON2ID; }
+bool keyfile_needs_passphrase(struct bytes file) { return header_check(file) == OK && file.data[10] != LOCK_NONE; }
+
+bool keyfile_needs_recovery(struct bytes file) { return header_check(file) == OK && file.data[10] == LOCK_RECOVERY; }
 
 static enum err key_derive(uint8_t key[static 32], const uint8_t *header, struct bytes passphrase) {
     static const uint8_t open_key[32] = {0};
@@ -74,6 +79,10 @@ static enum err key_derive(uint8_t key[static 32], const uint8_t *header, struct
         return OK;
     }
     if (passphrase.size == 0) return ERR_PASSPHRASE;
+    if (header[10] == LOCK_RECOVERY) {
+        hash_of(key, "comity-keyfile-recovery", bytes_of(header + SALT_AT, crypto_pwhash_SALTBYTES), passphrase);
+        return OK;
+    }
     if (crypto_pwhash(key, 32, (const char *)passphrase.data, passphrase.size, header + SALT_AT, ARGON_PASSES,
                       (size_t)ARGON_MEMORY_KIB * 1024, crypto_pwhash_ALG_ARGON2ID13) != 0)
         return ERR_MEMORY;
@@ -200,15 +209,24 @@ static enum err keyfile_check(const struct keyfile *keyfile) {
     return keyfile->prekey_count <= KEYFILE_PREKEYS_MAX ? OK : ERR_LIMIT;
 }
 
-enum err keyfile_seal(struct buf *out, const struct keyfile *keyfile, struct bytes passphrase, struct random *random) {
+static enum err seal_locked(struct buf *out, const struct keyfile *keyfile, enum keyfile_lock_kind lock, struct bytes passphrase,
+                            struct random *random) {
     uint8_t header[HEADER_BYTES], key[32];
     enum err error = keyfile_check(keyfile);
     if (error != OK) return error;
-    header_write(header, keyfile->kind, passphrase.size > 0, random);
+    header_write(header, keyfile->kind, lock, random);
     error = key_derive(key, header, passphrase);
     if (error == OK) error = seal_under(out, keyfile, header, key, random);
     sodium_memzero(key, sizeof key);
     return error;
+}
+
+enum err keyfile_seal(struct buf *out, const struct keyfile *keyfile, struct bytes passphrase, struct random *random) {
+    return seal_locked(out, keyfile, passphrase.size > 0 ? LOCK_ARGON2ID : LOCK_NONE, passphrase, random);
+}
+
+enum err keyfile_seal_recovery(struct buf *out, const struct keyfile *keyfile, struct bytes phrase, struct random *random) {
+    return keyfile->kind == KEYFILE_ROOT ? seal_locked(out, keyfile, LOCK_RECOVERY, phrase, random) : ERR_RANGE;
 }
 
 enum err keyfile_open_keep(struct keyfile *out, struct keyfile_lock *lock, struct bytes file, struct bytes passphrase) {

@@ -6,6 +6,7 @@
 #include "node/base/texts.h"
 #include "node/engine/backups/backup.h"
 #include "node/engine/backups/own_files.h"
+#include "node/identity/root_file.h"
 #include "node/store/inspection.h"
 
 #include <dirent.h>
@@ -215,6 +216,7 @@ static bool name_save(void *context, const char *name, enum backup_part part) {
     struct copying *copying = context;
     const char *dir = copying->saving->settings->dir;
     if (part == BACKUP_PART_FOLDER) return folder_save(copying, dir, name);
+    if (backup_is_root_key(name) && root_file_of(dir, name) != ROOT_FILE_SAFE) return true;
     const enum err err = file_save(copying, dir, name);
     return err == OK || (err == ERR_NOT_FOUND && part != BACKUP_PART_NEEDED) || saving_failed(copying->saving, name, err);
 }
@@ -235,17 +237,35 @@ static bool seal_take(struct copying *copying) {
                           bytes_of_text(BACKUP_SEAL_FILE " is missing or damaged. Restart the node, which writes it anew"));
 }
 
+/* What a changed list says of a file must not get this node's seal. */
+static bool before_sound(const struct copying *copying) {
+    const struct snapshot *before = &copying->saving->before;
+    uint8_t digest[HASH_BYTES];
+    return !copying->seal.on ||
+           (snapshot_digest(digest, before) == OK && backup_list_seal_fits(&before->seal, &copying->seal, digest));
+}
+
+static bool list_seal(struct copying *copying) {
+    struct snapshot *now = &copying->saving->now;
+    uint8_t digest[HASH_BYTES];
+    const enum err err = snapshot_digest(digest, now);
+    now->seal = backup_list_seal_make(&copying->seal, digest);
+    return err == OK || saving_failed(copying->saving, BACKUP_MARK, err);
+}
+
 /* The store before the keys: a prekey's private half is on disk before anybody hears of the public one. */
 bool saving_files(struct saving *saving) {
     struct copying copying = {.saving = saving};
     char base[DIR_PATH_MAX];
+    if (!seal_take(&copying)) return false;
+    const size_t trusted = before_sound(&copying) ? saving->before.count : 0;
     enum err err = dir_path(base, saving->settings->dir, DIR_BACKUPS);
-    for (size_t i = 0; err == OK && i < saving->before.count; i++)
+    for (size_t i = 0; err == OK && i < trusted; i++)
         if (saving->before.pieces[i].stamp != 0) err = snapshot_add(&copying.known, &saving->before.pieces[i]);
     pieces_sort(&copying.known);
     const bool saved = (err == OK || saving_failed(saving, DIR_STORE, err)) && folder_save(&copying, base, DIR_STORE) &&
-                       store_sound(&copying, base) && keys_sound(saving) && seal_take(&copying) &&
-                       backup_parts_each(saving->settings->dir, name_save, &copying);
+                       store_sound(&copying, base) && keys_sound(saving) &&
+                       backup_parts_each(saving->settings->dir, name_save, &copying) && list_seal(&copying);
     for (size_t i = 0; i < saving->now.count; i++) saving->report.bytes += saving->now.pieces[i].bytes;
     secret_wipe(&copying.seal, sizeof copying.seal);
     snapshot_free(&copying.known);

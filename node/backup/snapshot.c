@@ -80,6 +80,7 @@ static enum err parse(struct snapshot *out, struct bytes text) {
     if (!hex_decode(out->node_id, NODE_ID_BYTES, fields_split(&head, ' ')) || !number_take(&out->serial, &head) ||
         !number_take(&out->time_ms, &head) || !number_take(&out->format, &head))
         return ERR_CORRUPT;
+    out->seal.set = hex_decode(out->seal.bytes, sizeof out->seal.bytes, head);
     enum err err = OK;
     while (err == OK && rest.size > 0) err = piece_parse(out, fields_split(&rest, '\n'));
     return err;
@@ -95,18 +96,34 @@ enum err snapshot_read(struct snapshot *out, const char *subfolder, const char *
     return err;
 }
 
+static void text_put(struct buf *text, const struct snapshot *snapshot, bool with_seal) {
+    char hex[2 * sizeof snapshot->seal.bytes + 1];
+    hex_encode(hex, bytes_of(snapshot->node_id, NODE_ID_BYTES));
+    buf_put_format(text, FIRST_LINE "%s\n%s %" PRIu64 " %" PRIu64 " %" PRIu64, snapshot->sealed ? SEALED : "", hex,
+                   snapshot->serial, snapshot->time_ms, snapshot->format);
+    hex_encode(hex, bytes_of(snapshot->seal.bytes, with_seal ? sizeof snapshot->seal.bytes : 0));
+    buf_put_format(text, "%s%s\n", with_seal ? " " : "", hex);
+    for (size_t i = 0; i < snapshot->count; i++) {
+        const struct piece *piece = &snapshot->pieces[i];
+        hex_encode(hex, bytes_of(piece->hash, HASH_BYTES));
+        buf_put_format(text, "%s %" PRIu64 " %" PRIu64 " %s\n", hex, piece->bytes, piece->stamp, piece->path);
+    }
+}
+
+enum err snapshot_digest(uint8_t out[static HASH_BYTES], const struct snapshot *snapshot) {
+    struct buf text = {0};
+    text_put(&text, snapshot, false);
+    hash_of(out, "comity-snapshot-list", bytes_of_buf(&text), bytes_of(NULL, 0));
+    const enum err err = buf_result(&text);
+    buf_free(&text);
+    return err;
+}
+
 enum err snapshot_write(const struct snapshot *snapshot, const char *subfolder, const char *name) {
     char hex[2 * HASH_BYTES + 1];
     uint8_t sum[HASH_BYTES];
     struct buf text = {0};
-    hex_encode(hex, bytes_of(snapshot->node_id, NODE_ID_BYTES));
-    buf_put_format(&text, FIRST_LINE "%s\n%s %" PRIu64 " %" PRIu64 " %" PRIu64 "\n", snapshot->sealed ? SEALED : "", hex,
-                   snapshot->serial, snapshot->time_ms, snapshot->format);
-    for (size_t i = 0; i < snapshot->count; i++) {
-        const struct piece *piece = &snapshot->pieces[i];
-        hex_encode(hex, bytes_of(piece->hash, HASH_BYTES));
-        buf_put_format(&text, "%s %" PRIu64 " %" PRIu64 " %s\n", hex, piece->bytes, piece->stamp, piece->path);
-    }
+    text_put(&text, snapshot, snapshot->seal.set);
     crypto_generichash(sum, sizeof sum, text.data, text.size, NULL, 0);
     hex_encode(hex, bytes_of(sum, sizeof sum));
     buf_put_format(&text, "%s\n", hex);

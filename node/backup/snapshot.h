@@ -10,7 +10,7 @@
    restores at every moment. A file is one piece, or several in consecutive lines:
 
      comity backup 2                with " sealed" if its files are (node/identity/backup_seal.h)
-     NODE SERIAL TIME FORMAT
+     NODE SERIAL TIME FORMAT SEAL   the seal covers all other fields; a list that is not sealed has none
      HASH BYTES STAMP PATH
      ...
      HASH                           of all that precedes */
@@ -18,7 +18,7 @@
 #define NODE_SNAPSHOT_H
 
 #include "crypto/agency.h"
-#include "node/base/dir.h"
+#include "node/identity/backup_seal.h"
 
 #define SNAPSHOT_FOLDER_MARK "comity-backups.txt"
 #define SNAPSHOT_KEPT        "kept-"
@@ -39,6 +39,7 @@ struct snapshot {
     uint8_t node_id[NODE_ID_BYTES];
     uint64_t serial, time_ms, format;
     bool sealed;
+    struct backup_list_seal seal;
     struct piece *pieces;
     size_t count, capacity;
 };
@@ -46,6 +47,7 @@ struct snapshot {
 /* ERR_NOT_FOUND. ERR_VERSION: it is another kind of backup. ERR_CORRUPT. Free it in any case. */
 enum err snapshot_read(struct snapshot *out, const char *subfolder, const char *name) MUST_USE;
 enum err snapshot_write(const struct snapshot *snapshot, const char *subfolder, const char *name) MUST_USE;
+enum err snapshot_digest(uint8_t out[static HASH_BYTES], const struct snapshot *snapshot) MUST_USE; /* what is sealed */
 enum err snapshot_add(struct snapshot *snapshot, const struct piece *piece) MUST_USE;
 void snapshot_free(struct snapshot *snapshot);
 

@@ -15,7 +15,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-#define MAGIC          "comity sealed 1\n"
+#define MAGIC          "comity sealed 2\n"
+#define MAGIC_UNLISTED "comity sealed 1\n"
 #define MAGIC_BYTES    (sizeof MAGIC - 1)
 #define NONCE_BYTES    crypto_aead_xchacha20poly1305_ietf_NPUBBYTES
 #define TAG_BYTES      crypto_aead_xchacha20poly1305_ietf_ABYTES
@@ -158,9 +159,49 @@ enum err backup_seal_copy(const void *seal, const char *from, const char *to) {
     return err;
 }
 
+/* --- the list --- */
+
+struct backup_list_seal backup_list_seal_make(const struct backup_seal *seal, const uint8_t digest[static 32]) {
+    struct backup_list_seal made = {.set = seal->on};
+    memcpy(made.bytes, seal->salt, sizeof seal->salt);
+    hash_derive(made.bytes + sizeof seal->salt, seal->key, "comity-backup-list", bytes_of(digest, 32));
+    return made;
+}
+
+bool backup_list_seal_fits(const struct backup_list_seal *given, const struct backup_seal *seal, const uint8_t digest[static 32]) {
+    const struct backup_list_seal made = backup_list_seal_make(seal, digest);
+    return given->set && made.set && sodium_memcmp(given->bytes, made.bytes, sizeof made.bytes) == 0;
+}
+
+bool backup_list_seal_opens(const struct backup_list_seal *given, const uint8_t store_key[static 32],
+                            const uint8_t digest[static 32]) {
+    struct backup_seal seal = {.on = true};
+    memcpy(seal.salt, given->bytes, sizeof seal.salt);
+    key_derive(&seal, store_key);
+    const bool fits = backup_list_seal_fits(given, &seal, digest);
+    secret_wipe(&seal, sizeof seal);
+    return fits;
+}
+
+bool backup_seal_came_with_list(const char *dir) {
+    DIR *listing = opendir(dir);
+    bool found = false;
+    for (const struct dirent *entry; listing && !found && (entry = readdir(listing));) {
+        char head[MAGIC_BYTES];
+        const int fd = openat(dirfd(listing), entry->d_name, O_RDONLY | O_NOFOLLOW | O_NONBLOCK | O_CLOEXEC);
+        found = fd >= 0 && read(fd, head, sizeof head) == (ssize_t)sizeof head && memcmp(head, MAGIC, sizeof head) == 0;
+        if (fd >= 0) close(fd);
+    }
+    if (listing) closedir(listing);
+    return found;
+}
+
 /* --- opening --- */
 
-bool backup_seal_is(struct bytes file) { return file.size >= HEAD_BYTES + TAG_BYTES && memcmp(file.data, MAGIC, MAGIC_BYTES) == 0; }
+bool backup_seal_is(struct bytes file) {
+    return file.size >= HEAD_BYTES + TAG_BYTES &&
+           (memcmp(file.data, MAGIC, MAGIC_BYTES) == 0 || memcmp(file.data, MAGIC_UNLISTED, MAGIC_BYTES) == 0);
+}
 
 /* The content takes the place of its ciphertext. */
 static bool seal_open(struct bytes *content, struct buf *file, const uint8_t store_key[static 32]) {

@@ -8,9 +8,14 @@
    no backup of the node that replaces it.
 
        key  = hash_derive(store key, "comity-backup", salt)
-       file = "comity sealed 1\n", salt 16, nonce 24, XChaCha20-Poly1305 of the content, with all before it as associated data
+       file = "comity sealed 2\n", salt 16, nonce 24, XChaCha20-Poly1305 of the content, with all before it as associated data
 
-   The nonce is a keyed hash of the content, so a file that has not changed is not copied again. */
+   The nonce is a keyed hash of the content, so a file that has not changed is not copied again.
+
+   The list of a backup's files has a seal too, so that a restore notices an added card or a missing policy. Files that begin with
+   "comity sealed 1" are of backups that had no such seal.
+
+       list seal = salt 16, hash_derive(key, "comity-backup-list", digest of the list) */
 #ifndef NODE_BACKUP_SEAL_H
 #define NODE_BACKUP_SEAL_H
 
@@ -38,6 +43,18 @@ enum err backup_seal_load(struct backup_seal *out, const char *dir) MUST_USE;
 enum err backup_seal_file(struct buf *out, const struct backup_seal *seal, int fd, const char *path) MUST_USE;
 /* As folder_file_copy; `seal` is a const struct backup_seal. Not for the store. */
 enum err backup_seal_copy(const void *seal, const char *from, const char *to) MUST_USE;
+
+struct backup_list_seal {
+    bool set;
+    uint8_t bytes[BACKUP_SEAL_SALT_BYTES + 32];
+};
+struct backup_list_seal backup_list_seal_make(const struct backup_seal *seal, const uint8_t digest[static 32]); /* not set if off */
+bool backup_list_seal_fits(const struct backup_list_seal *given, const struct backup_seal *seal, const uint8_t digest[static 32]);
+/* The same for a backup of any directory that had this store key. */
+bool backup_list_seal_opens(const struct backup_list_seal *given, const uint8_t store_key[static 32],
+                            const uint8_t digest[static 32]);
+/* Has `dir` a sealed file of a backup whose list was sealed? */
+bool backup_seal_came_with_list(const char *dir);
 
 bool backup_seal_is(struct bytes file);
 /* Decrypts the sealed files below `dir` in place. ERR_CORRUPT: some do not open and stay; `damaged` gets their names. */

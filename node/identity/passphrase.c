@@ -20,6 +20,7 @@ enum err passphrase_copy(struct passphrase *out, const struct passphrase *from) 
     if (!out->text) return ERR_MEMORY;
     memcpy(out->text, from->text, from->size + 1);
     out->size = from->size;
+    out->recovery = from->recovery;
     return OK;
 }
 
@@ -189,4 +190,16 @@ enum err passphrase_get_other(struct passphrase *out, const char *file, const ch
     close(fd);
     if (err != OK || out->size == 0) passphrase_free(out);
     return err == ERR_MEMORY || err == ERR_RANGE ? err : OK; /* the end of the terminal says no more than an empty line */
+}
+
+enum err passphrase_ask(struct passphrase *out, const char *prompt) {
+    *out = (struct passphrase){0};
+    const int fd = terminal_open();
+    if (fd < 0) return ERR_NOT_FOUND;
+    out->text = secret_new(PASSPHRASE_BYTES_MAX + 1);
+    enum err err = out->text ? terminal_get(out, fd, prompt, false, true) : ERR_MEMORY;
+    close(fd);
+    if (err == ERR_CLOSED || (err == OK && out->size == 0)) err = ERR_NOT_FOUND;
+    if (err != OK) passphrase_free(out);
+    return err;
 }

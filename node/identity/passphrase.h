@@ -13,6 +13,7 @@
 struct passphrase {
     char *text; /* PASSPHRASE_BYTES_MAX + 1 bytes, or null */
     size_t size;
+    bool recovery; /* it is a recovery phrase (recovery_phrase.h) */
 };
 
 /* From `file` when it is given, else from the credential, else from the terminal: there `prompt` is shown, nothing is echoed, and
@@ -26,6 +27,8 @@ enum err passphrase_get_pin(struct passphrase *out, const char *file, const char
 /* A further passphrase, which a person may leave out: an empty one on the terminal, and none that can be asked, leave `out` without a text. */
 enum err passphrase_get_other(struct passphrase *out, const char *file, const char *prompt,
                               char problem[static PASSPHRASE_PROBLEM_MAX]) MUST_USE;
+/* Once, on the terminal alone. ERR_NOT_FOUND: there is none, or nothing was typed. */
+enum err passphrase_ask(struct passphrase *out, const char *prompt) MUST_USE;
 enum err passphrase_copy(struct passphrase *out, const struct passphrase *from) MUST_USE; /* ERR_MEMORY */
 void passphrase_free(struct passphrase *passphrase);
 struct bytes passphrase_bytes(const struct passphrase *passphrase);

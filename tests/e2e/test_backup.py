@@ -30,6 +30,8 @@ def restored(place, of, path, *words):
     node.dir = os.path.join(place.dir, of.name + ".restored")
     node.log_path = os.path.join(place.dir, of.name + ".restored.log")
     node.port, node.relay = of.port, of.relay
+    if "--key" not in words and "--request" not in words:
+        words += "--key", os.path.join(of.dir, "root.key")
     return node, node("restore", path, "--json", *words, seconds=120)
 
 

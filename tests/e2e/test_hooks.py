@@ -257,7 +257,7 @@ def restored(place):
     b.stop()
     new = Node(place, b.name, relayed=False, init=False)
     new.dir, new.log_path, new.port, new.relay = place.path("new"), place.path("new.log"), b.port, b.relay
-    check_equal(new("restore", place.path("copy"), "--json", seconds=120).code, OK, "the backup is restored")
+    check_equal(new("restore", place.path("copy"), "--key", b.dir + "/root.key", "--json", seconds=120).code, OK, "the backup is restored")
     with open(new.card_path, "wb") as file:
         file.write(new("card").out)
     check_equal(a("trust", "update", new.card_path).code, OK, "its partner learns of the new key")

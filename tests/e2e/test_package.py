@@ -404,6 +404,8 @@ def setup_listens(place):
         done = subprocess.run([root + "/bin/setup", "--agency", "a.example", "--advertise", "tcp://a.example:7447", "--no-passphrase"],
                               stdin=subprocess.DEVNULL, text=True, env={"PATH": root + "/bin:/usr/bin:/bin"}, capture_output=True, check=False)
         check("--listen tcp://%s:7447" % wanted in done.stdout, "with %s it listens on %s" % (name, wanted), done.stdout, done.stderr)
+        check("--backup %s/var/backups/comity" % root in done.stdout and "comity root seal" in done.stdout,
+              "it turns backups on, and seals the root keys", done.stdout)
 
 
 def instructions():

@@ -271,7 +271,7 @@ static void partner_named_once(void **state) {
     world_close(world);
 }
 
-/* Both root keys in or below a node's directory are a matter of that node. A reference to a hardware token is no key. */
+/* An open next root key in or below a node's directory is a matter of that node. A reference to a hardware token is no key. */
 static void root_keys(void **state) {
     (void)state;
     struct world *world = world_open(2, 9);
@@ -284,13 +284,13 @@ static void root_keys(void **state) {
     assert_true(lists(world, B, "problem-root-keys"));
     char safe[DIR_PATH_MAX], from[DIR_PATH_MAX], to[DIR_PATH_MAX];
     assert_true(dir_path(safe, world_dir(world, B), "safe") == OK && dir_make(safe) == OK);
-    assert_true(dir_path(from, world_dir(world, B), DIR_ROOT_KEY) == OK && dir_path(to, safe, DIR_ROOT_KEY) == OK);
+    assert_true(dir_path(from, world_dir(world, B), DIR_ROOT_NEXT) == OK && dir_path(to, safe, DIR_ROOT_NEXT) == OK);
     assert_int_equal(rename(from, to), 0);
     world_run(world, SECOND);
     const char *said = world_must(world, B, "matter list --json");
-    assert_true(strstr(said, world_dir(world, B)) && strstr(said, "mv './safe/root.key'") && strstr(said, "mv './root-next.key'"));
+    assert_true(strstr(said, world_dir(world, B)) && strstr(said, "mv './safe/root-next.key'"));
     assert_int_equal(keyref_write(&reference, &(struct keyref){.kind = KEYFILE_ROOT, .url = "pkcs11:token=safe;object=next"}), OK);
-    assert_int_equal(dir_write(world_dir(world, B), DIR_ROOT_NEXT, bytes_of_buf(&reference), 0600), OK);
+    assert_int_equal(dir_write(safe, DIR_ROOT_NEXT, bytes_of_buf(&reference), 0600), OK);
     buf_free(&reference);
     world_run(world, SECOND);
     assert_false(lists(world, B, "problem-root-keys"));

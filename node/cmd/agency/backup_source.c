@@ -2,6 +2,7 @@
 
 #include "node/base/folder.h"
 #include "node/base/moment.h"
+#include "node/cmd/agency/backup_origin.h"
 #include "node/cmd/cli/setup.h"
 #include "node/engine/backups/backup.h"
 #include "node/engine/backups/own_files.h"
@@ -138,13 +139,15 @@ enum outcome backup_source_sound(const struct backup_source *source, const struc
     return outcome;
 }
 
-enum outcome backup_source_keys(const struct backup_source *source, const struct invocation *there, struct passphrase *passphrase,
+enum outcome backup_source_keys(struct backup_source *source, const struct invocation *there, struct passphrase *passphrase,
                                 struct keyfile *keys) {
     struct buf file = {0}, damaged = {0};
     enum outcome outcome = setup_node_key(there, &file, passphrase, keys);
     buf_free(&file);
-    if (outcome != OUTCOME_SUCCESS || !source->sealed) return outcome;
-    const enum err err = backup_seal_open_all(source->staged, keys->store_key, &damaged);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const enum backup_origin origin = backup_origin_of(source, there, keys);
+    const enum err err = source->sealed ? backup_seal_open_all(source->staged, keys->store_key, &damaged) : OK;
+    source->unproven = origin != ORIGIN_SOUND;
     if (damaged.size > 0)
         outcome = command_fail(there, command_has(there, "damaged") ? OUTCOME_SUCCESS : OUTCOME_INTERNAL,
                                "files of %s are damaged, and cannot be decrypted: %.*s. Use another backup, or restore with "
@@ -152,6 +155,11 @@ enum outcome backup_source_keys(const struct backup_source *source, const struct
                                source->path, (int)damaged.size, (const char *)damaged.data);
     else if (err != OK)
         outcome = command_fail(there, command_outcome(err), "decrypting the files of %s: %s", source->path, err_text(err));
+    else if (origin == ORIGIN_CHANGED && !command_has(there, "damaged"))
+        outcome = command_fail(there, OUTCOME_REFUSED,
+                               "the seal of %s does not fit: a file was added, changed or removed after the node wrote it. Use "
+                               "another backup, and find out who can write there",
+                               source->path);
     buf_free(&damaged);
     return outcome;
 }

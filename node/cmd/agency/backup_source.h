@@ -12,6 +12,7 @@ struct backup_source {
     char path[DIR_PATH_MAX];  /* of the backup, or of the node's subfolder */
     struct snapshot snapshot; /* empty: it is of the first kind */
     bool sealed;              /* its files are (node/identity/backup_seal.h), so they have to be staged */
+    bool unproven;            /* backup_source_keys has found no seal that fits (backup_origin.h) */
     int lock;
     char staged[DIR_PATH_MAX]; /* a copy of all its files but the store; "": there is none */
 };
@@ -24,11 +25,11 @@ enum outcome backup_source_stage(struct backup_source *source, const struct invo
 void backup_source_unstage(const char *dir);
 /* Checks its key files and cards, unless --damaged is given. */
 enum outcome backup_source_sound(const struct backup_source *source, const struct invocation *invocation) MUST_USE;
-/* Opens its node.key, with the passphrase if that needs one, and then its sealed files. `there` names backup_source_files. The
+/* Opens its node.key, with the passphrase if that needs one, checks its seal, and opens its sealed files. `there` names backup_source_files. The
    passphrase is the caller's to release, also after a failure; `keys` is guarded memory. */
 struct keyfile;
 struct passphrase;
-enum outcome backup_source_keys(const struct backup_source *source, const struct invocation *there, struct passphrase *passphrase,
+enum outcome backup_source_keys(struct backup_source *source, const struct invocation *there, struct passphrase *passphrase,
                                 struct keyfile *keys) MUST_USE;
 /* Makes DIR/store, and reads all of it. With --damaged, damage is only a warning. After a failure it is gone. */
 enum outcome backup_source_store(const struct backup_source *source, const struct invocation *invocation, const char *dir) MUST_USE;

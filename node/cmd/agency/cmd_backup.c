@@ -3,6 +3,7 @@
 #include "node/engine/backups/backup.h"
 #include "node/cmd/cli/client.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/backup/copy_list.h"
 #include "node/backup/disks.h"
 #include "node/cmd/agency/drill.h"
 #include "node/cmd/agency/single_copy.h"
@@ -14,6 +15,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/cmd/cli/setup.h"
+#include "node/identity/root_file.h"
 #include "node/store/handover.h"
 #include "node/cmd/cli/out_option.h"
 
@@ -130,6 +132,7 @@ static enum outcome copy_name(struct backing *backing) {
     struct buf damaged = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
     enum err err = backup_verify(backing->part, invocation->dir, &damaged);
+    if (err == OK) err = copy_list_seal_write(backing->part, &backing->seal);
     if (err == OK)
         err = dir_write(backing->part, BACKUP_MARK, bytes_of_text(backing->seal.on ? BACKUP_TEXT_SEALED : BACKUP_TEXT), 0600);
     if (err == OK && rename(backing->part, backing->path) != 0) err = dir_err_of(errno);
@@ -184,44 +187,28 @@ static void told(const struct backing *backing) {
         json_out_line(&json);
     } else {
         buf_put_format(&out, "The backup is in %s. It contains keys: protect it like the node's directory.\n", backing->path);
+        if (root_file_of(backing->path, DIR_ROOT_KEY) == ROOT_FILE_ABSENT)
+            buf_put_text(
+                &out, "It lacks the root key, which a restore needs. Keep that away from this disk, or run `comity root seal`.\n");
     }
     command_print_buf(&out);
     buf_free(&out);
 }
 
-/* Words that people type as verbs, and the command that they mean. */
-static const struct guess {
-    const char *word, *command, *what;
-} guesses[] = {
-    {"list", "status", "shows the last backup"},   {"ls", "status", "shows the last backup"},
-    {"status", "status", "shows the last backup"}, {"now", "backup --now", "makes a backup in the backup folder"},
-    {"drill", "backup --drill", "tests a backup"}, {"help", "help backup", "explains the command"},
-};
-
-/* A person is stopped before the keys land in ./list. A script gets its copy, as it always did. */
-static enum outcome guess_check(const struct invocation *invocation, const char *path) {
-    for (const struct guess *guess = guesses; guess < guesses + sizeof guesses / sizeof *guesses; guess++) {
-        if (strcmp(guess->word, path) != 0) continue;
-        if (isatty(STDIN_FILENO) && isatty(STDOUT_FILENO))
-            return command_usage(
-                invocation,
-                "'%s' is no verb of this command, and nothing was copied. `comity %s` %s. To copy the node with its "
-                "keys into a folder of that name, write ./%s",
-                path, guess->command, guess->what, path);
-        return command_fail(
-            invocation, OUTCOME_SUCCESS,
-            "warning: '%s' is taken as the folder ./%s, which gets a copy of the node with its keys. `comity %s` %s", path, path,
-            guess->command, guess->what);
-    }
-    return OUTCOME_SUCCESS;
+/* A guessed verb must not leave a copy of the node in a folder of that name. */
+static enum outcome word_refuse(const struct invocation *invocation, const char *word) {
+    return command_usage(invocation,
+                         "'%s' is no verb of this command, and nothing was copied. `comity status` shows the last backup, `comity "
+                         "backup --now` makes one, `comity backup --drill` tests it, and `comity help backup` says more. To copy "
+                         "the node into a folder of that name, write ./%s",
+                         word, word);
 }
 
 static enum outcome path_run(const struct invocation *invocation) {
     struct backing backing = {
         .invocation = invocation, .path = invocation->arguments[0], .folder_fd = -1, .lock = -1, .begun_ms = clock_wall_ms()};
     struct config config;
-    enum outcome outcome = guess_check(invocation, backing.path);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_config(invocation, &config);
+    enum outcome outcome = setup_config(invocation, &config);
     if (outcome == OUTCOME_SUCCESS) outcome = paths_make(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = folder_take(&backing);
     if (outcome == OUTCOME_SUCCESS) outcome = seal_take(&backing);
@@ -259,8 +246,8 @@ static enum outcome run(const struct invocation *invocation) {
     if (drills) return drill_run(invocation);
     if (verb) return client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), made_words);
     if (command_has(invocation, "out")) return out_as_argument(invocation, 0, true, path_run);
-    if (invocation->argument_count > 0) return path_run(invocation);
-    return command_incomplete(invocation);
+    if (invocation->argument_count == 0) return command_incomplete(invocation);
+    return strchr(invocation->arguments[0], '/') ? path_run(invocation) : word_refuse(invocation, invocation->arguments[0]);
 }
 
 static const struct command_option options[] = {
@@ -282,10 +269,12 @@ const struct command cmd_backup = {
     .name = "backup",
     .forms = forms,
     .summary = "copy this node to a new folder, or use and test the backup folder that it writes itself",
-    .details = "A node backs itself up every hour, and within a minute of a change, once it has a folder and is restarted:\n"
-               "  comity config set backup.folder /mnt/backup\n"
-               "PATH makes a single copy, running or not, with the keys (sealed as they are now), store, pins, policy, tokens and\n"
-               "configuration. It appears only when it is complete and was read back. `comity restore` creates a node from either.",
+    .details =
+        "A node backs itself up every hour, and within a minute of a change, once it has a folder and is restarted:\n"
+        "  comity config set backup.folder /mnt/backup\n"
+        "PATH, which must have a slash, makes a single copy, running or not, with the keys, store, pins, policy, tokens and\n"
+        "configuration. It appears only when it is complete and was read back. `comity restore` creates a node from either.\n"
+        "Both have the root keys only if a recovery phrase seals them (`comity root seal`).",
     .options = options,
     .prints_json = true,
     .run = run,

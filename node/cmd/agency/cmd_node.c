@@ -3,6 +3,7 @@
 
 #include "node/base/clock.h"
 #include "node/cmd/cli/cmd.h"
+#include "node/identity/recovery_phrase.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/cmd/agency/lastentry.h"
@@ -331,6 +332,7 @@ static const struct command_option options[] = {
     {"key", "FILE", "the ops or root key file to sign with, - for standard input (default: the one in the directory)"},
     {"request", "FILE", "do not sign; write a signing request to FILE: see `comity root sign`"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
+    RECOVERY_OPTION,
     {"new-passphrase-file", "FILE", "take the new passphrase from FILE instead of the terminal", "passphrase"},
     {"node-key", "URL", "the new node signs with a key in a PKCS#11 token: pkcs11:token=NAME;object=NAME", "add"},
     TOKEN_PIN_OPTION,

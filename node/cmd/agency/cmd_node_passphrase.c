@@ -30,8 +30,9 @@ static void change_free(struct change *change) {
 static enum outcome file_seal(const struct invocation *invocation, struct change *change, const char *name) {
     struct buf file = {0}, sealed = {0};
     enum err err = dir_read(&file, invocation->dir, name, KEYFILE_BYTES_MAX);
-    /* skip a key that is in a hardware token: it has a PIN instead of a passphrase */
-    bool there = err != ERR_NOT_FOUND && !keyref_is(bytes_of_buf(&file)), open = false;
+    /* skip a key that is in a hardware token: it has a PIN instead of a passphrase. A recovery phrase stays too */
+    bool there = err != ERR_NOT_FOUND && !keyref_is(bytes_of_buf(&file)) && !keyfile_needs_recovery(bytes_of_buf(&file)),
+         open = false;
     if (err == OK && there) err = keyfile_open(change->keys, bytes_of_buf(&file), passphrase_bytes(&change->before));
     if (err == OK && there) open = true;
     if (open) err = keyfile_seal(&sealed, change->keys, passphrase_bytes(&change->after), change->random);

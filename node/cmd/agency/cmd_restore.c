@@ -4,7 +4,9 @@
 #include "crypto/units.h"
 #include "node/cmd/agency/adding.h"
 #include "node/engine/backups/backup.h"
-#include "node/cmd/agency/backup_source.h"
+#include "node/cmd/agency/backup_origin.h"
+#include "node/identity/recovery_phrase.h"
+#include "node/identity/root_file.h"
 #include "node/cmd/agency/restore_advice.h"
 #include "node/engine/restoring/restored.h"
 #include "node/engine/restoring/heirs.h"
@@ -227,12 +229,13 @@ static enum outcome source_read(struct restoring *restoring) {
 static enum outcome node_make(struct restoring *restoring, bool *sealed) {
     const struct invocation *invocation = restoring->invocation;
     struct adding *adding = &restoring->adding;
-    if (restoring->source.snapshot.count > 0 && adding->card.card.agency.chartered && !command_has(invocation, "key") &&
-        !command_has(invocation, "request"))
+    const bool has_root = root_file_of(restoring->there.dir, DIR_ROOT_KEY) != ROOT_FILE_ABSENT;
+    if (!has_root && adding->card.card.agency.chartered && !command_has(invocation, "key") && !command_has(invocation, "request"))
         return command_fail(invocation, OUTCOME_REFUSED,
-                            "a new node needs the agency's root key, which no backup folder has: give --key FILE with " DIR_ROOT_KEY
+                            "a new node needs the agency's root key, which this backup lacks: give --key FILE with " DIR_ROOT_KEY
                             ", or --request FILE to sign elsewhere. `comity backup --drill` tests a backup without it");
     enum outcome outcome = backup_source_keys(&restoring->source, &restoring->there, &adding->passphrase, restoring->old);
+    if (outcome == OUTCOME_SUCCESS && restoring->source.unproven) outcome = backup_origin_confirm(&restoring->source, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = adding_draft(invocation, adding, restoring->old->store_key);
     if (outcome == OUTCOME_SUCCESS) outcome = ownchain_sign(&restoring->there, &adding->request, sealed);
     if (outcome == OUTCOME_SUCCESS) restoring->lost = lost_find(&adding->request.agency, restoring->old);
@@ -277,6 +280,8 @@ static const struct command_option options[] = {
     {"offline", NULL, "show objects before any peer has answered; objects recalled since the backup reappear"},
     {"damaged", NULL, "restore even if the backup is damaged; `comity rebuild` then repairs what it can"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
+    RECOVERY_OPTION,
+    {"confirm-partners", NULL, "restore a backup without a seal, as of an earlier release, after you have checked its partners"},
     {0},
 };
 
@@ -286,7 +291,8 @@ const struct command cmd_restore = {
     .summary = "create a node from the backup in PATH, in an empty directory, with a new key",
     .details =
         "PATH is the backup folder, a node's subfolder in it, or what `comity backup PATH` has made. Run it with sudo: it gives\n"
-        "the node to its user, and says how to start it. The root key only signs, and is not copied.\n"
+        "the node to its user, and says how to start it. A root key from --key only signs, and is not copied.\n"
+        "If the node's keys have a passphrase, a backup in which a file was added, changed or removed is refused.\n"
         "The node gets a new key and log. It introduces itself to its partners, and shows no object until one has reported the\n"
         "recalls since the backup. `comity status` then says when to revoke the lost node.",
     .prints_json = true,

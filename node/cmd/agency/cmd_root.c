@@ -10,6 +10,7 @@
 #include "node/cmd/cli/setup.h"
 #include "node/cmd/agency/signer.h"
 #include "node/cmd/cli/out_option.h"
+#include "node/identity/recovery_phrase.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -146,6 +147,7 @@ static const struct command_form forms[] = {
     {"sign", "FILE", "", sign},
     {"apply", "FILE...", "", apply},
     {"passphrase", "FILE", "", root_passphrase},
+    {"seal", "", "", root_seal, .marks = FORM_WEIGHTY},
     {0},
 };
 
@@ -162,6 +164,7 @@ static const struct command_option options[] = {
     {"out", "FILE", "another way to name the FILE to write", "offer"},
     {"passphrase-file", "FILE", "take the passphrase from FILE instead of the terminal"},
     {"next-passphrase-file", "FILE", "take the next root key's passphrase from FILE, if it differs"},
+    RECOVERY_OPTION,
     {"new-passphrase-file", "FILE", "take the new passphrase from FILE instead of the terminal", "passphrase"},
     {"next-root-key", "URL", "keep the new next root key in a PKCS#11 token: pkcs11:token=NAME;object=NAME", "rotate, offer"},
     {"ops-key", "URL", "with --new-ops, the same for the new ops key", "rotate"},
@@ -173,7 +176,7 @@ static const struct command_option options[] = {
 const struct command cmd_root = {
     .name = "root",
     .forms = forms,
-    .summary = "manage the agency's root keys: rotate them, sign requests, apply signed requests",
+    .summary = "manage the agency's root keys: seal and rotate them, sign requests, apply signed requests",
     .details =
         "rotate      puts the next root key in force (root-next.key, from where you keep it) and creates a new next key. All\n"
         "            nodes that are not revoked stay. For partners, a rotation overrides anything signed with a stolen root or\n"
@@ -188,6 +191,8 @@ const struct command cmd_root = {
         "apply       adds a request with enough signatures, or several signed copies of it, to the chain of this directory's\n"
         "            node.\n"
         "passphrase  seals a key file with a new passphrase, wherever the file is kept.\n"
+        "seal        seals the root keys of this directory under a new recovery phrase, which it prints once and does not store.\n"
+        "            A stolen disk then gives no root key away, and backups have the keys.\n"
         "FILE may be - for standard input; for offer, - is standard output.",
     .prints_json = true,
     .options = options,

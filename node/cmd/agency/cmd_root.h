@@ -21,6 +21,7 @@ enum outcome root_suspended(const struct invocation *invocation, const struct ag
 /* Prints the remaining steps for nodes that --restore has reinstated; `before`: the agency before the change. */
 void root_restored_told(const struct invocation *invocation, const struct agency *before);
 enum outcome root_passphrase(const struct invocation *invocation); /* cmd_root_passphrase.c */
+enum outcome root_seal(const struct invocation *invocation);       /* cmd_root_seal.c */
 /* Prints the result, as JSON or a sentence. */
 void root_told(const struct invocation *invocation, const char *change, const struct request *request, bool running);
 

@@ -319,7 +319,8 @@ static enum outcome files_settle(const struct invocation *invocation, const stru
     snprintf(waiting, sizeof waiting, "%s.next", signer->path);
     enum err err = one ? root_places(invocation, signer->path, places->root, places->next) : ERR_MEMORY;
     const bool apart = keys->kind == 0;
-    if (err == OK && apart) err = root_in_token_settle(signer, agency, places->root, places->next);
+    const struct signer *sealing = signer->passphrase.recovery ? signer : agency;
+    if (err == OK && apart) err = root_in_token_settle(signer, sealing, places->root, places->next);
     if (err == OK && !apart) {
         *one = (struct keyfile){.kind = KEYFILE_ROOT};
         memcpy(one->agency_id, keys->agency_id, AGENCY_ID_BYTES);
@@ -328,7 +329,7 @@ static enum outcome files_settle(const struct invocation *invocation, const stru
     }
     if (err == OK && !apart) {
         memcpy(one->sign_seed, keys->sign_seed, SIGN_SEED_BYTES);
-        err = signer_write(agency, places->root, "", one);
+        err = signer_write(sealing, places->root, "", one);
     }
     if (err == OK && !apart && unlink(waiting) != 0) err = ERR_IO;
     if (err == OK && command_has(invocation, "new-ops")) {

@@ -9,6 +9,7 @@
 #include "node/cmd/agency/lastentry.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/setup.h"
+#include "node/identity/root_file.h"
 #include "node/engine/repair/rebuild.h"
 #include "node/formats/json/document_map.h"
 
@@ -124,7 +125,10 @@ static void told(const struct drill *drill) {
                        "Its keys open, and its files are sound.\nBeside cases and settings, it has %s objects and messages and %s "
                        "ledger rows.\n",
                        items, rows);
-        buf_put_format(&out, "A real restore also needs the root key%s.\n",
+        buf_put_format(&out, "A real restore also needs the %s%s.\n",
+                       root_file_of(drill->source.staged, DIR_ROOT_KEY) == ROOT_FILE_SAFE
+                           ? "recovery phrase or token of its root key"
+                           : "root key",
                        drill->adding.passphrase.text ? " and this passphrase" : "");
     }
     command_print_buf(&out);

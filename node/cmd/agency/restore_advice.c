@@ -2,6 +2,7 @@
 
 #include "node/base/dir.h"
 #include "node/base/moment.h"
+#include "node/identity/root_file.h"
 #include "node/engine/policy/policy_file.h"
 
 #include <errno.h>
@@ -57,21 +58,23 @@ static void start_put(struct buf *out, const struct invocation *invocation, cons
 }
 
 void restore_next_tell(const struct invocation *invocation, const struct restore_facts *facts) {
-    char moment[MOMENT_TEXT_BYTES], hex[9] = "OLD", revoke[48], path[DIR_PATH_MAX];
+    char moment[MOMENT_TEXT_BYTES], hex[9] = "OLD", revoke[48];
     struct buf out = {0};
     moment_text(moment, facts->backup_ms);
     if (facts->backup_ms != 0) buf_put_format(&out, "It has the state of %.19sZ.\n", moment);
     if (facts->owner->uid != 0) buf_put_format(&out, "%s belongs to the user %s.\n", invocation->dir, facts->owner->name);
-    const bool root_here = dir_path(path, invocation->dir, DIR_ROOT_KEY) == OK && access(path, F_OK) == 0;
-    buf_put_text(&out, root_here ? "The backup had the root key, so the node's directory has it too: move it off this machine.\n"
-                                 : "The root key was not copied to this machine.\n");
+    const enum root_file root = root_file_of(invocation->dir, DIR_ROOT_KEY);
+    buf_put_text(&out, root == ROOT_FILE_SAFE ? "The root key is in the node's directory again, sealed as it was.\n"
+                       : root == ROOT_FILE_OPEN
+                           ? "The backup had the root key, so the node's directory has it too: run `comity root seal`.\n"
+                           : "The root key was not copied to this machine.\n");
     buf_put_text(&out, "\nNext:\n  1. Make sure that the old node does not run any more.");
     if (!facts->lost || !facts->lost->revoked) {
         if (facts->lost) hex_encode(hex, bytes_of(facts->lost->id, 4));
         (void)snprintf(revoke, sizeof revoke, "node revoke %s --stolen", hex);
         buf_put_text(&out, " Only if its disk was stolen, revoke it first:\n     ");
         command_put(&out, invocation, facts->owner, revoke);
-        buf_put_text(&out, " --key - < ROOT.KEY");
+        if (root == ROOT_FILE_ABSENT) buf_put_text(&out, " --key - < ROOT.KEY");
     }
     buf_put_text(&out, "\n");
     start_put(&out, invocation, facts);

@@ -3,6 +3,7 @@
 #include "crypto/secret.h"
 #include "node/base/dir.h"
 #include "node/identity/offer.h"
+#include "node/identity/recovery_phrase.h"
 
 #include <libgen.h>
 #include <errno.h>
@@ -44,10 +45,15 @@ static enum err key_open(struct signer *out, const struct invocation *invocation
     if (!out->keys) out->keys = secret_new(sizeof *out->keys);
     enum err err = out->keys ? dir_read_given(&sealed, out->path, KEYFILE_BYTES_MAX) : ERR_MEMORY;
     const char *file = out->next ? command_value(invocation, "next-passphrase-file") : NULL;
-    if (err == OK && keyfile_needs_passphrase(bytes_of_buf(&sealed)) && !out->passphrase.text)
+    out->recovery = err == OK && keyfile_needs_recovery(bytes_of_buf(&sealed));
+    if (out->passphrase.recovery != out->recovery) passphrase_free(&out->passphrase);
+    if (out->recovery && !out->passphrase.text)
+        err = recovery_phrase_get(&out->passphrase, command_value(invocation, "recovery-file"), problem);
+    else if (err == OK && keyfile_needs_passphrase(bytes_of_buf(&sealed)) && !out->passphrase.text)
         err = passphrase_get(&out->passphrase, file ? file : command_value(invocation, "passphrase-file"),
                              out->next ? "Passphrase of the next root key: " : "Passphrase of the agency's keys: ", false, problem);
     if (err == OK) err = signer_read(out->keys, &out->ref, bytes_of_buf(&sealed), passphrase_bytes(&out->passphrase));
+    if (err == ERR_PASSPHRASE && out->recovery) snprintf(problem, PASSPHRASE_PROBLEM_MAX, "wrong recovery phrase");
     buf_free(&sealed);
     return err;
 }
@@ -82,7 +88,8 @@ enum err signer_write(const struct signer *signer, const char *path, const char 
     struct random *random = secret_new(sizeof *random);
     if (!random) return ERR_MEMORY;
     random_init_kernel(random);
-    enum err err = keyfile_seal(&sealed, keys, passphrase_bytes(&signer->passphrase), random);
+    enum err err = (signer->passphrase.recovery ? keyfile_seal_recovery
+                                                : keyfile_seal)(&sealed, keys, passphrase_bytes(&signer->passphrase), random);
     if (err == OK) err = signer_place(path, suffix, bytes_of_buf(&sealed));
     buf_free(&sealed);
     secret_free(random);
@@ -251,9 +258,13 @@ enum outcome signer_open(struct signer *out, const struct invocation *invocation
         return given_open(out, invocation, request);
     }
     size_t opened = 0;
+    bool declined = false; /* nobody gave the recovery phrase, and the ops key will do */
     for (const char *const *name = files_of(request); *name; name++) {
-        if (!path_near(out->path, invocation, *name)) continue;
+        if (!path_near(out->path, invocation, *name) || (declined && strcmp(*name, DIR_OPS_KEY) != 0)) continue;
         enum err err = key_open(out, invocation, problem);
+        declined = err == ERR_NOT_FOUND && out->recovery && !command_has(invocation, "recovery-file") &&
+                   !request_is_root(request) && !request_needs_root(request);
+        if (declined) continue;
         if (err == ERR_PASSPHRASE && opened > 0) break; /* that of the other key, which has nothing to say here */
         if (err == OK) err = signer_settle(out, &request->agency, NULL);
         if (err != OK && err != ERR_EXISTS) return key_unopened(out, invocation, err, problem);

@@ -16,6 +16,7 @@ struct signer {
     struct passphrase passphrase; /* that opened it; a file sealed anew gets it again */
     char path[DIR_PATH_MAX];
     struct sign_key key; /* the one of `keys` or `token` that is entitled to sign this record */
+    bool recovery;       /* the file at `path` needs the recovery phrase */
     bool next;           /* it is the next root key that is opened: its passphrase is its own */
 };
 

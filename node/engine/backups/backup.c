@@ -1,6 +1,7 @@
 #include "node/engine/backups/backup.h"
 
 #include "node/access/changed_by.h"
+#include "node/identity/root_file.h"
 #include "node/access/user_rights.h"
 #include "node/neverblock/collect.h"
 #include "node/base/fields.h"
@@ -61,10 +62,12 @@ static enum err part_copy(const char *from, const char *to, const char *folder, 
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const struct backup_seal *seal, const char **name) {
     static const struct backup_seal none;
     char source[DIR_PATH_MAX], target[DIR_PATH_MAX];
+    const bool making = seal != NULL;
     if (!seal) seal = &none;
     for (size_t i = 0; i < BACKUP_FILE_COUNT; i++) {
         *name = backup_files[i].name;
         if (restoring && !backup_files[i].restored) continue;
+        if (making && backup_is_root_key(*name) && root_file_of(from, *name) != ROOT_FILE_SAFE) continue;
         enum err err = dir_path(source, from, *name);
         if (err == OK) err = dir_path(target, to, *name);
         if (err == OK) err = backup_seal_copy(seal, source, target);
@@ -96,8 +99,7 @@ bool backup_extras_each(const char *dir, backup_part_visit *visit, void *context
 
 static bool settings_each(backup_part_visit *visit, void *context) {
     for (const struct backup_file *file = backup_files; file < backup_files + BACKUP_FILE_COUNT; file++)
-        if (!backup_is_root_key(file->name) && !visit(context, file->name, file->needed ? BACKUP_PART_NEEDED : BACKUP_PART_FILE))
-            return false;
+        if (!visit(context, file->name, file->needed ? BACKUP_PART_NEEDED : BACKUP_PART_FILE)) return false;
     return visit(context, DIR_TRUST, BACKUP_PART_FOLDER) && visit(context, LAYOUTS_FOLDER, BACKUP_PART_FOLDER);
 }
 

@@ -8,6 +8,7 @@
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"
+#include "node/identity/root_file.h"
 
 #include <sodium.h>
 #include <stdio.h>
@@ -204,7 +205,8 @@ static void lost_tell(struct engine *engine, const struct matter_visitor *visito
     else
         matter_cause(&matter, "restored.revoke",
                      "the old node %s is not revoked, and this node waits for no more partners: revoke it", hex);
-    matter_command(&matter, "comity node revoke %s --key - < ROOT.KEY", hex);
+    const bool sealed_here = root_file_of(engine->settings.dir, DIR_ROOT_KEY) == ROOT_FILE_SAFE;
+    matter_command(&matter, "comity node revoke %s%s", hex, sealed_here ? "" : " --key - < ROOT.KEY");
     visitor->visit(visitor->context, &matter);
 }
 

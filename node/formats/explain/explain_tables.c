@@ -60,5 +60,5 @@ const struct schema explain_node = LAYOUT("NODE", ID("signing_key", 32), ID("cur
                                           N(8, "not_after_ms"), N(1, "endpoints", 0, 4), ZERO(3));
 const struct schema explain_revoke = LAYOUT("REVOKE", ID("node_id", 16), N(8, "last_good_entry"), ID("hash", 32));
 const struct schema explain_keyfile = LAYOUT("key file", ID("comity-k", 8), N(1, "version", 1, 1), N(1, "kind", 1, 3),
-                                             N(1, "lock", 0, 1), ZERO(1), N(4, "passes", 0, 3), N(4, "memory_kib", 0, 262144),
+                                             N(1, "lock", 0, 2), ZERO(1), N(4, "passes", 0, 3), N(4, "memory_kib", 0, 262144),
                                              ZERO(4), ID("salt", 16), ID("nonce", 24), ID("sealed", 776), ID("tag", 16));

@@ -3,6 +3,7 @@
 import json
 import os
 import pathlib
+import re
 import ssl
 import sys
 import time
@@ -18,7 +19,7 @@ from versions import Version, released  # noqa: E402
 LAYOUT = r"""set -e
 getent passwd comity || useradd --system --home-dir /var/lib/comity comity
 install -d -m 0700 -o comity -g comity /var/lib/comity /var/backups/comity
-mkdir -p /run/systemd/system /tmp/stick
+mkdir -p /run/systemd/system
 rm -f /usr/bin/systemctl
 cat >/usr/bin/systemctl <<'END'
 #!/bin/sh
@@ -75,8 +76,11 @@ def one_command_and_the_start(place):
         if clone.why_not:
             skip("no copy of this machine can be made: " + clone.why_not)
         a, address = Machine(clone), "tcp://127.0.0.1:%d" % free_port()
-        a.root("comity-setup --agency agency.a --listen %s --advertise %s --web 127.0.0.1:%d --passphrase-file /tmp/passphrase "
-               "--root-keys /tmp/stick --backup /srv/backups" % (address, address, a.web_port))
+        said = a.root("comity-setup --agency agency.a --listen %s --advertise %s --web 127.0.0.1:%d --passphrase-file /tmp/passphrase "
+                      "--backup /srv/backups" % (address, address, a.web_port))
+        phrase = re.search(r"(\w{5}-){5}\w{5}", said)[0]
+        check(a.clone.shell("runuser -u comity -- comity root charter --passphrase-file /tmp/passphrase")[0] != 0,
+              "the passphrase on the disk opens no root key")
         a("trust add - --as agency.b --yes", pathlib.Path(b.card_path).read_bytes())
         check_equal(b("trust", "add", place.path("a.card", a("card")), "--as", "agency.a", "--yes").code, 0, "B pins A")
         b.start()
@@ -93,10 +97,10 @@ def one_command_and_the_start(place):
         must(lambda: json.loads(a("status --json"))["backup_at"] > acted or time.sleep(1), 60, "a backup follows by itself", a.log)
         a.root("kill -s KILL $(ps -u comity -o pid=); rm -r /var/lib/comity /etc/credstore /etc/systemd/system/comity.service.d")
 
-        said = a.root("comity restore /srv/backups --key /tmp/stick/root.key --passphrase-file /tmp/passphrase")
+        said = a.root("echo %s >/tmp/phrase; comity restore /srv/backups --recovery-file /tmp/phrase --passphrase-file /tmp/passphrase"
+                      % phrase)
         check("sudo comity-setup --restored" in said, "it says how to start the node", said)
-        check_equal(a.root("find /var/lib/comity ! -user comity -o -name 'root*'"), "",
-                    "all is the user's, and no root key is there")
+        check_equal(a.root("find /var/lib/comity ! -user comity"), "", "all is the user's")
         a.root("comity-setup --restored --passphrase-file /tmp/passphrase")
         check("-/srv/backups" in a.root("cat /etc/systemd/system/comity.service.d/backup.conf"),
               "the service may write its backups")

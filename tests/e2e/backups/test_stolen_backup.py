@@ -1,8 +1,11 @@
 #!/usr/bin/python3
 """What a thief finds in a backup: with a passphrase no secret, and without one a warning has been given."""
 import glob
+import hashlib
+import itertools
 import os
 import pathlib
+import shutil
 import sys
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
@@ -81,6 +84,79 @@ def with_a_passphrase(place):
     victim.write_bytes(victim.read_bytes()[:-1])
     result = a("backup", "--drill", copy, *phrase, env={"TMPDIR": place.dir})
     check(result.code == INTERNAL and "live.key" in result.err.decode(), "a drill names a damaged file", str(result))
+
+
+def list_change(folder, change):
+    """Rewrites a backup folder's list and its checksum, which needs no key."""
+    path, = pathlib.Path(folder).glob("*/comity-backup")
+    text = "".join(line + "\n" for line in change(path.read_text().splitlines()[:-1])).encode()
+    path.write_bytes(text + hashlib.blake2b(text, digest_size=32).hexdigest().encode() + b"\n")
+
+
+@story
+def changed_by_somebody(place):
+    """A restore notices a missing policy and an added card. Taking the seal away does not get past it."""
+    a, stranger = QuickNode(place), place.node("stranger.example", relayed=False)
+    phrase = a.passphrase_set()
+    pathlib.Path(a.dir, "policy.yaml").write_text("version: 1\n")
+    now(a.start())
+    a.stop()
+    check_equal(a("backup", place.path("copy")).code, OK, "a single copy is made")
+    counter = itertools.count()
+
+    def restore(backup, *words):
+        new = place.path("new%d" % next(counter))
+        return comity("restore", backup, "--dir", new, "--key", a.dir + "/root.key", *phrase, *words, program=a.program)
+
+    def refused(backup, why, *words):
+        result = restore(backup, *words)
+        check(result.code == REFUSED and why in result.err.decode(), "refused: " + why, str(result))
+
+    check_equal(restore(place.path("copy")).code, OK, "as it was written, it restores")
+    shutil.copy(stranger.card_path, place.path("copy/trust/stranger.card"))
+    refused(place.path("copy"), "does not fit", "--confirm-partners")
+    os.remove(place.path("copy/comity-backup.seal"))
+    refused(place.path("copy"), "does not fit", "--confirm-partners")
+    for path, content in files(place.path("copy")).items():
+        if content.startswith(b"comity sealed"):
+            path.unlink()
+    refused(place.path("copy"), "  stranger\nIt has NO policy.yaml")
+    check_equal(restore(place.path("copy"), "--confirm-partners").code, OK, "what looks like an earlier backup needs a person")
+
+    list_change(a.folder, lambda lines: [line for line in lines if not line.endswith(" policy.yaml")])
+    refused(a.folder, "does not fit")
+    list_change(a.folder, lambda lines: [lines[0], lines[1].rsplit(" ", 1)[0], *lines[2:]])
+    refused(a.folder, "does not fit", "--confirm-partners")
+    now(a.start())
+    check_equal(restore(a.folder).code, OK, "the next backup is sound")
+
+
+@story
+def root_keys_under_a_phrase(place):
+    """Neither the disk nor a backup gives a root key away, and the phrase brings the agency back, also after a rotation."""
+    a = QuickNode(place)
+    passphrase = a.passphrase_set()
+    check_equal(a("backup", place.path("open")).code, OK, "a copy is made")
+    check_equal(glob.glob(place.path("open") + "/root*"), [], "without the open root keys")
+    words = a("root", "seal", "--json").value["recovery_phrase"]
+    recovery = "--recovery-file", place.path("phrase", words.lower().replace("-", " ") + "\n")
+    check("problem-root-keys" not in a.start()("matter").text, "the matter is gone")
+    check_equal(a("root", "rotate").code, REFUSED, "the passphrase opens no root key")
+    check_equal(a("root", "rotate", "--recovery-file", place.path("wrong", "7" * 30)).code, REFUSED, "nor does another phrase")
+    check_equal(a("root", "rotate", *recovery).code, OK, "the phrase does")
+    check_equal(a("root", "charter").code, REFUSED, "the new root key needs it too")
+    now(a)
+    check_equal(a("backup", place.path("copy")).code, OK, "a second copy is made")
+    a.stop()
+    plain = words.replace("-", "").encode()
+    check(not any(plain in content or words.encode() in content for content in files(a.dir).values()), "no file has the phrase")
+    shutil.rmtree(a.dir)
+    for name, backup in ("folder", a.folder), ("copy", place.path("copy")):
+        new = "--dir", place.path("from-" + name)
+        check_equal(comity("restore", backup, *new, *passphrase, program=a.program).code, REFUSED, "a restore needs the phrase")
+        result = comity("restore", backup, *new, *passphrase, *recovery, program=a.program)
+        check_equal(result.code, OK, "with it the %s restores" % name, str(result))
+        check_equal(comity("root", "rotate", *new, *passphrase, *recovery, program=a.program).code, OK, "with the next root key")
 
 
 @story

@@ -102,11 +102,11 @@ def a_verb_is_no_path(place):
     check_equal(os.listdir(folder), [], "and nothing is copied")
     check("single copy" not in node("status").text, "the status knows no copy")
     check_equal(backup("./now", theirs).returncode, OK, "a path is taken")
-    done = backup("list", subprocess.DEVNULL)
-    check(done.returncode == OK and "warning: 'list'" in done.stderr, "a script gets its copy, and a warning", done.stderr)
-    check_equal(sorted(os.listdir(folder)), ["list", "now"], "both copies are there")
+    for word in "list", "verify", "monday":
+        check_equal(backup(word, subprocess.DEVNULL).returncode, USAGE, "a script is refused too: " + word)
+    check_equal(os.listdir(folder), ["now"], "only that copy is there")
     line = [line for line in node("status").text.splitlines() if "single copy" in line][0]
-    check(os.path.realpath(folder) + "/list" in line and "on the node's own disk" in line, "the status has the last", line)
+    check(os.path.realpath(folder) + "/now" in line and "on the node's own disk" in line, "the status has the last", line)
     os.close(ours)
     os.close(theirs)
 

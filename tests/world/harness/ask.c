@@ -2,6 +2,7 @@
 #define _GNU_SOURCE
 #include "gossip/records/item.h"
 #include "node/base/dir.h"
+#include "node/base/folder.h"
 #include "node/cmd/cli/cmd.h"
 #include "tests/world/parts.h"
 
@@ -89,6 +90,14 @@ int world_command(struct world *world, int argc, char **argv, struct bytes input
     return code;
 }
 
+/* A copy has no open root key. A world's operators keep their root keys with each copy, so that `restore` finds them there. */
+static void root_keys_bring(const char *dir, const char *copy) {
+    static const char *const names[] = {DIR_ROOT_KEY, DIR_ROOT_NEXT};
+    char from[DIR_PATH_MAX], to[DIR_PATH_MAX];
+    for (size_t i = 0; i < 2; i++)
+        if (dir_path(from, dir, names[i]) == OK && dir_path(to, copy, names[i]) == OK) (void)!folder_file_copy(from, to, 0600);
+}
+
 static int ask(struct world *world, size_t node, const char *format, va_list arguments) {
     char line[LINE_BYTES], folder[] = "--dir", *words[WORDS_MAX] = {NULL}, comity[] = "comity";
     int size = vsnprintf(line, sizeof line, format, arguments);
@@ -97,7 +106,10 @@ static int ask(struct world *world, size_t node, const char *format, va_list arg
     int count = 1 + words_of(line, words + 1);
     words[count++] = folder;
     words[count++] = world->nodes[node].dir;
-    return world_command(world, count, words, bytes_of(NULL, 0));
+    const char *copy = strcmp(words[1], "backup") == 0 && words[2][0] == '/' ? words[2] : NULL;
+    const int code = world_command(world, count, words, bytes_of(NULL, 0));
+    if (code == 0 && copy) root_keys_bring(world->nodes[node].dir, copy);
+    return code;
 }
 
 int world_ask(struct world *world, size_t node, const char *line, ...) {

@@ -72,9 +72,6 @@ struct world *story_tools(void) {
 
 struct world *story_root_keys(void) {
     struct world *world = world_open(1, 43);
-    assert_true(dir_make(file_in(world, A, "../one")) == OK && dir_make(file_in(world, A, "../two")) == OK);
-    remedy_fill("MEDIUM-1", "../one");
-    remedy_fill("MEDIUM-2", "../two");
     closes(world, A, "trust.root-keys-here");
     return world;
 }
