@@ -155,8 +155,9 @@ def containers(place):
         path = place.path(name, data)
         check_equal([(hit["line"], hit["value"]) for hit in a("match", path, "--json").values], list(enumerate(values, 1)),
                     "match reads " + name)
-        check_equal([row["value"] for row in a("extract", path, "--json").values], values, "extract reads " + name)
-        check_equal(a("lint", path, "--json").value["objects_read"], 2, "lint reads " + name)
+        named = ["--encoding", "utf-16be"] if "-be" in name else []  # it has no byte order mark, which only a log can do without
+        check_equal([row["value"] for row in a("extract", path, "--json", *named).values], values, "extract reads " + name)
+        check_equal(a("lint", path, "--json", *named).value["objects_read"], 2, "lint reads " + name)
     check_equal(len(a("match", "--json", input=files["utf-16.zip"]).values), 2, "an archive in a pipe")
     unreadable = {name: files["utf-8." + name][:-5] for name in ("gz", "xz", "bz2", "zst", "zip")}
     unreadable |= {"two.zip": zipped({"a": "x", "b": "y"}), "twice.gz": gzip.compress(files["utf-8.xz"]),

@@ -71,11 +71,11 @@ static enum err refuse(struct report *report, uint64_t line, const char *reason)
 }
 
 enum err report_read(struct report *report, struct bytes text) {
+    (void)textlabel_read(&report->label, text); /* also of a refused text, from which a caller may still take identifiers */
     if (!report->converted && html_likely(text))
         return refuse(report, 1, "this is the source of a web page: paste the text that the page shows");
     const uint64_t line = undecoded_line(text);
     if (line > 0) return refuse(report, line, ENCODING_REFUSAL);
-    (void)textlabel_read(&report->label, text);
     if (extract_text(text, on_found, report) != OK || report->texts.failed) return ERR_MEMORY;
     /* A value's sentence may begin in another line. */
     for (size_t i = 0; i < report->count; i++)
