@@ -2,6 +2,7 @@
 
 #include "node/engine/comments/remarks.h"
 #include "node/engine/exchange/traces.h"
+#include "node/engine/notify/notifications.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/recall/ends/ending.h"
 #include "node/engine/runtime/rows.h"
@@ -18,6 +19,7 @@ static const struct pass {
 } PASSES[PASSES_COUNT] = {
     {ROW_DERIVED_AT, 2, traces_take_up},
     {ROW_REMARKS_UNLISTED, 1, remarks_take_up},
+    {ROW_FINDINGS_UNLISTED, 1, notifications_take_up},
 };
 
 static void left_put(struct store_batch *batch, const struct pass *pass, struct pass_left left) {

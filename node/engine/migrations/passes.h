@@ -7,7 +7,7 @@
 #include "crypto/bytes.h"
 #include "node/engine/runtime/state.h"
 
-#define PASSES_COUNT 2
+#define PASSES_COUNT 3
 
 struct passes {
     struct pass_left {

@@ -15,7 +15,6 @@
 
 #define PAUSE_MS   500 /* so that one counting serves many parts */
 #define RETRY_MS   30000
-#define TURN_BYTES (1u << 20)
 
 SCHEMA(part_row, IS(1), FIXED(author), FIXED(to), UINT(number), UINT(mark), UINT(count, 1, FINDINGS_ROWS_MAX), UINT(types),
        UINT(arrived_ms), UINT(until_ms), RECORD(least, secrecy));
@@ -255,55 +254,20 @@ enum err notifications_count(struct engine *engine) {
 
 /* --- the module --- */
 
-enum err notifications_load(struct engine *engine) {
-    struct notifications *state = notifications_of(engine);
-    bool found;
-    enum err err = parts_each(engine, 0, UINT64_MAX, part_enter, engine);
-    if (err == OK) err = rows_get_numbers(engine->store, ROW_KEY(ROW_FINDINGS_UNLISTED), &state->before, 1, &found);
-    if (err != OK || found) return err;
-    struct store_batch *batch = store_batch_new(engine->store);
-    const uint64_t next = store_cursor_next(engine->store);
-    state->before = next > 1 ? next : 0;
-    rows_put_numbers(batch, ROW_KEY(ROW_FINDINGS_UNLISTED), &state->before, 1);
-    store_commit(engine->store, batch, 0);
-    return OK;
-}
+enum err notifications_load(struct engine *engine) { return parts_each(engine, 0, UINT64_MAX, part_enter, engine); }
 
 void notifications_free(struct engine *engine) { hashtable_free(&notifications_of(engine)->table); }
 
-/* Takes up the parts and answers that an earlier release has stored. One on a damaged page stays a plain object. */
-static void unlisted_turn(struct engine *engine) {
-    struct notifications *state = notifications_of(engine);
-    struct walk walk = {.engine = engine,
-                        .depth = WALK_STORED,
-                        .after = state->after,
-                        .before = state->before,
-                        .past_damage = true,
-                        .bytes_max = TURN_BYTES};
-    struct object_view view;
-    struct store_batch *batch = NULL; /* most turns write nothing */
-    while (walk_next(&walk, &view)) {
-        const bool answers = bytes_equal_text(view.item.type, FINDINGS_ANSWER_TYPE);
-        if (!answers && (!finding_part_is(&view.item) || object_ended(engine, &view.head, view.cursor, &view.item))) continue;
-        if (!batch) batch = store_batch_new(engine->store);
-        if (answers) finding_states_take(engine, batch, view.head.agency_id, &view.item);
-        if (!answers) part_note(engine, batch, &(struct arrived){&view.head, view.cursor, &view.item});
-    }
-    walk_leave(&walk);
-    state->after = walk.after;
-    if (walk.done) {
-        if (!batch) batch = store_batch_new(engine->store);
-        state->before = 0;
-        rows_put_numbers(batch, ROW_KEY(ROW_FINDINGS_UNLISTED), &state->before, 1);
-    }
-    if (batch) store_commit(engine->store, batch, 0);
-    engine_wake_at(engine, 0);
+void notifications_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view) {
+    if (bytes_equal_text(view->item.type, FINDINGS_ANSWER_TYPE))
+        finding_states_take(engine, batch, view->head.agency_id, &view->item);
+    else if (finding_part_is(&view->item) && !object_ended(engine, &view->head, view->cursor, &view->item))
+        part_note(engine, batch, &(struct arrived){&view->head, view->cursor, &view->item});
 }
 
 void notifications_work(struct engine *engine) {
     struct notifications *state = notifications_of(engine);
     if (engine->replaying) return;
-    if (state->before != 0) unlisted_turn(engine);
     /* After an error the counts stay stale, and it is tried again. */
     if (state->count_ms != 0 && engine_monotonic_ms(engine) >= state->count_ms) (void)!notifications_count(engine);
     if (state->count_ms != 0) engine_wake_at(engine, state->count_ms);

@@ -43,7 +43,6 @@ struct notification {
 struct notifications {
     struct hashtable table;      /* struct notification */
     uint64_t count_ms;           /* monotonic time of the next counting; 0: none is due */
-    uint64_t after, before;      /* the items between these cursors are from before the upgrade, and unread; `before` 0: none */
     const struct client *sender; /* whose notification is under way; null: nobody's */
     uint64_t sender_ms;          /* monotonic time of its last request */
 };
@@ -70,6 +69,9 @@ enum err parts_each(struct engine *engine, uint64_t first, uint64_t last, part_v
 
 enum err notifications_load(struct engine *engine) MUST_USE;
 void notifications_free(struct engine *engine);
+struct object_view;
+/* For an item that was stored before this module was (migrations/passes.h). */
+void notifications_take_up(struct engine *engine, struct store_batch *batch, const struct object_view *view);
 void notifications_work(struct engine *engine);
 void notifications_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void notifications_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
