@@ -296,6 +296,10 @@ static void test_rows_that_are_taken_back(void **state) {
     const char *later = "value,status\nbad.example,active\nshop.example,false positive\nnever.example,revoked\n";
     world_must(world, A, "publish %s --tlp green --to b", world_file(world, "plain.csv", first));
     assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b", world_file(world, "plain.csv", later)), 3);
+    world_run(world, MINUTE);
+    assert_true(blocks(world, B, "bad.example") && !blocks(world, B, "shop.example"));
+    const char *resting = world_file(world, "plain.csv", "value,status\nbad.example,inactive\nnew.example,active\n");
+    assert_int_equal(world_ask(world, A, "publish %s --tlp green --to b", resting), 3);
     assert_non_null(strstr(world_said(world), "1 of the refused is still published"));
     world_close(world);
     world = world_open(2, 11);

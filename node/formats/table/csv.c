@@ -176,13 +176,14 @@ static void row_refuse(struct csv *csv, struct generate_source *source) {
     const struct intake_place place = csvsource_place(&csv->source, csv->place);
     char id[GENERATE_ID_BYTES];
     options->refuse(options->context, &place, NULL, csv->source.reason);
-    if (!options->unsent || (options->survey && options->survey->running)) return;
+    if ((!options->unsent && !csv->source.disowned) || (options->survey && options->survey->running)) return;
     for (size_t i = 0; i < csv->source.value_count; i++) {
         if (csvsource_values(&csv->source, &csv->row, i, &csv->values) != CSVSOURCE_VALUES) continue;
         for (size_t at = 0; at < csv->values.count; at++) {
             value_set(source, &csv->values, at);
             generate_id(&csv->generate, source, id);
-            options->unsent(options->context, id);
+            if (csv->source.disowned) generate_disown(&csv->generate, source);
+            if (options->unsent) options->unsent(options->context, id);
         }
     }
 }
@@ -548,7 +549,7 @@ enum err csv_finish(struct csv *csv) {
         (void)rows_read(csv, bytes_of_buf(&csv->window), true);
     buf_clear(&csv->window);
     csvleft_end(&csv->left, &csv->place);
-    return csv->error;
+    return csv->error == OK ? generate_finish(&csv->generate, &csv->place) : csv->error;
 }
 
 /* --- rows that another reader has cut --- */

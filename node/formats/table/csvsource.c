@@ -150,6 +150,7 @@ static bool statuses_read(struct csvsource *reader, const struct csvrow *row) {
     char why[CSVSOURCE_REASON_BYTES];
     const struct csvstatus_column *status = csvstatus_objects(&reader->statuses, row);
     if (!status) return true;
+    reader->disowned = csvstatus_disowns(status, csvrow_field(row, status->field));
     csvstatus_reason(why, status, csvrow_field(row, status->field));
     if (status->reading == ROWSTATUS_DATED) {
         csvstatus_held(reader->held_reason, status, reader->table->columns[status->field].name);
@@ -238,10 +239,12 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const cha
     arena_reset(&reader->arena);
     reader->retracted = reader->other_kind = false;
     reader->held = NULL;
+    reader->disowned = false;
     reader->victim = reader->spared = false;
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
     if (!source->told && !victim_read(reader, row)) return false; /* nobody blocks an observation */
     if (objection) snprintf(reader->reason, sizeof reader->reason, "%s", objection);
+    reader->disowned = objection != NULL;
     reader->retracted = objection || !action_read(reader, cell_of(reader, row, COLUMN_ACTION)) || !statuses_read(reader, row);
     if (reader->retracted) return false;
     csvmarks_read(&reader->marks, row, &reader->arena, source);

@@ -40,6 +40,7 @@ struct csvsource {
     struct csvmarks marks;
     struct csvsource_type types[CSVSOURCE_TYPES];
     bool garbled;     /* the cell that was refused last is no value of any kind */
+    bool disowned;    /* the row that was refused last calls its values wrong (csvstatus_disowns) */
     bool retracted;   /* the row or cell that was refused last says that it is no indicator, or no longer one */
     bool victim;      /* the row is about a victim */
     bool spared;      /* ... and gives only the values that the operator means (victims_meant) */

@@ -4,6 +4,7 @@
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/verdict_words.h"
 
 #include <stdio.h>
 
@@ -59,6 +60,13 @@ const struct csvstatus_column *csvstatus_objects(const struct csvstatus *statuse
             return status;
     }
     return NULL;
+}
+
+bool csvstatus_disowns(const struct csvstatus_column *status, struct bytes cell) {
+    char words[8];
+    if (is_formula(status, cell) || status->reading == ROWSTATUS_DATED) return false;
+    if (status->reading == ROWSTATUS_AGAINST || status->use == COLUMN_LABELS || verdict_words_harmless(cell)) return true;
+    return fold(words, sizeof words, cell, false) && strcmp(words, "fp") == 0;
 }
 
 void csvstatus_reason(char out[static TABLE_REASON_BYTES], const struct csvstatus_column *status, struct bytes cell) {

@@ -25,5 +25,7 @@ const struct csvstatus_column *csvstatus_objects(const struct csvstatus *statuse
 void csvstatus_reason(char out[static TABLE_REASON_BYTES], const struct csvstatus_column *status, struct bytes cell);
 /* The same for all rows that a column of ROWSTATUS_DATED holds back. */
 void csvstatus_held(char out[static TABLE_REASON_BYTES], const struct csvstatus_column *status, struct bytes name);
+/* Does such a cell say that the row is wrong or taken back? One that only says "inactive", or that is in doubt, does not. */
+bool csvstatus_disowns(const struct csvstatus_column *status, struct bytes cell);
 
 #endif

@@ -43,6 +43,7 @@ void generate_free(struct generate *generate) {
     buf_free(&generate->text);
     buf_free(&generate->scratch);
     buf_free(&generate->marks);
+    buf_free(&generate->disowned);
     repeats_free(&generate->repeats);
     arena_free(&generate->texts);
 }
@@ -379,6 +380,10 @@ static enum err repeat_take(struct generate *generate, const struct generate_sou
     return OK;
 }
 
+static struct repeats *repeats_of(struct generate *generate) {
+    return generate->options->repeats ? generate->options->repeats : &generate->repeats;
+}
+
 enum err generate_indicator(struct generate *generate, const struct generate_source *source, struct intake_place place) {
     struct buf *text = &generate->text;
     struct item *item = &generate->item;
@@ -387,7 +392,6 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     struct survey *survey = generate->options->survey;
     survey_value(survey, place.line);
     if (survey && survey->running) return OK;
-    struct repeats *repeats = generate->options->repeats ? generate->options->repeats : &generate->repeats;
     uint64_t random = put_id(generate, id, source);
     item->tlp = tlp_stricter(source->tlp, generate->options->tlp);
     enum err err = put_marks(generate, source);
@@ -427,7 +431,7 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
     if (generate->scratch.failed) return ERR_MEMORY;
     if (buf_result(text) != OK) return buf_result(text);
     if (generate->options->leave_out &&
-        repeats_add(repeats, random, bytes_of_buf(text), source->person ? TLP_CLEAR : item->tlp) == REPEATS_OTHER)
+        repeats_add(repeats_of(generate), random, bytes_of_buf(text), source->person ? TLP_CLEAR : item->tlp) == REPEATS_OTHER)
         return repeat_take(generate, source, place);
     item->type = bytes_of_text(type);
     item->id = bytes_of(text->data + id_at, id_size);
@@ -444,6 +448,27 @@ void generate_id(struct generate *generate, const struct generate_source *source
     char uuid[UUID_CHARS + 1];
     put_id(generate, uuid, source);
     snprintf(out, GENERATE_ID_BYTES, "%s--%s", source->told ? "observed-data" : "indicator", uuid);
+}
+
+void generate_disown(struct generate *generate, const struct generate_source *source) {
+    char uuid[UUID_CHARS + 1];
+    if (!generate->options->withdraw || (generate->options->survey && generate->options->survey->running)) return;
+    const uint64_t random = put_id(generate, uuid, source);
+    repeats_forget(repeats_of(generate), random);
+    buf_put_u64(&generate->disowned, random);
+    buf_put_raw(&generate->disowned, uuid, UUID_CHARS);
+}
+
+enum err generate_finish(struct generate *generate, const struct intake_place *place) {
+    char id[GENERATE_ID_BYTES];
+    if (generate->disowned.failed) return ERR_MEMORY;
+    for (struct cursor in = cursor_of(bytes_of_buf(&generate->disowned)); in.left > 0;) {
+        const bool listed = repeats_has(repeats_of(generate), cursor_u64(&in));
+        snprintf(id, sizeof id, "indicator--%.*s", UUID_CHARS, (const char *)cursor_take(&in, UUID_CHARS).data);
+        if (!listed) generate->options->withdraw(generate->options->context, place, id);
+    }
+    buf_clear(&generate->disowned);
+    return OK;
 }
 
 /* --- persons and identifiers --- */

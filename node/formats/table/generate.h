@@ -51,6 +51,7 @@ struct generate {
     char now[MOMENT_TEXT_BYTES];
     struct buf text, scratch, marks;
     struct repeats repeats;
+    struct buf disowned;             /* of generate_disown: for each value its key in `repeats`, and its UUID as text */
     unsigned namesake;               /* how many earlier persons of the input have the id of the one under way */
     bool national_told;              /* the operator knows that a telephone number lacks its country */
     struct unknown_markings unclear; /* of the value under way */
@@ -81,6 +82,11 @@ enum err generate_indicator(struct generate *generate, const struct generate_sou
 /* The id that generate_indicator would give to the value. */
 #define GENERATE_ID_BYTES (sizeof "observed-data--" + UUID_CHARS)
 void generate_id(struct generate *generate, const struct generate_source *source, char out[static GENERATE_ID_BYTES]);
+
+/* The input calls the value a false positive, or revoked. At generate_finish its earlier indicator is withdrawn, unless a later row
+   lists the value again. Fails only with ERR_MEMORY. */
+void generate_disown(struct generate *generate, const struct generate_source *source);
+enum err generate_finish(struct generate *generate, const struct intake_place *place) MUST_USE;
 
 /* Likewise for a person: an identity; or, if the record has no name, an indicator for each of its identifiers. `source` has the
    labels and the description. */

@@ -191,16 +191,17 @@ static enum err value_put(struct list *list, struct generate_source *source, con
         refuse_at(list, (harmless ? intake_retracted : intake_other_kind)(list->place), list->written, advice);
         return OK;
     }
+    source->observable = reading->value;
+    source->written = reading->written;
+    source->port = reading->port;
+    source->print = reading->print;
     if (verdict_words_harmless(list->remark) || verdict_words_harmless(source->description)) {
+        generate_disown(&list->generate, source);
         refuse_at(list, intake_retracted(list->place), list->written, "its note says that it is no indicator");
         return OK;
     }
     list->entered = !list->indented;
     if (list->indented) survey_indented(list->options->survey);
-    source->observable = reading->value;
-    source->written = reading->written;
-    source->port = reading->port;
-    source->print = reading->print;
     return generate_indicator(&list->generate, source, list->place);
 }
 
@@ -565,7 +566,7 @@ enum err list_finish(struct list *list) {
     if (list->error == OK && list->line_bytes > 0) line_end(list, bytes_of(NULL, 0));
     if (list->place.index > 0) list->section.begun = true;
     if (list->continued) *list->continued = list->section;
-    return list->error;
+    return list->error == OK ? generate_finish(&list->generate, &list->place) : list->error;
 }
 
 bool list_section_aside(const struct list_section *section) {

@@ -37,3 +37,10 @@ enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes
     *slot = now;
     return REPEATS_NEW;
 }
+
+bool repeats_has(const struct repeats *repeats, uint64_t id) { return hashtable_find(&repeats->values, id) != NULL; }
+
+void repeats_forget(struct repeats *repeats, uint64_t id) {
+    struct repeats_slot *slot = hashtable_find(&repeats->values, id);
+    if (slot) hashtable_remove(&repeats->values, slot);
+}

@@ -19,5 +19,7 @@ void repeats_free(struct repeats *repeats);
 /* Records a value, and returns whether it appeared before. `id` is 8 random bytes of the value's id, and `text` all its details. It
    counts as new under a stricter label, and if memory runs out. */
 enum repeats_said repeats_add(struct repeats *repeats, uint64_t id, struct bytes text, enum tlp tlp);
+bool repeats_has(const struct repeats *repeats, uint64_t id);
+void repeats_forget(struct repeats *repeats, uint64_t id);
 
 #endif
