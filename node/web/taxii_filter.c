@@ -179,7 +179,7 @@ enum err taxii_next_write(struct buf *out, const struct taxii_filter *filter, co
     buf_put_u64(&plain, filter->position);
     buf_put_u64(&plain, filter->shown_us);
     buf_put_u16(&plain, (uint16_t)filter->limit);
-    buf_put_u8(&plain, (uint8_t)(filter->versions | (filter->all_versions ? 0x80 : 0)));
+    buf_put_u8(&plain, (uint8_t)(filter->versions | (filter->all_versions ? 0x80 : 0) | (filter->polls ? 0x40 : 0)));
     buf_put_u8(&plain, (uint8_t)filter->specs);
     buf_put_u8(&plain, (uint8_t)filter->moment_count);
     for (size_t i = 0; i < filter->moment_count; i++) buf_put_u64(&plain, filter->moments[i]);
@@ -224,7 +224,8 @@ bool taxii_next_plain(struct taxii_filter *out, uint8_t collection[static UUID_B
     out->shown_us = cursor_u64(&in);
     out->limit = cursor_u16(&in);
     unsigned versions = cursor_u8(&in);
-    out->versions = versions & 0x7f;
+    out->versions = versions & 0x3f;
+    out->polls = (versions & 0x40) != 0;
     out->all_versions = (versions & 0x80) != 0;
     out->specs = cursor_u8(&in);
     out->moment_count = cursor_u8(&in);

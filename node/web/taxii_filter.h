@@ -26,6 +26,7 @@ struct taxii_filter {
     uint64_t limit;    /* 1 to TAXII_LIMIT_MAX */
     unsigned versions; /* CONTROL_VERSION_ bits; 0 with `all` or moments only */
     bool all_versions;
+    bool polls; /* the first request had added_after, so the client may have objects that were recalled since */
     /* The exit checked against the engine's policy: POLICY_TAXII, except for a feed or a list. */
     enum policy_exit exit;
     uint64_t moments[TAXII_MOMENTS_MAX]; /* versions by their `modified`, microseconds */

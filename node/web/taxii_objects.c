@@ -10,6 +10,7 @@
 #include "node/web/taxii_definitions.h"
 #include "node/web/taxii_media.h"
 #include "node/web/taxii_page.h"
+#include "node/web/taxii_recalls.h"
 #include "node/web/web_state.h"
 #include "node/control/requests_objects.h"
 
@@ -149,6 +150,7 @@ static bool filter_read(struct web_request *request, const struct web_collection
         MHD_get_connection_values(request->connection, MHD_GET_ARGUMENT_KIND, on_argument, &query);
         taxii_filter_finish(filter);
         filter->shown_us = filter->after_us;
+        filter->polls = filter->after_us > 0;
     } else {
         *result = query_refused(request, "next: not one that this server gave; begin again without it");
         return false;
@@ -236,18 +238,24 @@ static enum MHD_Result list_filtered(struct web_request *request, const struct w
     if (err != OK) return listing_failed(request, &listing, err);
     filter->limit -= listing.page.count;
     /* Most polls find nothing new: they cost the engine nothing. */
+    const bool recalls = list == TAXII_OBJECTS && !one && taxii_recalls_wanted(web, filter);
     bool nothing = filter->limit == 0;
     nothing |= filter->after_us > 0 && filter->after_us >= atomic_load(&web->newest_us);
     nothing |= filter->position > 0 && filter->position >= atomic_load(&web->newest_cursor);
-    while (!nothing) {
+    struct taxii_page recalled = {0};
+    if (recalls) err = taxii_recalls_find(&recalled, web, filter, labels);
+    nothing &= recalled.count == 0 || filter->limit == 0;
+    while (err == OK && !nothing) {
         err = web_page(web, filter, labels, on_record, &listing, &end);
         if (err == OK) err = taxii_page_settle(&listing.page, web, filter, labels);
-        if (err != OK) return listing_failed(request, &listing, err);
         /* If all objects were skipped and more follow, continue instead of returning an empty page. */
         if (!end.more || listing.page.count > 0 || clock_monotonic_ms() > deadline_ms) break;
         filter->position = end.after;
     }
     filter->limit = limit;
+    if (err == OK) taxii_recalls_merge(&listing.page, &recalled, limit, &end);
+    taxii_page_free(&recalled);
+    if (err != OK) return listing_failed(request, &listing, err);
     if (one && listing.page.count == 0 && filter->after_us == 0 && filter->position == 0) {
         taxii_page_free(&listing.page);
         return web_error(request, MHD_HTTP_NOT_FOUND, "There is no such object in this collection");

@@ -246,6 +246,31 @@ def deletions(place):
 
 
 @story
+def recalls_for_pollers(place):
+    """A tool that polls gets a recalled indicator as a revoked version without its value, once and in the order of dates."""
+    author, node = web_mesh(place, "agency.a", "agency.b")
+    web = Web(node, "soc", token(node, "soc", "--max-label", "TLP:GREEN", "--rate", "10000"))
+    path = web.collection("all") + "objects/"
+    wrong, secret, later = indicator("wrong.example"), indicator("secret.example"), indicator("later.example")
+    author.publish_good([secret], "TLP:AMBER", [node])
+    author.publish_good([wrong], "TLP:GREEN", [node])
+    wait_ids(web, 1)
+    since = {"added_after": moments(web)[-1], "match[type]": "indicator"}
+    for each in (secret, wrong):
+        check_equal(author("recall", each["id"], "--reason", "a mistake").code, OK, "the author recalls")
+    must(lambda: web.all(path, since), 20, "the poll has news")
+    author.publish_good([later], "TLP:GREEN", [node])
+    must(lambda: len(web.all(path, since)) > 1, 20, "and a later object")
+    for limit in ("1", "100"):
+        news = web.all(path, {**since, "limit": limit})
+        check_equal([(each["id"], each.get("revoked", False)) for each in news], [(wrong["id"], True), (later["id"], False)],
+                    "in pages of %s, and nothing above the token's label" % limit)
+    check(news[0]["modified"] > wrong["modified"] and "wrong.example" not in json.dumps(news), "a later version, without the value", news)
+    check_equal(web.all(path, {**since, "added_after": web(path, since).headers["x-taxii-date-added-last"]}), [], "the next poll is empty")
+    check_equal(web.ids(), [later["id"]], "a first read has no recalls")
+
+
+@story
 def labels(place):
     """What a token may not see shows nowhere: in no collection, no page, no count, no date."""
     a, b = web_mesh(place, "agency.a", "agency.b")

@@ -44,6 +44,7 @@ struct feed_state {
 #define PAGE_IDS_MAX   32
 struct page_state {
     bool active;
+    bool recalls; /* of the withdrawals, only those are listed that a TAXII client has to hear of */
     uint64_t after, count, limit, looked;
     /* for TAXII: the cursor at which the reply began, and a key that identifies the client and its query; both serve to record
        which objects the client has been shown (node/engine/siblings/shown.h) */

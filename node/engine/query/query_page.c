@@ -1,6 +1,6 @@
 /* The web process's queries on the stored pages: objects after a time or a cursor, in order of arrival, in batches of limited size.
    If `versions` is CONTROL_VERSION_GONE alone, the reply lists the withdrawals of the last month, and the cursor is a number of the
-   withdrawal list. */
+   withdrawal list. With a time as well, it lists the recalls since then that have left the reader no version of their objects. */
 #include "node/base/clock.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
@@ -135,7 +135,7 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     if (err != OK)
         engine_fail(engine, "the withdrawal of %s (row %" PRIu64 ") cannot be sent: %s", row->id, row->number, err_text(err));
     const struct page_record record = {.cursor = row->number,
-                                       .added_us = row->time_ms * 1000,
+                                       .added_us = tombstone_added_us(row),
                                        .tlp = row->tlp,
                                        .versions = CONTROL_VERSION_GONE,
                                        .author = bytes_of_text(engine_agency_name(engine, row->author)),
@@ -147,6 +147,43 @@ static void tombstone_put(struct engine *engine, struct client *client, const st
     buf_free(&encoded);
 }
 
+/* Has the object ended in a way that its reader cannot know of, and left it no version of any author? */
+static bool is_recall(struct engine *engine, const struct page_state *page, const struct tombstone_row *row) {
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS};
+    struct object_view view;
+    struct sight sight;
+    bool left = false;
+    if (row->cause == TOMBSTONE_EXPIRY || row->cause == TOMBSTONE_RETENTION) return false;
+    if (!types_take(page, bytes_of_text(row->type)) || !ids_take(page, bytes_of_text(row->id))) return false;
+    sight_open(&sight, engine, page->exit, page->labels, &page->scope);
+    walk_find(&walk, found_id(bytes_of_text(row->id)));
+    while (!left && walk_next(&walk, &view)) left = bytes_equal_text(view.item.id, row->id) && sight_allows(&sight, &view);
+    walk_leave(&walk);
+    return !left;
+}
+
+static bool on_first(void *context, const struct tombstone_row *row) {
+    *(struct tombstone_row *)context = *row;
+    return false;
+}
+
+/* Finds the number after which the withdrawals are later than this time. */
+static enum err tombstones_at(struct engine *engine, uint64_t added_us, uint64_t *out) {
+    uint64_t low = tombstones_of(engine)->first - 1, high = tombstones_of(engine)->last;
+    while (low < high) {
+        struct tombstone_row row = {0};
+        const uint64_t middle = low + (high - low) / 2;
+        const enum err err = tombstones_each(engine, middle, on_first, &row);
+        if (err != OK) return err;
+        if (row.number > middle && tombstone_added_us(&row) <= added_us)
+            low = row.number;
+        else
+            high = middle;
+    }
+    *out = low;
+    return OK;
+}
+
 static bool on_tombstone(void *context, const struct tombstone_row *row) {
     struct tombstone_walk *walk = context;
     struct page_state *page = &query_client_of(walk->client)->page;
@@ -154,7 +191,8 @@ static bool on_tombstone(void *context, const struct tombstone_row *row) {
     if (walk->full) return false;
     bool shown = ((page->labels >> row->tlp) & 1) != 0 && ((row->exits >> page->exit) & 1) != 0;
     page->looked++;
-    if (shown && tombstone_within(walk->engine, row, &page->scope)) tombstone_put(walk->engine, walk->client, row);
+    if (shown && tombstone_within(walk->engine, row, &page->scope) && (!page->recalls || is_recall(walk->engine, page, row)))
+        tombstone_put(walk->engine, walk->client, row);
     page->after = row->number;
     return true;
 }
@@ -281,7 +319,10 @@ enum err query_page(struct engine *engine, struct client *client, const struct f
     *page = (struct page_state){0};
     if (!page_read(page, ask)) return server_refuse(client, ERR_FORMAT, "the question is not well formed");
     if (!page_narrow(page, &client->principal)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    enum err err = after_us > 0 ? store_cursor_at(engine->store, after_us, &cursor) : OK;
+    page->recalls = after_us > 0 && page->versions == CONTROL_VERSION_GONE;
+    enum err err = page->recalls  ? tombstones_at(engine, after_us, &cursor)
+                   : after_us > 0 ? store_cursor_at(engine->store, after_us, &cursor)
+                                  : OK;
     for (size_t i = 0; i < page->id_count && err == OK; i++)
         err = found_add(&page->hits, engine, found_id(bytes_of_text(page->ids[i])));
     if (err != OK) {

@@ -184,13 +184,24 @@ bool tombstone_within(const struct engine *engine, const struct tombstone_row *r
     return scope_takes(scope, group) && (scope->earlier || (scope->withheld & kinds) == 0);
 }
 
+/* The time of the next row: now, or as much later as tombstone_added_us needs. */
+static uint64_t row_time_ms(struct engine *engine) {
+    struct tombstones *gone = tombstones_of(engine);
+    const uint64_t now_ms = engine_wall_ms(engine), added_ms = (engine->added_next_us + 999) / 1000;
+    gone->row_ms += gone->next % 1000 == 0;
+    if (gone->row_ms < now_ms) gone->row_ms = now_ms;
+    if (gone->row_ms < added_ms) gone->row_ms = added_ms;
+    return gone->row_ms;
+}
+
 static void row_add(struct engine *engine, struct store_batch *batch, const struct withdrawn *object, const struct permit *grant,
                     enum tombstone_cause cause) {
     const struct item *item = object->item;
-    struct tombstone_row row = {.cursor = object->cursor, .time_ms = engine_wall_ms(engine), .cause = cause, .tlp = item->tlp};
+    struct tombstone_row row = {.cursor = object->cursor, .cause = cause, .tlp = item->tlp};
     struct buf *rows = &tombstones_of(engine)->rows;
     row.exits = tombstones_exits(engine, object->head, item, object->author, grant);
     if (row.exits == 0) return; /* no exit showed it */
+    row.time_ms = row_time_ms(engine);
     const unsigned kinds = sensitive_itself(item);
     row.exits |= (kinds & GETS_DISCUSSIONS ? TOMBSTONE_DISCUSSION : 0) | (kinds & GETS_PERSONAL ? TOMBSTONE_PERSONAL : 0);
     row.asserted = TOMBSTONE_ASSERTED | asserted_exits(engine, object->cursor, item, object->author);
@@ -245,6 +256,7 @@ void tombstones_seal(struct engine *engine, struct store_batch *batch) {
     const struct tombstones *gone = tombstones_of(engine);
     chunk_put(engine, batch);
     if (gone->next > gone->last + 1) ends_put(batch, gone->first, gone->next - 1);
+    if (engine->added_next_us < (gone->row_ms + 1) * 1000) engine->added_next_us = (gone->row_ms + 1) * 1000;
 }
 
 void tombstones_dropped(struct engine *engine) {

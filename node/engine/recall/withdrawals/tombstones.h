@@ -77,6 +77,9 @@ struct tombstone_row {
     char id[ITEM_ID_BYTES_MAX + 1];
 };
 
+/* The row's place among the dates at which objects were added. No two rows or objects have the same, and it rises with the rows. */
+static inline uint64_t tombstone_added_us(const struct tombstone_row *row) { return row->time_ms * 1000 + row->number % 1000; }
+
 /* A revoked node whose objects are being added to the withdrawal list. */
 struct tombstone_cut {
     bool active;
@@ -94,6 +97,7 @@ struct tombstones {
     uint64_t last;   /* number of the withdrawal list's newest record that is on disk */
     uint64_t next;   /* number that the next record added to the withdrawal list will get */
     struct buf rows; /* withdrawal records that are not in a store batch yet */
+    uint64_t row_ms; /* the time of the last one */
     /* cached policy result: bit n is set if exit n may show an object with the properties in the decision_* fields */
     unsigned decided;
     bool decision_set, decision_foreign;
