@@ -6,6 +6,13 @@
 #define LOOKUP_RATE  5000
 #define NO_SIGHTINGS "# This token reports no sightings: that needs --sightings.\n"
 #define COPIES       "# The tool keeps copies, and does not learn of recalls: let it expire them, or reload all regularly.\n"
+#define MISP_FEED(path)                                                                                                            \
+    "# Sync Actions, Feeds, Add Feed:\n"                                                                                           \
+    "Input source:  Network\n"                                                                                                     \
+    "Source format: MISP Feed\n"                                                                                                   \
+    "URL:           $U" path "\n"                                                                                                  \
+    "Headers:       Authorization: Bearer $T\n"                                                                                    \
+    "Distribution:  Inherit from feed\n"
 
 /* Configuration templates for tools that connect to this node with a token. In a template, $U stands for the node's address, $N for
    the token's name, $T for the token, $S for whether the token may report sightings (true or false), and $! for a line that says so
@@ -66,19 +73,16 @@ static const struct token_tool {
      "from pymisp import PyMISP\n"
      "misp = PyMISP('$U', '$T', ssl='web.crt')\n$!"},
     {"misp", TOKEN_MISP_FEED,
-     "# Sync Actions, Feeds, Add Feed:\n"
-     "Input source:  Network\n"
-     "Source format: MISP Feed\n"
-     "URL:           $U/misp\n"
-     "Headers:       Authorization: Bearer $T\n"
-     "Distribution:  Inherit from feed\n"},
+     "# This feed carries the recalls of your agency's events too. For the MISP in which your agency writes them, use --for\n"
+     "# misp-source: this feed would overwrite them there.\n" MISP_FEED("/misp/others")},
+    {"misp-source", TOKEN_MISP_FEED, MISP_FEED("/misp")},
     {"opencti", TOKEN_TAXII | TOKEN_MISP_FEED | TOKEN_MISP_API,
      "# Data, Ingestion, TAXII Feeds:\n"
      "TAXII server URL:    $U/taxii2/api/\n"
      "TAXII version:       TAXII 2.1\n"
      "TAXII collection:    all\n"
      "Authentication type: Bearer token\n"
-     "Token:               $T\n" COPIES},
+     "Token:               $T\n"},
     {"crowdsec", TOKEN_CROWDSEC,
      "# In the configuration of a bouncer. Give each bouncer a token of its own.\n"
      "# crowdsec-firewall-bouncer 0.0.25 with nftables blocks only the first address of a network.\n"

@@ -4,7 +4,8 @@
 
 #include "node/access/tokens.h"
 
-#define TOKEN_SETTINGS_TOOLS "wazuh graylog splunk elastic cortex intelmq misp2sentinel zeek pymisp misp opencti crowdsec firewall"
+#define TOKEN_SETTINGS_TOOLS                                                                                                       \
+    "wazuh graylog splunk elastic cortex intelmq misp2sentinel zeek pymisp misp misp-source opencti crowdsec firewall"
 
 struct token_tool;
 /* Finds the settings template for the tool with this name; null: the tool is unknown. */

@@ -242,7 +242,7 @@ def lists(place):
     must(lambda: served("/misp/others/") > 1767225600, 20, "for other MISPs its time rises")
     check_equal(served("/misp/"), 1767225600, "for its source it does not")
     times = [next(int(each["Event"]["timestamp"]) for each in json.loads(b("export", "misp", *words).out)["response"] if each["Event"]["uuid"] == own["uuid"])
-             for words in ([], ["--for-others"])]
+             for words in (["--for-source"], [])]
     check(times[0] == 1767225600 < times[1], "and so it is in an export", times)
     check_equal(b("recall", "indicator--" + own["Attribute"][0]["uuid"], "--reason", "x").code, OK, "the rest of that event goes")
     check_equal(a("recall", "indicator--" + keys[1], "--reason", "x").code, OK, "the other one goes as well")

@@ -178,15 +178,15 @@ static enum outcome options_read(struct work *work, struct export_options *optio
         return command_usage(invocation, "%s writes several files: give --out FOLDER", work->format->name);
     if (options->kinds_wanted && !carries_values(work->format))
         return command_usage(invocation, "--kind: %s carries objects, not values", work->format->name);
-    if (command_has(invocation, "for-others") && !writes_misp(work))
-        return command_usage(invocation, "--for-others is for misp and misp-feed");
+    if (command_has(invocation, "for-source") && !writes_misp(work))
+        return command_usage(invocation, "--for-source is for misp and misp-feed");
     if (command_has(invocation, "misp-published") && work->format != &export_misp_feed)
         return command_usage(invocation, "--misp-published is for misp-feed");
     /* The node has a catalogue for each filter, and states deletions against it. A moving start would make a new one each time. */
     uint64_t span_ms;
     if (work->format == &export_misp_feed && when_span_parse(&span_ms, dealing_value(invocation, "since")))
         return command_usage(invocation, "--since: a MISP feed needs the same start in each run, to state deletions; give a date");
-    options->misp_source = command_has(invocation, "for-others") ? NULL : work->agency;
+    options->misp_source = command_has(invocation, "for-source") ? work->agency : NULL;
     options->format = work->format;
     options->now_ms = clock_wall_ms();
     options->sink = (struct export_sink){.context = work, .open = sink_open, .write = sink_write};
@@ -335,7 +335,7 @@ static enum outcome feed_write(struct work *work, struct client *client, const s
     const struct export_options *options = export_options_of(work->export);
     struct asking asking = {client, OUTCOME_SUCCESS};
     const struct ask_misp_feed feed = {
-        .others = command_has(work->invocation, "for-others"),
+        .others = !command_has(work->invocation, "for-source"),
         .published = command_has(work->invocation, "misp-published"),
         .distribution = options->distribution,
         .choice = {ask->tlp_max, options->kinds_wanted, ask->type, ask->author, ask->filter, ask->subscription}};
@@ -407,7 +407,8 @@ static const struct command_option options_known[] = {
     {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
     {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
     {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
-    {"for-others", NULL, "for misp: recalls also raise the time of this agency's own events; never load that into their source"},
+    {"for-source", NULL, "for the MISP in which this agency writes its events: those keep their time, so that it overwrites none"},
+    {"for-others", NULL, NULL},
     {"misp-published", NULL,
      "for misp-feed: events above TLP:CLEAR are published too. First set the feed's distribution in MISP to \"Inherit from feed\", "
      "or MISP passes these events on to other servers"},

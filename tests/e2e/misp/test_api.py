@@ -370,7 +370,7 @@ def settings(place):
     node, _ = web_mesh(place, "agency.a", "agency.b")
     refused = node("token", "add", "x", "--for", "nonesuch")
     check_equal((refused.code, node("token", "list", "--json").value), (USAGE, []), "an unknown tool gets no token")
-    tools = re.search(r"one of ([a-z0-9 ]+)", str(refused))[1].split()
+    tools = re.search(r"one of ([a-z0-9 -]+)", str(refused))[1].split()
     context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
     for tool in tools:

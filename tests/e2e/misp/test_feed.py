@@ -120,7 +120,7 @@ def misp_events(place):
 def own_events(place):
     """The MISP that an event came from never gets it as newer, also if a partner's copy came first; other MISPs do."""
     a, b = place.mesh("agency.a", "agency.b")
-    source, other = Subscriber(folder_reader(b)), Subscriber(folder_reader(b, "--for-others"))
+    source, other = Subscriber(folder_reader(b, "--for-source")), Subscriber(folder_reader(b))
     a.publish_good(event("copied", [attribute("copy.example")]), None, [b])
     comes_to(other, ["copy.example"], "the partner's copy is there")
     b.publish_good(event("copied", [attribute("original.example")]), None, [a])

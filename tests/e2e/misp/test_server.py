@@ -97,7 +97,7 @@ def subscribe(url):
 def analyst_shares_by_a_tag(place):
     """What the analyst does in MISP arrives at the partner, and what the partner sent into MISP does not come back."""
     node, partner = place.mesh("cert.example", "police.example")
-    misp = Misp(folder_reader(node))
+    misp = Misp(folder_reader(node, "--for-source"))
 
     def comes_to(values, text, *words):
         code, row = fetch(node, *(words or ("now", "misp")))
@@ -159,7 +159,7 @@ def own_events_are_not_overwritten(place):
     if REAL:
         skip("it only plays the tape")
     node = place.alone("cert.example")
-    misp = Misp(folder_reader(node))
+    misp = Misp(folder_reader(node, "--for-source"))
     with server(misp.answer) as url:
         for step, words in (("first", ["add", "misp", url, "--credentials", place.path("key", KEY), "--tlp", "green", "--tag",
                                        "share"]),

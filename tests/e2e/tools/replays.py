@@ -203,7 +203,7 @@ class Misp(Client):
     kind = "misp"
 
     def read(self, name):
-        return self.web(self.setting("/misp") + "/" + name, Accept="*/*", Authorization="Bearer " + self.made["token"]).value
+        return self.web(self.setting("/misp/others") + "/" + name, Accept="*/*", Authorization="Bearer " + self.made["token"]).value
 
     def knows(self, value):
         return value in self.stored.setdefault("server", Subscriber(self.read)).fetch().detects()
