@@ -36,8 +36,11 @@ static enum err question_take(struct hooks *hooks, struct bytes body) {
     struct told_hook told;
     if (!told_hook_read(&told, body)) return ERR_FORMAT;
     pthread_mutex_lock(&hooks->lock);
-    for (size_t i = 0; i < hooks->file.count; i++)
-        if (bytes_equal_text(told.name, hooks->file.hooks[i].name)) hooks->work[i].asked = told.number;
+    for (size_t i = 0; i < hooks->file.count; i++) {
+        if (!bytes_equal_text(told.name, hooks->file.hooks[i].name)) continue;
+        hooks->work[i].asked = told.number;
+        hooks->work[i].set_aside = 0;
+    }
     hooks->told = false; /* a hook that hangs does not answer by itself */
     pthread_cond_broadcast(&hooks->changed);
     pthread_mutex_unlock(&hooks->lock);

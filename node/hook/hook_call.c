@@ -1,7 +1,8 @@
 /* hook_call: one run of a hook's program: its standard input is fed, its output goes to the log, and how it ended is told. */
-#define _GNU_SOURCE /* pipe2 */
+#define _GNU_SOURCE /* pipe2, memmem */
 #include "node/hook/hook_state.h"
 
+#include "node/base/fields.h"
 #include "node/hook/launcher.h"
 
 #include <errno.h>
@@ -94,6 +95,16 @@ static void last_line(const struct call *call, char *out, size_t size) {
     snprintf(out, size, "%s%.160s", end > begin ? ": " : "", safe);
 }
 
+/* A program that has passed over lines, which would fail for ever, ends its output with {"set_aside":N}. */
+static uint64_t set_aside_count(const struct call *call) {
+    static const char key[] = "{\"set_aside\":";
+    const char *found = memmem(call->output, call->output_bytes, key, strlen(key));
+    uint64_t count = 0;
+    if (!found) return 0;
+    struct bytes rest = bytes_of(found + strlen(key), (size_t)(call->output + call->output_bytes - found) - strlen(key));
+    return fields_number(&count, fields_split(&rest, '}'), UINT32_MAX) ? count : 0;
+}
+
 static enum err judge(const struct call *call, const struct launch_result *result, char why[static HOOK_WHY_BYTES]) {
     const char *program = call->hook->command.words[0];
     char said[180];
@@ -157,6 +168,7 @@ enum err hook_call(struct hook_work *work, struct bytes input, char why[static H
         hook_busy(work, true);
         if (ended && launcher_result(&result, bytes_of_buf(&bytes))) {
             err = judge(&call, &result, why);
+            if (err == OK) hook_count(work, &work->set_aside, set_aside_count(&call));
         } else {
             snprintf(why, HOOK_WHY_BYTES, "the launcher of programs is gone");
             err = over ? ERR_CLOSED : ERR_IO;

@@ -18,8 +18,8 @@ static void hook_put(struct buf *out, const struct hook_work *work) {
                  KEY("name", work->hook->name), KEY("objects", work->objects),
                  KEY("problem", hangs ? work->hanging : work->problem),
                  KEY("retry_s", work->next_ms > now_ms ? (work->next_ms - now_ms + 999) / 1000 : 0),
-                 KEY("running", (bool)(work->running && !hangs)), KEY("subscription", work->place),
-                 KEY("withdrawals", work->withdrawals), KEY("writings", work->writings));
+                 KEY("running", (bool)(work->running && !hangs)), KEY("set_aside", work->set_aside),
+                 KEY("subscription", work->place), KEY("withdrawals", work->withdrawals), KEY("writings", work->writings));
 }
 
 uint64_t hook_report(struct hooks *hooks, struct buf *out) {

@@ -40,8 +40,9 @@ struct hook_work {
     uint64_t answered;                                            /* and the newest that is done */
     unsigned failed_calls;                                        /* since the last good one */
     uint64_t calls, calls_failed, objects, withdrawals, writings; /* objects: given, or held in the file now */
-    uint64_t last_ms;                                             /* wall time of the last success; 0: none yet */
-    uint64_t next_ms;                                             /* monotonic: when it is tried again; 0: not waiting */
+    uint64_t set_aside; /* lines that its program has passed over since the last `comity hook run` */
+    uint64_t last_ms;   /* wall time of the last success; 0: none yet */
+    uint64_t next_ms;   /* monotonic: when it is tried again; 0: not waiting */
     bool running;
     char problem[HOOK_WHY_BYTES]; /* of the last failure; "" when what came after it went well */
 };

@@ -79,7 +79,7 @@ static const struct {
      "a world has no backup process"},
     {" certificate.web.early certificate.web.ended certificate.web.ends certificate.web.name certificate.web.unlimited theft.sso ",
      "a world has no web process"},
-    {" hooks.failed matter.withheld ", "a world has no hook process"},
+    {" hooks.failed hooks.set-aside matter.withheld ", "a world has no hook process"},
     {" trust.invited restored.outdated ", "invitations and a restored node's introduction need the real network process"},
     {" disk.full disk.low ", "a world cannot fill its file system"},
     {" delivery.waits.least held.errors.least held.jump.least log.forked.some ",

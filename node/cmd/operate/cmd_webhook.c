@@ -1,11 +1,16 @@
-/* comity webhook: a program for a command hook. It posts the hook's lines to a URL, signed as Standard Webhooks specifies. It tries
-   once, because the hook retries. It needs no node, and none would answer it in a hook's sandbox. */
+/* comity webhook: a program for a command hook. It posts the hook's lines to a URL, signed as Standard Webhooks specifies. The hook
+   retries what fails. But a post that the receiver refuses for its size or content would fail for ever, and hold up all later
+   ones. So it is split, and a single line that is refused is set aside. It needs no node, and none would answer it in a hook's
+   sandbox. */
 #include "crypto/secret.h"
+#include "gossip/records/item.h"
 #include "node/base/clock.h"
 #include "node/base/dir.h"
+#include "node/base/log.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/fetcher/origin_url.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
 #include "node/https/libcurl.h"
 
@@ -22,6 +27,8 @@
 #define SECRET_FILE_BYTES 1024
 #define INPUT_BYTES_MAX   ((size_t)256 << 20)
 #define ID_BYTES          16
+#define NAMED_MAX         10 /* lines that are set aside, and named in the log */
+#define SPLITS_MAX        64 /* of every two splits, one at least halves the input */
 #define TIMEOUT_MS        30000L
 #define BASE64            sodium_base64_VARIANT_ORIGINAL
 
@@ -67,12 +74,10 @@ static enum outcome lines_put(const struct invocation *invocation, struct json_o
 
 /* A retry has the time of the first attempt, so its body and id are the same. Lines that are sent anew, as after a reset, have a
    later time, so the receiver does not take them for a retry. */
-static enum outcome message_make(const struct invocation *invocation, struct post *post) {
+static enum outcome message_make(const struct invocation *invocation, struct post *post, struct bytes lines) {
     const char *hook = getenv("COMITY_HOOK"), *first = getenv("COMITY_FIRST_ATTEMPT_MS");
     struct json_out json = json_out_of(&post->body);
-    struct buf input = {0};
     uint8_t hash[crypto_hash_sha256_BYTES];
-    const enum err err = dir_read_given(&input, "-", INPUT_BYTES_MAX);
     json_out_object(&json);
     json_out_keys(&json, KEY("type", "comity.changes"),
                   KEY_MOMENT("timestamp", first ? strtoull(first, NULL, 10) : clock_wall_ms()));
@@ -80,12 +85,9 @@ static enum outcome message_make(const struct invocation *invocation, struct pos
     json_out_object(&json);
     json_out_keys(&json, KEY("hook", hook ? hook : ""));
     json_out_key(&json, "changes");
-    const enum outcome outcome = err == OK ? lines_put(invocation, &json, bytes_of_buf(&input))
-                                           : command_fail(invocation, OUTCOME_REFUSED, "the input cannot be read (%s)%s",
-                                                          err_text(err), err == ERR_TOO_BIG ? ": lower the hook's batch" : "");
+    const enum outcome outcome = lines_put(invocation, &json, lines);
     json_out_object_end(&json);
     json_out_object_end(&json);
-    buf_free(&input);
     crypto_hash_sha256(hash, post->body.data, post->body.size);
     snprintf(post->id, sizeof post->id, "msg_");
     hex_encode(post->id + strlen(post->id), bytes_of(hash, ID_BYTES));
@@ -164,13 +166,12 @@ static enum outcome status_judge(const struct invocation *invocation, const char
                                             : "");
 }
 
-static enum outcome post_send(const struct invocation *invocation, const struct post *post, const char *host) {
+static enum outcome post_send(const struct invocation *invocation, const struct post *post, const char *host, long *status) {
     const char *authorities = command_value(invocation, "ca");
     char why[CURL_ERROR_SIZE] = "", id[sizeof post->id + 16], sent[48], type[] = "Content-Type: application/json",
          expect[] = "Expect:";
     struct curl_slist headers[] = {
         {id, &headers[1]}, {sent, &headers[2]}, {(char *)post->signature.data, &headers[3]}, {type, &headers[4]}, {expect, NULL}};
-    long status = 0;
     snprintf(id, sizeof id, "webhook-id: %s", post->id);
     snprintf(sent, sizeof sent, "webhook-timestamp: %" PRIu64, post->sent_s);
     if (!libcurl_load()) return command_fail(invocation, OUTCOME_INTERNAL, LIBCURL_MISSING);
@@ -183,30 +184,101 @@ static enum outcome post_send(const struct invocation *invocation, const struct 
     if (code == CURLE_OK) code = libcurl.set(handle, CURLOPT_WRITEFUNCTION, discard);
     if (code == CURLE_OK) code = libcurl.set(handle, CURLOPT_TIMEOUT_MS, TIMEOUT_MS);
     if (code == CURLE_OK) code = libcurl.perform(handle);
-    if (code == CURLE_OK) code = libcurl.get(handle, CURLINFO_RESPONSE_CODE, &status);
+    if (code == CURLE_OK) code = libcurl.get(handle, CURLINFO_RESPONSE_CODE, status);
     libcurl.cleanup(handle);
-    if (code == CURLE_OK) return status_judge(invocation, host, status);
+    if (code == CURLE_OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "the post to %s failed: %s%s", host, why,
                         code == CURLE_COULDNT_CONNECT || code == CURLE_COULDNT_RESOLVE_HOST ? " (a hook needs network: yes)" : "");
+}
+
+/* --- what is refused --- */
+
+struct sending {
+    const struct invocation *invocation;
+    const char *host;
+    bool takes_posts; /* the receiver has accepted one in this run */
+    uint64_t set_aside;
+};
+
+/* Succeeds if the receiver has answered at all. */
+static enum outcome lines_post(struct sending *sending, struct bytes lines, long *status) {
+    const struct invocation *invocation = sending->invocation;
+    struct post post = {0};
+    *status = 0;
+    enum outcome outcome = message_make(invocation, &post, lines);
+    if (outcome == OUTCOME_SUCCESS) outcome = sign(invocation, &post, command_value(invocation, "secret"));
+    if (outcome == OUTCOME_SUCCESS && (post.body.failed || post.signature.failed))
+        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    if (outcome == OUTCOME_SUCCESS) outcome = post_send(invocation, &post, sending->host, status);
+    sending->takes_posts |= *status / 100 == 2;
+    buf_free(&post.body);
+    buf_free(&post.signature);
+    return outcome;
+}
+
+/* The size of the lines' first half; 0: there is only one line. */
+static size_t half_of(struct bytes lines) {
+    size_t half = 0;
+    for (size_t at = 0; at + 1 < lines.size && half < lines.size / 2; at++)
+        if (lines.data[at] == '\n') half = at + 1;
+    return half;
+}
+
+static void set_aside(struct sending *sending, struct bytes line, long status) {
+    uint8_t room[ITEM_ID_BYTES_MAX];
+    char id[2 * ITEM_ID_BYTES_MAX];
+    struct bytes named = jsonpick_string(line, "object.id", room, sizeof room);
+    if (named.size == 0) named = jsonpick_string(line, "withdrawn", room, sizeof room);
+    log_escape(id, sizeof id, named);
+    if (sending->set_aside++ < NAMED_MAX)
+        (void)command_fail(sending->invocation, OUTCOME_SUCCESS,
+                           "%s answered with status %ld to a line of %zu bytes%s%s: set aside", sending->host, status, line.size,
+                           id[0] ? " on " : "", id);
+}
+
+/* Posts the lines in their order, in which withdrawals come first. A receiver that refuses even a post without lines has another
+   fault, such as a wrong secret, and then nothing is set aside. */
+static enum outcome lines_send(struct sending *sending, struct bytes lines) {
+    size_t ends[SPLITS_MAX] = {lines.size}, depth = 1, at = 0; /* where the parts end that are yet to be sent, the next one last */
+    while (depth > 0) {
+        const struct bytes part = bytes_of(lines.size > 0 ? lines.data + at : NULL, ends[depth - 1] - at);
+        long status, empty_status;
+        enum outcome outcome = lines_post(sending, part, &status);
+        const bool for_good = part.size > 0 && (status == 400 || status == 413 || status == 422);
+        if (for_good && !sending->takes_posts) outcome = lines_post(sending, bytes_of(NULL, 0), &empty_status);
+        if (outcome == OUTCOME_SUCCESS && !(for_good && sending->takes_posts))
+            outcome = status_judge(sending->invocation, sending->host, status);
+        if (outcome != OUTCOME_SUCCESS) return outcome;
+        const size_t half = for_good && depth < SPLITS_MAX ? half_of(part) : 0;
+        if (for_good && half == 0) set_aside(sending, part, status);
+        if (half > 0)
+            ends[depth++] = at + half;
+        else
+            at = ends[--depth];
+    }
+    return OUTCOME_SUCCESS;
 }
 
 static enum outcome run(const struct invocation *invocation) {
     const char *secret = command_value(invocation, "secret");
     struct origin_url origin;
-    struct post post = {0};
+    struct buf input = {0};
     if (!secret) return command_usage(invocation, "give --secret FILE");
     const char *fault = origin_url_read(&origin, invocation->arguments[0]);
     if (fault)
         return command_usage(invocation, "the URL is not taken: %s", strchr(invocation->arguments[0], '@') ? "it has an @" : fault);
     if (!origin.secure && !origin.loopback)
         return command_usage(invocation, "the URL must begin with https://, unless it is on this machine's loopback");
-    enum outcome outcome = message_make(invocation, &post);
-    if (outcome == OUTCOME_SUCCESS) outcome = sign(invocation, &post, secret);
-    if (outcome == OUTCOME_SUCCESS && (post.body.failed || post.signature.failed))
-        outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
-    if (outcome == OUTCOME_SUCCESS) outcome = post_send(invocation, &post, origin_url_host(&origin));
-    buf_free(&post.body);
-    buf_free(&post.signature);
+    struct sending sending = {invocation, origin_url_host(&origin)};
+    const enum err err = dir_read_given(&input, "-", INPUT_BYTES_MAX);
+    const enum outcome outcome = err == OK ? lines_send(&sending, bytes_of_buf(&input))
+                                           : command_fail(invocation, OUTCOME_REFUSED, "the input cannot be read (%s)%s",
+                                                          err_text(err), err == ERR_TOO_BIG ? ": lower the hook's batch" : "");
+    buf_clear(&input);
+    if (outcome == OUTCOME_SUCCESS && sending.set_aside > 0)
+        buf_put_format(&input, "{\"set_aside\":%" PRIu64 "}\n", sending.set_aside);
+    command_print_buf(&input);
+    buf_free(&input);
     return outcome;
 }
 
@@ -221,7 +293,9 @@ const struct command cmd_webhook = {
     .forms = ONE_FORM("URL", "--secret FILE [--ca FILE]"),
     .summary = "post a hook's lines to a URL, signed as Standard Webhooks",
     .details = "Name it as the command of a hook that has network: yes; comity-hooks(5) has an example.\n"
-               "It posts the JSON lines of its standard input as one message. Exit 3: the receiver did not answer with 2xx.",
+               "It posts the JSON lines of its standard input as one message. If the receiver refuses that with 400, 413 or\n"
+               "422, the message is split; a single line that it refuses is set aside, and counted as {\"set_aside\":N}.\n"
+               "Exit 3: any other answer than 2xx.",
     .options = options,
     .run = run,
 };

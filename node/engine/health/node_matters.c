@@ -1,3 +1,6 @@
+#include "node/base/fields.h"
+#include "node/base/hashtable.h"
+#include "node/formats/json/document.h"
 #include "node/engine/health/node_matters.h"
 
 #include "node/engine/health/certificate_matters.h"
@@ -50,9 +53,26 @@ static void clocks(struct engine *engine, const struct matter_visitor *visitor) 
 
 /* --- problems --- */
 
+static void hook_set_aside(void *context, struct bytes hook) {
+    const struct bytes name = document_string(hook, "name");
+    struct matter matter = {.source = secrecy_of_agency()};
+    char text[FIELDS_NAME_BYTES_MAX + 1];
+    if (document_number(hook, "set_aside") == 0) return;
+    snprintf(text, sizeof text, "%.*s", (int)name.size, (const char *)name.data);
+    matter_id(&matter, MATTER_PROBLEM, "hook-%08x", (unsigned)fnv_add(FNV_START, name));
+    matter_cause(
+        &matter, "hooks.set-aside",
+        "the receiver of the hook %s has refused %llu lines for good, and lacks them; the log names them. Raise its limit, "
+        "and give it those objects by hand",
+        text, (unsigned long long)document_number(hook, "set_aside"));
+    matter_command(&matter, "comity hook run %s", text);
+    tell(*(const struct matter_visitor **)context, &matter);
+}
+
 static void hooks(struct engine *engine, const struct matter_visitor *visitor) {
     const struct hook_desk *desk = hook_desk_of(engine);
     struct matter matter = {.source = secrecy_of_agency()};
+    if (desk->document.size > 0) document_each(bytes_of_buf(&desk->document), "hooks", hook_set_aside, &visitor);
     if (desk->failing == 0) return;
     matter_id(&matter, MATTER_PROBLEM, "hooks");
     matter_cause(&matter, "hooks.failed", "%llu of %llu hooks failed in their last run", (unsigned long long)desk->failing,

@@ -23,7 +23,7 @@ class Receiver(http.server.ThreadingHTTPServer):
 
     def __init__(self, statuses=(), folder=None):
         super().__init__(("127.0.0.1", 0), Taker)
-        self.statuses, self.posts = list(statuses), []
+        self.statuses, self.posts, self.most_bytes = list(statuses), [], 1 << 30
         self.url = "%s://127.0.0.1:%d/in?key=hidden" % ("https" if folder else "http", self.server_port)
         if folder:
             context = ssl.SSLContext(ssl.PROTOCOL_TLS_SERVER)
@@ -41,8 +41,12 @@ class Receiver(http.server.ThreadingHTTPServer):
 
 class Taker(http.server.BaseHTTPRequestHandler):
     def do_POST(self):
-        self.server.posts.append((self.headers, self.rfile.read(int(self.headers["Content-Length"]))))
-        self.send_response(self.server.statuses.pop(0) if self.server.statuses else 204)
+        body = self.rfile.read(int(self.headers["Content-Length"]))
+        if len(body) > self.server.most_bytes:
+            self.send_response(413)
+        else:
+            self.server.posts.append((self.headers, body))
+            self.send_response(self.server.statuses.pop(0) if self.server.statuses else 204)
         self.send_header("Location", self.server.url)
         self.send_header("Content-Length", "0")
         self.end_headers()
@@ -117,6 +121,22 @@ def answers(place):
     with Receiver(folder=node.dir) as receiver:
         check_equal((post(receiver.url, "--secret", secret)[0], receiver.posts), (REFUSED, []), "a strange certificate fails")
         check_equal(post(receiver.url, "--secret", secret, "--ca", os.path.join(node.dir, "web.crt")), (OK, ""), "a named one does")
+
+
+@story
+def too_big(place):
+    """A post that is too big is split in its order, and only a line that is too big alone is left out."""
+    secret = secret_file(place, "secret", KEYS[0])
+    changes = [{"object": {"id": "note--%d" % i, "content": "x" * (9000 if i == 4 else 700)}} for i in range(11)]
+    lines = "".join(json.dumps(each) + "\n" for each in changes).encode()
+    with Receiver() as receiver:
+        receiver.most_bytes = 2500
+        code, said = post(receiver.url, "--secret", secret, lines=lines)
+        check(code == OK and "note--4: set aside" in said, "the hook may move on, and the log names the line", said)
+        check_equal(receiver.changes(), changes[:4] + changes[5:], "all others arrive once, in order")
+    with Receiver([400] * 2) as receiver:
+        code, said = post(receiver.url, "--secret", secret, lines=lines)
+        check(code == REFUSED and "set aside" not in said, "a receiver that refuses everything loses nothing", said)
 
 
 @story
