@@ -1,8 +1,11 @@
 #include "node/engine/blocking/sight.h"
 
+#include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/egress.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/runtime/principal.h"
+#include "node/formats/stix/correction.h"
 
 void sight_open(struct sight *out, struct engine *engine, enum policy_exit exit, unsigned labels, const struct scope *scope) {
     out->engine = engine;
@@ -38,3 +41,22 @@ bool sight_allows(const struct sight *sight, const struct object_view *view) {
 bool sight_shows(const struct sight *sight, const struct object_view *view) {
     return sight_allows(sight, view) && !versions_superseded(sight->engine, view);
 }
+
+static bool version_allowed(const struct sight *sight, const struct object_view *view, bool corrected_too) {
+    struct object_view current;
+    struct buf copy = {0};
+    if (!sight_allows(sight, view)) return false;
+    if (!versions_superseded(sight->engine, view)) return true;
+    const struct stored_version *counting = stored_current(stored_versions(sight->engine, view->item.id), view->author);
+    const bool allowed = counting && object_copy_at(sight->engine, &current, &copy, counting->cursor) == OK &&
+                         sight_allows(sight, &current) &&
+                         (corrected_too || !correction_may_be(current.item.text) || !correction_is(current.item.text));
+    buf_free(&copy);
+    return allowed;
+}
+
+bool sight_shows_version(const struct sight *sight, const struct object_view *view) {
+    return sight_exit(sight) == POLICY_LOCAL ? sight_allows(sight, view) : version_allowed(sight, view, true);
+}
+
+bool sight_gives_version(const struct sight *sight, const struct object_view *view) { return version_allowed(sight, view, false); }

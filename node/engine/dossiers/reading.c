@@ -38,14 +38,18 @@ size_t reading_find(struct reading *reading, struct observable term, uint64_t *c
     return count;
 }
 
-bool reading_version_at(struct reading *reading, uint64_t cursor) {
+static bool copy_at(struct reading *reading, uint64_t cursor) {
     const enum err err = object_copy_at(reading->engine, &reading->view, &reading->copy, cursor);
     if (err == ERR_MEMORY) reading->err = err;
-    return err == OK && sight_allows(&reading->sight, &reading->view);
+    return err == OK;
+}
+
+bool reading_version_at(struct reading *reading, uint64_t cursor) {
+    return copy_at(reading, cursor) && sight_shows_version(&reading->sight, &reading->view);
 }
 
 bool reading_at(struct reading *reading, uint64_t cursor) {
-    return reading_version_at(reading, cursor) && !versions_superseded(reading->engine, &reading->view);
+    return copy_at(reading, cursor) && sight_shows(&reading->sight, &reading->view);
 }
 
 bool reading_parse(struct reading *reading) { return subject_read(&reading->subject, &reading->tree, &reading->view.item); }

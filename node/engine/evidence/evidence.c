@@ -171,7 +171,7 @@ static enum err live_answer(struct exporting *exporting, struct bytes id) {
     sight_of_person(&sight, engine, &exporting->client->principal);
     walk_find(&walk, found_id(id));
     while (err == OK && walk_next(&walk, &view))
-        if (bytes_equal(view.item.id, id) && sight_allows(&sight, &view)) err = stored_answer(exporting, view.cursor);
+        if (bytes_equal(view.item.id, id) && sight_shows_version(&sight, &view)) err = stored_answer(exporting, view.cursor);
     walk_leave(&walk);
     return err;
 }

@@ -52,7 +52,8 @@ enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, 
     if (!said->of_group && !addressing_agencies(engine, bytes_of(said->to, AGENCY_ID_BYTES))) return ERR_DENIED;
     struct stricter_answer answer = {.err = sender_of_client(&user, person->client, person->own_source)};
     if (answer.err == OK) answer.err = schema_write(&text, schema, said->message);
-    const struct item item = {.type = bytes_of_text(said->type), .tlp = said->tlp, .text = bytes_of_buf(&text)};
+    const struct item item = {
+        .type = bytes_of_text(said->type), .tlp = said->tlp, .text = bytes_of_buf(&text), .marks = bytes_of_buf(&said->encoded)};
     const struct stricter_question question = {.user = &user, .item = &item, .readers = bytes_of(said->to, AGENCY_ID_BYTES)};
     if (answer.err == OK) stricter_judge(engine, &question, &answer);
     buf_free(&text);

@@ -12,6 +12,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/derived.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/message.h"
 #include "node/formats/stix/named.h"
@@ -279,6 +280,17 @@ static void on_value(void *look, struct observable name) {
 
 static void on_packed(void *naming, struct bytes text) { named_in_text(naming, text); }
 
+/* "evil.example.pcap.gz" names evil.example. */
+static void file_name_judge(struct naming *naming, const struct item *file) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes name = jsonpick_string(file->text, "name", room, sizeof room);
+    for (size_t end = name.size, cut = 0; end-- > 0 && cut < 2;)
+        if (name.data[end] == '.') {
+            named_in_text(naming, bytes_of(name.data, end));
+            cut++;
+        }
+}
+
 static void text_judge(struct look *look) {
     const struct item *item = look->item;
     const bool json = !statement_is(item->type), sourced = look->user->notifies && finding_part_is(item);
@@ -294,6 +306,7 @@ static void text_judge(struct look *look) {
     else
         packed_strings(item->text, on_packed, &naming);
     naming.visit = on_value;
+    if (bytes_equal_text(item->type, "file")) file_name_judge(&naming, item);
     packed_strings(item->marks, on_packed, &naming);
     named_in_text(&naming, look->question->words);
     if (naming_end(&naming) != OK) look->answer->err = ERR_MEMORY;
