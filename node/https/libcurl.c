@@ -14,14 +14,17 @@ static char system_authorities[PATH_MAX];
 
 const char *libcurl_authorities(void) { return system_authorities; }
 
+/* Debian's libcurl for GnuTLS names only a folder. The sandbox can list no folder, so the bundle in it is taken. */
 static bool authorities_ask(void) {
-    const char *file = NULL;
+    const char *file = NULL, *folder = NULL;
     CURL *handle = libcurl.init();
     if (!handle) return false;
-    if (libcurl.get(handle, CURLINFO_CAINFO, &file) == CURLE_OK && file)
-        snprintf(system_authorities, sizeof system_authorities, "%s", file);
+    const bool told =
+        libcurl.get(handle, CURLINFO_CAINFO, &file) == CURLE_OK && libcurl.get(handle, CURLINFO_CAPATH, &folder) == CURLE_OK;
+    if (told && (file || folder))
+        snprintf(system_authorities, sizeof system_authorities, "%s%s", file ? file : folder, file ? "" : "/ca-certificates.crt");
     libcurl.cleanup(handle);
-    return true;
+    return told;
 }
 
 bool libcurl_load(void) {
