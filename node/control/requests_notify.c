@@ -88,7 +88,7 @@ static const struct {
     [FATE_UNROUTED] = {"unrouted", "no entry of the routing table fits"},
     [FATE_TIED] = {"tied", "the entries of two members fit equally well"},
     [FATE_PERSONAL] = {"personal", "an account is personal data"},
-    [FATE_STRICTER] = {"stricter", "its host or account is stored here under a stricter label"},
+    [FATE_STRICTER] = {"stricter", "the words for its member name a restricted value"},
     [FATE_REFUSED] = {"refused", "its member may not get it"},
 };
 

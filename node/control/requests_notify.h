@@ -9,7 +9,7 @@ VERB(ASK_NOTIFY, "begin", "notify begin", TABLE(ask_notify_begin), BY_LOGIN | BY
 /* Reply: {fates: a digit for each row, which is its enum finding_fate}. */
 VERB(ASK_NOTIFY, "send", "notify send", TABLE(ask_notify_send), BY_LOGIN | BY_FETCH | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(HARMLESS), notify_ask_send)
-/* Reply, once all is on disk: {id: "" if nothing was sent, dry_run, group, tlp, until_ms, rows, warning, stricter_why,
+/* Reply, once all is on disk: {id: "" if nothing was sent, dry_run, group, tlp, until_ms, rows, cells_left_out, stricter_why,
    claims_waiting, a count under the name of each fate, members: [{agency, sent, repeated, refused, why, earlier_release}...]}. */
 VERB(ASK_NOTIFY, "end", "notify end", TABLE(ask_verb), BY_LOGIN | BY_FETCH | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(HARMLESS), notify_ask_end)

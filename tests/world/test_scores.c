@@ -33,7 +33,7 @@ static void test_five_agencies(void **state) {
     assert_int_equal(score(world, E, "bad.example"), 50); /* the report states no confidence */
     filters_agree(world, E, "bad.example");
 
-    world_publish(world, B, "bad.example", "amber", "a,c,d,e --own-source sensor");
+    world_must(world, B, "publish --value bad.example --tlp amber --to a,c,d,e --own-source sensor");
     world_run(world, 2 * SECOND);
     assert_int_equal(score(world, E, "bad.example"), 75);
     filters_agree(world, E, "bad.example");

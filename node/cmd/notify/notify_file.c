@@ -122,7 +122,8 @@ static void note_cell(struct buf *out, struct bytes row, struct bytes document) 
 }
 
 static void unsent_words(struct buf *out, struct bytes document) {
-    static const char *const remedies[FATE_COUNT] = {[FATE_PERSONAL] = "; give --personal, --purpose and --legal-basis"};
+    static const char *const remedies[FATE_COUNT] = {[FATE_PERSONAL] = "; give --personal, --purpose and --legal-basis",
+                                                     [FATE_STRICTER] = "; change --text, or give --own-source"};
     uint64_t unsent = 0;
     for (enum finding_fate fate = FATE_UNROUTED; fate < FATE_COUNT; fate++) {
         const uint64_t count = document_number(document, finding_fate_name(fate));
@@ -131,8 +132,10 @@ static void unsent_words(struct buf *out, struct bytes document) {
                        remedies[fate] ? remedies[fate] : "");
         unsent += count;
     }
-    print_facts(out, document, "for example: stricter_why, written to: out");
+    print_fact(out, "written to", document, "out");
     if (unsent > 0 && document_string(document, "out").size == 0) print_line(out, "written to", "no file; --out FILE writes them");
+    if (document_number(document, "cells_left_out") > 0)
+        print_facts(out, document, "cells left out: cells_left_out, for example: stricter_why");
     if (document_number(document, "unreadable") > 0) print_fact(out, "unreadable rows", document, "unreadable");
 }
 
@@ -146,7 +149,7 @@ static enum err report_words(struct buf *out, struct bytes document) {
     buf_put_u8(out, '\n');
     print_facts(out, document,
                 "notification: id, read as: layout, rows, label: tlp, label raised by: raised_by, ends (UTC): until_ms, columns "
-                "left out: withheld, warning");
+                "left out: withheld");
     unsent_words(out, document);
     if (document_number(document, "undetermined") > 0)
         buf_put_format(out, "%llu rows do not say what is wrong: --type says it for them.\n",

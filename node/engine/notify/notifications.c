@@ -13,8 +13,8 @@
 
 #include <sys/param.h>
 
-#define PAUSE_MS   500 /* so that one counting serves many parts */
-#define RETRY_MS   30000
+#define PAUSE_MS 500 /* so that one counting serves many parts */
+#define RETRY_MS 30000
 
 SCHEMA(part_row, IS(1), FIXED(author), FIXED(to), UINT(number), UINT(mark), UINT(count, 1, FINDINGS_ROWS_MAX), UINT(types),
        UINT(arrived_ms), UINT(until_ms), RECORD(least, secrecy));
@@ -99,7 +99,7 @@ static bool rows_read(struct engine *engine, struct store_batch *batch, struct f
     size_t i = 0;
     for (; i < reader->count && finding_reader_row(reader, i, &row); i++) {
         part->types |= 1ull << (row.type - finding_types);
-        if (own) notified_draft_add(&sent, notified_of(engine, part->to, &row));
+        if (own) notified_draft_add(&sent, notified_under(notified_of(engine, part->to, &row), part->least.tlp));
     }
     if (own) notified_put(batch, &sent, part->mark, part->until_ms);
     return i == reader->count;

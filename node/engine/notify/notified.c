@@ -48,12 +48,15 @@ static enum err hashes_load(void *hashes, const struct stored_row *row) {
     return OK;
 }
 
-enum err notified_set_add(struct notified_set *set, struct engine *engine, struct notified row) {
+enum err notified_set_lacks(struct notified_set *set, struct engine *engine, struct notified row, unsigned labels) {
     uint8_t day[8];
     put_be64(day, row.day);
     enum err err = set->forgets ? ERR_EXISTS : hashtable_note(&set->days, hashtable_hash(bytes_of(day, sizeof day)));
     if (err == OK) err = rows_load(engine->store, ROW_RANGE(ROW_NOTIFIED, row.day), hashes_load, &set->hashes);
-    return err == OK || err == ERR_EXISTS ? hashtable_note(&set->hashes, row.hash) : err;
+    if (err != OK && err != ERR_EXISTS) return err;
+    for (enum tlp tlp = TLP_CLEAR; tlp <= TLP_RED; tlp++)
+        if ((labels >> tlp & 1) && hashtable_find(&set->hashes, notified_under(row, tlp).hash)) return ERR_EXISTS;
+    return OK;
 }
 
 /* --- the sweep --- */

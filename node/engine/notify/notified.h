@@ -21,6 +21,11 @@ struct notified {
 };
 struct notified notified_of(struct engine *engine, const uint8_t *to, const struct finding *row);
 
+/* As it is kept. Earlier releases kept no label, and their rows count as TLP:AMBER, which is the usual one. */
+static inline struct notified notified_under(struct notified row, enum tlp tlp) {
+    return (struct notified){row.day, row.hash ^ tlp ^ TLP_AMBER};
+}
+
 /* The rows of one part. Zero-initialise. */
 struct notified_draft {
     struct notified rows[FINDINGS_ROWS_MAX];
@@ -36,8 +41,8 @@ struct notified_set {
     bool forgets; /* it leaves the earlier ones out */
 };
 void notified_set_free(struct notified_set *set);
-/* Adds the row. ERR_EXISTS: the set has it. */
-enum err notified_set_add(struct notified_set *set, struct engine *engine, struct notified row) MUST_USE;
+/* ERR_EXISTS: the set has the row under one of these labels (bits of enum tlp). A sender learns nothing of the others. */
+enum err notified_set_lacks(struct notified_set *set, struct engine *engine, struct notified row, unsigned labels) MUST_USE;
 
 /* Once a day, drops the hashes and answers whose time has come. */
 struct notified_sweeping {

@@ -1,4 +1,5 @@
 #include "node/engine/notify/notifications.h"
+#include "node/formats/derived.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/publications/parts.h"
 #include "node/engine/publish/outbox.h"
@@ -71,6 +72,7 @@ enum err notify_member_judge(struct engine *engine, struct client *client, struc
     if (err == OK && verdict.err == ERR_BUSY) err = server_refuse_as(client, ERR_BUSY, "node.starting");
     if (err == OK && verdict.err != OK) snprintf(member->why, sizeof member->why, "%s", verdict.reason);
     if (err == OK && !is_reached(engine, run, member, &making->publication)) snprintf(member->why, sizeof member->why, UNREACHED);
+    member->stricter = verdict.err == ERR_DENIED && strcmp(verdict.rule, DERIVED_HELD) == 0;
     member->judged = true;
     making_free(engine, making);
     return err;

@@ -1,5 +1,6 @@
 #include "node/engine/notify/notify_run.h"
 
+#include "node/engine/notify/host_index.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/memory/siblings.h"
 #include "node/engine/notify/finding_sight.h"
@@ -106,7 +107,9 @@ static enum err terms_take(struct engine *engine, struct client *client, struct 
     if (run->until_ms <= now_ms || run->until_ms > now_ms + NOTIFY_LONGEST_MS)
         return server_refuse_as(client, ERR_RANGE, "notify.end");
     if (marks->personal || marks->police) marks->retain_until_ms = run->until_ms;
-    return sender_of_client(&run->user, client, ask->own_source);
+    const enum err err = sender_of_client(&run->user, client, ask->own_source);
+    run->user.notifies = true;
+    return err;
 }
 
 static enum err turn_take(struct engine *engine, struct client *client) {
@@ -162,46 +165,61 @@ static enum err run_resume(struct engine *engine, struct client *client, struct 
     return engine_monotonic_ms(engine) > run->routes_ms + TABLE_MS ? table_read(engine, run) : OK;
 }
 
-/* A row gives its values away as an indicator would. ERR_DENIED: it stays here. */
-static enum err values_judge(struct engine *engine, struct notify_run *run, const struct notify_member *member,
-                             const struct finding *row) {
-    struct item *probe = &run->probe;
+/* ERR_DENIED: they may not go with the row whose affected hosts are in `run->probe`. */
+static enum err words_judge(struct engine *engine, struct notify_run *run, const struct notify_member *member, struct bytes words) {
     struct stricter_answer answer;
-    const bool mails = row->account.size > 0 && memchr(row->account.data, '@', row->account.size);
-    const struct observable values[] = {{row->address.size == ADDRESS_IPV4_BYTES ? OBSERVABLE_IPV4 : OBSERVABLE_IPV6, row->address},
-                                        {OBSERVABLE_DOMAIN, row->name},
-                                        {mails ? OBSERVABLE_EMAIL : OBSERVABLE_TEXT, row->account}};
-    probe->type = probe->id = bytes_of_text(FINDING_PART_TYPE);
-    probe->text = bytes_of_text("{}");
-    probe->tlp = run->terms.tlp;
-    probe->observable_count = 0;
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++)
-        if (values[i].value.size > 0 && values[i].value.size <= ITEM_VALUE_BYTES_MAX)
-            probe->observables[probe->observable_count++] = values[i];
-    const struct stricter_question question = {.user = &run->user, .item = probe, .readers = bytes_of(member->id, AGENCY_ID_BYTES)};
+    const struct stricter_question question = {.user = &run->user,
+                                               .item = &run->probe,
+                                               .readers = bytes_of(member->id, AGENCY_ID_BYTES),
+                                               .words = words,
+                                               .affected = true};
     stricter_judge(engine, &question, &answer);
-    char *first = answer.err == ERR_DENIED ? run->stricter : answer.warns ? run->warning : NULL;
-    if (first && !first[0]) snprintf(first, STRICTER_REASON_BYTES, "%s", answer.reason);
-    if (answer.warns) stricter_warned(&run->user);
+    if (answer.err == ERR_DENIED && !run->stricter[0]) snprintf(run->stricter, sizeof run->stricter, "%s", answer.reason);
     return answer.err;
 }
 
+/* Leaves those cells in the row that may go to the member. They then lie in `room`. */
+static enum err cells_judge(struct engine *engine, struct notify_run *run, const struct notify_member *member, struct finding *row,
+                            struct finding_column room[static FINDING_COLUMNS_MAX]) {
+    size_t kept = 0;
+    run->probe.type = bytes_of_text(STRICTER_WORDS_TYPE);
+    run->probe.tlp = run->terms.tlp;
+    run->probe.observable_count = finding_values(run->probe.observables, row);
+    for (const struct finding_column *column = row->columns; column < row->columns + row->column_count; column++) {
+        enum err err = words_judge(engine, run, member, column->value);
+        if (err == OK) err = words_judge(engine, run, member, column->name);
+        if (err == OK) room[kept++] = *column;
+        if (err != OK && err != ERR_DENIED) return err;
+    }
+    row->columns = room;
+    row->column_count = kept;
+    return OK;
+}
+
 static enum err member_give(struct engine *engine, struct client *client, struct notify_run *run, struct notify_member *member,
-                            const struct finding *row, enum finding_fate *fate) {
+                            const struct finding *whole, enum finding_fate *fate) {
+    const unsigned labels = run->user.labels | run->user.group_labels | ((2u << run->terms.tlp) - 1);
+    struct finding_column room[FINDING_COLUMNS_MAX];
+    struct finding row = *whole;
     enum err err = member->judged ? OK : notify_member_judge(engine, client, run, member);
-    *fate = FATE_REFUSED;
+    *fate = member->stricter ? FATE_STRICTER : FATE_REFUSED;
     member->refused += member->why[0] != 0;
     if (err != OK || member->why[0]) return err;
-    err = values_judge(engine, run, member, row);
-    *fate = FATE_STRICTER;
+    struct notified notified = notified_of(engine, member->id, whole);
+    err = notified_set_lacks(&run->had, engine, notified, labels);
+    if (err == OK) err = cells_judge(engine, run, member, &row, room);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");
-    if (err != OK) return err == ERR_DENIED ? OK : err;
-    const struct notified notified = notified_of(engine, member->id, row);
-    err = notified_set_add(&run->had, engine, notified);
+    if (err == OK && row.column_count < whole->column_count) {
+        notified = notified_of(engine, member->id, &row);
+        err = notified_set_lacks(&run->had, engine, notified, labels);
+    }
+    notified = notified_under(notified, run->terms.tlp);
+    if (err == OK) err = hashtable_note(&run->had.hashes, notified.hash);
     *fate = err == OK ? FATE_SENT : FATE_REPEATED;
     ++*(err == OK ? &member->sent : &member->repeated);
     if (err != OK) return err == ERR_EXISTS ? OK : err;
-    return run->ask.dry_run ? OK : notify_member_add(engine, client, run, member, row, notified);
+    run->cells_left_out += whole->column_count - row.column_count;
+    return run->ask.dry_run ? OK : notify_member_add(engine, client, run, member, &row, notified);
 }
 
 static enum err row_route(struct engine *engine, struct client *client, struct notify_run *run, const struct finding *row,
@@ -277,8 +295,8 @@ static void summary_put(struct buf *out, struct engine *engine, const struct not
     document_map(out, KEY("id", id), KEY("dry_run", run->ask.dry_run), KEY("group", run->ask.group),
                  KEY("tlp", tlp_name(run->terms.tlp)), KEY("until_ms", run->until_ms), KEY("rows", rows), FATE(SENT),
                  FATE(REPEATED), FATE(UNROUTED), FATE(TIED), FATE(PERSONAL), FATE(STRICTER), FATE(REFUSED),
-                 KEY("stricter_why", run->stricter), KEY("warning", run->warning), KEY("claims_waiting", run->routes.waiting),
-                 KEY("members", &members));
+                 KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
+                 KEY("claims_waiting", run->routes.waiting), KEY("members", &members));
     buf_free(&members.values);
 }
 

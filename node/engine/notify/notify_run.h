@@ -15,6 +15,7 @@ struct notify_member {
     uint8_t id[AGENCY_ID_BYTES];
     uint64_t sent, repeated, refused;
     bool judged;
+    bool stricter;                 /* `why` is that the sender's words name a restricted value */
     bool has_parts;                /* in the outbox or beyond */
     char why[POLICY_REASON_BYTES]; /* why it may get nothing; "": it may */
     struct finding_draft draft;
@@ -36,7 +37,8 @@ struct notify_run {
     size_t member_count, member_capacity;
     struct notified_set had;
     uint64_t fates[FATE_COUNT];
-    char warning[STRICTER_REASON_BYTES], stricter[STRICTER_REASON_BYTES]; /* the first of each */
+    uint64_t cells_left_out;
+    char stricter[STRICTER_REASON_BYTES]; /* why the first of them was */
     uint64_t part_count;
     struct item probe;
 };

@@ -52,7 +52,6 @@ void correcting_left(struct engine *engine, struct client *client) {
     buf_free(&correcting->leaves);
     buf_free(&correcting->behind);
     buf_free(&correcting->spared);
-    buf_free(&correcting->warning);
     buf_free(&correcting->readers.values);
     *correcting = (struct correcting){0};
 }
@@ -446,8 +445,7 @@ static enum err finish(struct engine *engine, struct client *client) {
     if (err == OK)
         document_map(&document, KEY("modified_ms", item.modified_ms), KEY("object", item.id), KEY("onward", &onward),
                      KEY("own_records", &records), KEY("recalled", recalled), KEY("recipients", &correcting->readers),
-                     KEY("replaced", &replaced),
-                     KEY_IF(correcting->warning.size > 0, KEY("warning", bytes_of_buf(&correcting->warning))));
+                     KEY("replaced", &replaced));
     buf_free(&onward.values);
     buf_free(&records.values);
     buf_free(&replaced.values);
@@ -465,8 +463,6 @@ static enum err form_publish(struct engine *engine, struct client *client, struc
     if (verdict.err != OK)
         return server_refuse_as(client, ERR_DENIED, "correction.policy", WITH(reason, verdict.reason), WITH(rule, verdict.rule));
     form->accepted = true;
-    if (verdict.warning) stricter_warned(&publication->user);
-    if (verdict.warning && correcting_of(client)->warning.size == 0) buf_put_text(&correcting_of(client)->warning, verdict.warning);
     /* This is stored with the block that carries the correction, so a crash cannot keep one and lose the other. The forms of older
        versions have earlier dates, and must not end. */
     const struct correcting *correcting = correcting_of(client);

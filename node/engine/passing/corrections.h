@@ -65,8 +65,7 @@ struct correcting {
     enum tlp raised; /* the stricter label that all forms get; TLP_NONE: each keeps its own */
     /* Partners that have an older version, as from another list: those whose version is wrong too, and the others. Ids. */
     struct buf behind, spared;
-    struct buf warning; /* of stricter.h, about the first form that has one */
-    bool recalls;       /* the earlier versions are recalled, because some reader may not hand the correction on */
+    bool recalls; /* the earlier versions are recalled, because some reader may not hand the correction on */
 };
 CLIENT_STATE(correcting);
 

@@ -1,6 +1,7 @@
 #include "node/engine/publications/whole_recall.h"
 
 #include "gossip/codec/schema_table.h"
+#include "node/engine/publish/addressing.h"
 #include "node/base/ids.h"
 #include "node/control/requests_publications.h"
 #include "node/engine/memory/memory_sync.h"
@@ -479,6 +480,16 @@ static void run_note(struct engine *engine, struct publication_asking *asking, s
     belongings_free(&belongings);
 }
 
+/* A publication to everybody is also for those who are pinned later. */
+static bool readers_addressed(struct engine *engine, const struct publication_head *head) {
+    if (head->everybody) return addressing_everybody(engine);
+    for (size_t i = 0; !publication_grouped(head) && i < engine->name_count; i++)
+        if (publication_reaches(head, engine->names[i].agency_id, NULL) != REACH_NONE &&
+            !addressing_agencies(engine, bytes_of(engine->names[i].agency_id, AGENCY_ID_BYTES)))
+            return false;
+    return true;
+}
+
 static enum err members_weigh(struct engine *engine, struct client *client, struct recalled_publication recalled) {
     struct publication_asking *asking = publication_asking_of(client);
     const struct member *members = (const void *)asking->sorting->members.data;
@@ -490,6 +501,7 @@ static enum err members_weigh(struct engine *engine, struct client *client, stru
         uint8_t room[ITEM_ID_BYTES_MAX];
         if (object_view_at(engine, &view, members[asking->at].cursor) != OK) continue;
         const struct bytes id = bytes_of(memcpy(room, view.item.id.data, view.item.id.size), view.item.id.size);
+        const uint64_t modified_ms = view.item.modified_ms;
         if (finding_part_is(&view.item)) {
             asking->ended++;
             continue;
@@ -497,6 +509,7 @@ static enum err members_weigh(struct engine *engine, struct client *client, stru
         if (recalled.id == 0) run_note(engine, asking, view);
         err = staying_find(&staying, engine, recalled, id, &client->principal);
         if (err == OK && staying.unseen) err = not_whole(client);
+        if (err == OK && staying.fate == FATE_ENDS && !addressing_ends(engine, id, modified_ms)) err = ERR_DENIED;
         asking->ended += staying.fate == FATE_ENDS;
         asking->kept += staying.fate == FATE_UNCHANGED || staying.fate == FATE_NARROWS;
     }
@@ -521,6 +534,7 @@ static enum err request_turn(struct engine *engine, struct client *client, const
     if (err == OK && row->id != 0 && client->principal.role != BY_LOGIN &&
         (sorting->hidden || !secrecy_shown(engine, &client->principal, &head.source)))
         err = not_whole(client);
+    if (err == OK && !readers_addressed(engine, &head)) err = ERR_DENIED;
     if (err == OK) err = holder_find(engine, client, row, head.first_ms);
     if (err == OK) err = members_weigh(engine, client, (struct recalled_publication){row->id, &head, ask->erasure});
     if (err == OK && !ask->dry_run) err = job_begin(engine, client, ask, head);

@@ -27,6 +27,8 @@ static bool reaches(const struct engine *engine, const struct principal *token, 
            principal_addresses(engine, token, bytes_of_text(engine_agency_name(engine, agency_id)));
 }
 
+bool addressing_everybody(struct engine *engine) { return !token_of(engine) || refuse(engine); }
+
 bool addressing_agencies(struct engine *engine, struct bytes ids) {
     const struct principal *token = token_of(engine);
     for (size_t at = 0; token && at < ids.size; at += AGENCY_ID_BYTES)

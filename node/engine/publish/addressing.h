@@ -15,6 +15,7 @@
 struct engine;
 struct publication;
 
+bool addressing_everybody(struct engine *engine);
 bool addressing_agencies(struct engine *engine, struct bytes ids);
 /* May the versions of this agency's object up to this `modified` end? Reads pages, so `id` must be in the caller's memory. */
 bool addressing_ends(struct engine *engine, struct bytes id, uint64_t upto_ms);

@@ -11,7 +11,7 @@
 
 /* `words` stand for the statement, whose own text is not read. */
 static void words_judge(struct engine *engine, struct stricter_question question, enum tlp tlp, struct stricter_answer *out) {
-    const struct item item = {.type = bytes_of_text(STATEMENT_PREFIX "words"), .tlp = tlp};
+    const struct item item = {.type = bytes_of_text(STRICTER_WORDS_TYPE), .tlp = tlp};
     question.item = &item;
     stricter_judge(engine, &question, out);
 }

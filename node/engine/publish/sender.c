@@ -46,8 +46,6 @@ enum err sender_of_client(struct sender *out, struct client *client, struct byte
     out->replace_max = principal->write_max;
     out->replace_scope = principal->scope;
     out->uid = client->uid;
-    const struct request *request = acting_client_of(client)->later.request;
-    out->notifies = request && request->type == FRAME_ASK_NOTIFY;
     return OK;
 }
 

@@ -23,6 +23,7 @@
 #include "node/formats/values/search_key.h"
 #include "node/formats/values/stixid.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <string.h>
@@ -149,6 +150,17 @@ static void value_refuse(const struct look *look, struct observable name, const 
                label, agency, holder->id, remedy);
 }
 
+static bool is_of_name(uint8_t byte) { return isalnum(byte) || byte == '-' || byte == '_'; }
+
+static bool has_part(struct bytes whole, struct bytes part) {
+    const uint8_t *const end = whole.data + whole.size;
+    for (const uint8_t *at = whole.data; at < end && (at = memmem(at, (size_t)(end - at), part.data, part.size)); at++) {
+        const uint8_t *next = at + part.size;
+        if ((at == whole.data || !is_of_name(at[-1])) && (next == end || (!is_of_name(*next) && *next != '.'))) return true;
+    }
+    return false;
+}
+
 /* The item's own value that is this one, or has it as a part. Null: the item merely names it. */
 static const struct observable *whole_of(const struct item *item, struct observable value) {
     char room[SHOWN_BYTES + 1];
@@ -159,7 +171,7 @@ static const struct observable *whole_of(const struct item *item, struct observa
         if (bytes_equal(each->value, value.value)) return each;
         if (each->kind != OBSERVABLE_DOMAIN && each->kind != OBSERVABLE_URL && each->kind != OBSERVABLE_EMAIL) continue;
         if (text.size == 0) text = bytes_of_text(shown(room, value));
-        if (memmem(each->value.data, each->value.size, text.data, text.size)) return each;
+        if (has_part(each->value, text)) return each;
     }
     return NULL;
 }

@@ -25,6 +25,9 @@ struct store_batch;
    user declared that the values also came from another source. */
 #define STRICTER_OWN_SOURCE "derived.own-source"
 
+/* The type of an item that has no text, and only gives `words` their label. */
+#define STRICTER_WORDS_TYPE "comity-words"
+
 struct stricter_question {
     struct sender *user;
     const struct item *item; /* an object, or a message (node/formats/stix/message.h) */
