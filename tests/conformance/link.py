@@ -157,8 +157,9 @@ class Mesh:
         for node in self.peer.nodes:
             for entry in self.logs[node]:
                 payload = self.payloads.get((node, entry.number))
-                if entry.kind == BLOCK and payload:
-                    items = formats.open_block(self.epoch_of(entry, reader), entry.block(), payload, self.dictionary)
+                secret = entry.kind == BLOCK and payload and self.epoch_of(entry, reader)  # a pushed one may be for others
+                if secret:
+                    items = formats.open_block(secret, entry.block(), payload, self.dictionary)
                     found += [(entry, read_item(item)) for item in items]
         return found
 

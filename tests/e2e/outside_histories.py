@@ -1,7 +1,8 @@
 """outside_histories FIRST COUNT [PROGRAM NODE]: runs the random histories of ../shared/cases/histories, with its variables.
 
-Its model is unchanged. Its driver is mended in two points. A restored node queues publications before it has caught up, so a step
+Its model is unchanged. Its driver is mended in three points. A restored node queues publications before it has caught up, so a step
 also waits for `showing`. The driver does not see the copies that an added node is owed, so settling gives them time.
+Its tokens are given hidden groups and personal data by name.
 With PROGRAM, real processes run, and NODE (a1, a2, b1, c1 or d1) runs that program, such as the last release's."""
 import importlib
 import os
@@ -45,7 +46,15 @@ class Run(histories.Run):
         return node if node and self.until(lambda: node.json("status").get("showing"), 10) else None
 
 
-histories.Run = Run
+class Node(histories.Node):
+    def __call__(self, *words, stdin="", must=False):
+        earlier = len(sys.argv) == 5 and self.slot == sys.argv[4]
+        if words[:2] == ("token", "add") and not earlier:
+            words += ("--gets", "personal-data,hidden-groups")
+        return super().__call__(*words, stdin=stdin, must=must)
+
+
+histories.Run, histories.Node = Run, Node
 if len(sys.argv) == 5:
     os.environ.pop("WORLD", None)
     histories.Processes = Mixed

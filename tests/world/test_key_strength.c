@@ -217,19 +217,19 @@ static void test_every_slot(void **state) {
     world_must(world, B, "trust add %s/../a.card --as a --yes", world_dir(world, B));
     world_publish(world, A, "early.example", "amber", "b");
     world_run(world, MINUTE);
-    assert_int_equal(last_strength(world), STRENGTH_X25519);
     world_heal(world, A, B);
     world_run(world, 2 * MINUTE);
+    assert_int_equal(last_strength(world), STRENGTH_ML_KEM); /* of the copy that has waited */
     assert_int_equal(published(world, "hybrid.example", "b"), STRENGTH_ML_KEM);
     key_share(world, "ab.key");
     assert_int_equal(published(world, "keyed.example", "b"), STRENGTH_ALL);
     const size_t second = sibling(world, A);
     assert_int_equal(published(world, "both.example", "b"), STRENGTH_ALL);
-    assert_non_null(strstr(why(world, A, "early.example"), "\"X25519\""));
+    assert_non_null(strstr(why(world, A, "early.example"), HYBRID));
     assert_non_null(strstr(why(world, A, "hybrid.example"), HYBRID));
     assert_non_null(strstr(why(world, A, "keyed.example"), KEYED));
     assert_non_null(strstr(why(world, second, "both.example"), KEYED));
-    assert_non_null(strstr(world_must(world, A, "status --json"), "\"sealed_with\":\"X25519\""));
+    assert_non_null(strstr(world_must(world, A, "status --json"), "\"sealed_with\":" HYBRID));
     assert_non_null(strstr(world_must(world, A, "ledger show --json"), "\"sealed_with\":" KEYED));
     all_epochs_check(world);
     world_close(world);

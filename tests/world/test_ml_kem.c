@@ -68,6 +68,29 @@ static void test_crashes(void **state) {
     }
 }
 
+/* a pins c while they cannot meet. b's copy goes at once. c's outlasts a crash, and is sealed with ML-KEM when the key is there. */
+static bool all_but_c(size_t by, size_t whom) { return by != C && whom != C; }
+
+static void test_first_copy_waits_for_the_key(void **state) {
+    struct world *world = *state = world_open_where(3, 1230, all_but_c);
+    world_cut(world, A, C);
+    world_must(world, A, "trust add %s/../c.card --as c --yes", world_dir(world, A));
+    world_must(world, C, "trust add %s/../a.card --as a --yes", world_dir(world, C));
+    world_publish(world, A, "first.example", "amber", "b,c");
+    assert_null(strstr(world_said(world), "X25519"));
+    world_run(world, MINUTE);
+    assert_true(world_finds(world, B, "first.example"));
+    assert_non_null(strstr(world_must(world, A, "matter"), "its first ML-KEM key"));
+    world_crash(world, A);
+    world_start(world, A);
+    world_heal(world, A, C);
+    world_run(world, 2 * MINUTE);
+    assert_true(world_finds(world, C, "first.example"));
+    assert_non_null(strstr(world_must(world, A, "why first.example c --json"), "ML-KEM"));
+    assert_null(strstr(world_must(world, A, "matter"), "ML-KEM"));
+    world_close(world);
+}
+
 static bool nobody(size_t by, size_t whom) {
     (void)by;
     (void)whom;
@@ -216,6 +239,7 @@ static void test_history_waits_for_the_key(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(test_shared),
+                                       world_test(test_first_copy_waits_for_the_key),
                                        world_test(test_crashes),
                                        world_test(test_required),
                                        world_test(test_outbox_waits_for_the_key),

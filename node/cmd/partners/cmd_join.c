@@ -236,7 +236,7 @@ static enum outcome run(const struct invocation *invocation) {
         if (outcome == OUTCOME_SUCCESS) outcome = newcomer_confirm(invocation, &join.guest.host.card, join.guest.name);
         if (outcome == OUTCOME_SUCCESS) outcome = agree(&join);
         if (outcome == OUTCOME_SUCCESS) outcome = pin(&join);
-        /* With the link come the partner's newest keys, so a publication that follows at once is sealed with ML-KEM. */
+        /* With the link come the partner's newest keys, so a publication that follows at once need not wait for them. */
         if (outcome == OUTCOME_SUCCESS && join.running) links_wait(invocation, join.guest.name);
         if (outcome == OUTCOME_SUCCESS) done_print(&join);
         guest_link_end(&join.line);

@@ -1,6 +1,7 @@
 #include "node/control/bodies.h"
 #include "node/engine/owed/owed.h"
 
+#include "node/engine/ownlog/slots.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"
 #include "node/formats/json/document_map.h"
@@ -60,6 +61,8 @@ const char *owed_hindrance(struct engine *engine, const struct owed_list *list) 
     const char *why = recipients_unreachable(engine, list->agency_id);
     if (!why && list->await_kem != 0 && sealing_awaits_kem(engine, list->agency_id, list->await_kem))
         why = "the policy file requires ML-KEM for them, and one of its nodes has announced no ML-KEM key";
+    if (!why && slots_await_first_kem(engine, list->agency_id))
+        why = "its first ML-KEM key has yet to arrive, which takes a link to it or to a relay";
     if (!why && list->history && sealing_awaits_key(engine, list->agency_id))
         why = "a key that the policy file requires is missing";
     if (!why && memory_outdated(engine))

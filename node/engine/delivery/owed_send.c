@@ -12,6 +12,7 @@
 #include "node/engine/publish/items.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/runtime/rows.h"
+#include "node/engine/ownlog/slots.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/objects/holders.h"
@@ -46,7 +47,7 @@ static bool readers_resolve(struct engine *engine, struct delivery *sending) {
     free(sending->lacks);
     sending->lacks = NULL;
     sending->returns = publisher_of(engine)->returns;
-    if (sealing_awaits_key(engine, sending->agency_id)) return false;
+    if (sealing_awaits_key(engine, sending->agency_id) || slots_await_first_kem(engine, sending->agency_id)) return false;
     for (size_t i = 0; i < gossip_agency_count(engine->gossip); i++) {
         if (memcmp(gossip_agency(engine->gossip, i)->id, sending->agency_id, AGENCY_ID_BYTES) != 0) continue;
         if (level_readers_add(engine, &sending->all, i) != OK || sending->all.count == 0) return false;

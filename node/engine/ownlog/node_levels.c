@@ -101,6 +101,10 @@ bool node_levels_state(struct engine *engine) {
 
 /* --- questions --- */
 
+bool node_level_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return find(engine, node_id) != NULL;
+}
+
 bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
     const struct level_row *row = find(engine, node_id);
     return row && row->met;

@@ -39,6 +39,7 @@ void node_levels_entry(struct engine *engine, struct store_batch *batch, const s
 /* States this node's features in its log, unless they stand there. False: call again soon. */
 bool node_levels_state(struct engine *engine);
 
+bool node_level_known(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]); /* by a link or by its log */
 bool node_was_met(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 bool node_is_basic(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]);
 /* Has the node announced less than this one does? */

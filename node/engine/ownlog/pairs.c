@@ -3,6 +3,7 @@
 #include "crypto/pair.h"
 #include "crypto/secret.h"
 #include "crypto/units.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -234,7 +235,12 @@ void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
 void pairs_key_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry) {
     if (entry->body.size != 4 + MLKEM_PUBLIC_BYTES) return;
     rows_put(batch, ROW_KEY(ROW_KEM_KEY, entry->node_id), entry->body);
+    if (!key_find(engine, entry->node_id)) owed_of(engine)->look_ms = 0; /* copies may wait for it */
     key_note(engine, entry->node_id, get_be32(entry->body.data));
+}
+
+bool pairs_key_heard(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    return key_find(engine, node_id) != NULL;
 }
 
 void pairs_key_restarted(struct engine *engine) {

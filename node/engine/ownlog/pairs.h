@@ -73,6 +73,7 @@ void pairs_keep(const struct engine *engine, struct store_batch *batch, struct b
 
 /* Called when a KEM_KEY entry is stored: keeps the node's ML-KEM public key. */
 void pairs_key_entry(struct engine *engine, struct store_batch *batch, const struct entry *entry);
+bool pairs_key_heard(const struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]); /* for any of its prekeys */
 void pairs_key_restarted(struct engine *engine);
 
 /* Returns the number of nodes with which we share an ML-KEM secret for their current key. */

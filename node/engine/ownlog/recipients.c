@@ -68,6 +68,7 @@ static void row(struct publication *publication, struct buf *rows, struct bytes 
 static unsigned notes_of(struct engine *engine, const struct publication *publication, size_t index, size_t first) {
     const uint8_t *agency_id = gossip_agency(engine->gossip, index)->id;
     unsigned notes = follows_tie(engine, agency_id).label_max != TLP_NONE ? AUDIENCE_OPTIONAL : 0;
+    if (slots_await_first_kem(engine, agency_id)) return notes;
     for (size_t i = first; i < publication->audience.count; i++) {
         struct epoch_reader reader = publication->audience.readers[i];
         if (node_is_basic(engine, reader.node_id)) continue;

@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "gossip/core/author.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/pairs.h"
 #include "node/engine/policy/preshared_keys.h"
 #include "node/engine/policy/sealing.h"
@@ -119,13 +120,37 @@ static bool several_partners(const struct engine *engine, const struct audience 
     return false;
 }
 
+bool slots_await_first_kem(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    const struct agency *agency =
+        memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0 ? engine_agency(engine, agency_id) : NULL;
+    bool known = false, unknown = false;
+    for (size_t i = 0; agency && i < agency->node_count; i++) {
+        const uint8_t *id = agency->nodes[i].id;
+        struct gossip_log_view log = {0};
+        if (agency->nodes[i].revoked) continue;
+        if (pairs_key_heard(engine, id) || node_is_basic(engine, id)) {
+            known = true;
+            continue;
+        }
+        const bool found = gossip_log_find(engine->gossip, id, &log);
+        if (found && log.linked) return true; /* its key is on its way */
+        /* A full node's log begins with its key and its level. A basic node behind a relay states neither. */
+        const bool basic = found && log.head > 0 && log.head >= log.head_heard && !node_level_known(engine, id);
+        known |= basic;
+        unknown |= !basic;
+    }
+    /* A further node that nobody has started must not stop all objects for its agency. */
+    return unknown && !known;
+}
+
 void slots_apart(const struct engine *engine, struct audience *audience, struct buf *apart) {
+    const bool several = several_partners(engine, audience);
     size_t kept = 0;
-    if (!several_partners(engine, audience)) return;
     for (size_t i = 0; i < audience->count; i++) {
         const struct epoch_reader *reader = &audience->readers[i];
         size_t at = 0;
-        if (!is_partner(engine, reader) || !sealing_needs_key(engine, reader->agency_id)) {
+        if (!is_partner(engine, reader) ||
+            !((several && sealing_needs_key(engine, reader->agency_id)) || slots_await_first_kem(engine, reader->agency_id))) {
             audience->readers[kept++] = *reader;
             continue;
         }

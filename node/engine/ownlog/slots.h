@@ -38,8 +38,11 @@ void slots_fill(const struct engine *engine, struct audience *audience);
    labels (bits of enum tlp)? Call it after slots_fill. The check is repeated here because keys can change between the policy's
    decision and the sealing of the block. */
 bool slots_allowed(const struct engine *engine, const struct audience *audience, unsigned labels);
-/* If the recipients include several partners, takes out those that require a pre-shared key, because each gets an epoch of its own.
-   Appends their ids to `apart`. Call it before audience_seal. */
+/* Is this a new partner, whose first ML-KEM key has yet to arrive? A card has none, so objects wait for the first link, or for the
+   partner's log through a relay. A basic partner never has one, and waits no longer once that is known. */
+bool slots_await_first_kem(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* Takes out the partners whose copies are sealed later: new ones and, among several, those that require a pre-shared key, because
+   each gets an epoch of its own. Appends their ids to `apart`. Call it before audience_seal. */
 void slots_apart(const struct engine *engine, struct audience *audience, struct buf *apart);
 
 /* Records, for status reports, which kinds of keys protected a block of objects sent to these recipients. Call after slots_fill. */

@@ -32,7 +32,7 @@ def sink_story(function):
 class Sink:
     def __init__(self, nodes, store, name="sink"):
         place = nodes[0].place
-        self.keys = Keys(nodes[0], name).admit(nodes[0], "--tlp-max", "TLP:GREEN")
+        self.keys = Keys(nodes[0], name).admit(nodes[0], "--tlp-max", "TLP:GREEN", "--gets", "personal-data")
         self.path, self.log_path = place.path(name + ".yaml"), place.path(name + ".log", "")
         self.port, self.process = free_port(), None
         self.settings = {"version": 1, "key_file": os.path.basename(self.keys.path), "metrics": "127.0.0.1:%d" % self.port,

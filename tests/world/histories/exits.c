@@ -18,8 +18,8 @@ static const char *token_name(unsigned slot, unsigned level) {
 void exits_make(struct run *run, unsigned slot) {
     for (unsigned level = 0; level < FOLLOWERS; level++) {
         char token[128];
-        const char *said =
-            mesh_must(run, slot, "token add %s --tlp-max %s --json", token_name(slot, level), tlp_names[ceilings[level]]);
+        const char *said = mesh_must(run, slot, "token add %s --tlp-max %s --gets personal-data,hidden-groups --json",
+                                     token_name(slot, level), tlp_names[ceilings[level]]);
         int found = sscanf(strstr(said, "\"token\":"), "\"token\":\"%127[^\"]", token);
         assert(found == 1);
         (void)world_file(run->world, token_name(slot, level), token);
