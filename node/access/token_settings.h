@@ -1,4 +1,5 @@
-/* token_settings: the routes that a tool needs, and what to enter in it so that it reads from this node with a new token (`comity token add --for`). */
+/* token_settings: the routes that a tool needs, and what to enter in it so that it reads from this node with a new token (`comity
+   token add --for`). */
 #ifndef NODE_TOKEN_SETTINGS_H
 #define NODE_TOKEN_SETTINGS_H
 

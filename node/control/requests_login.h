@@ -49,7 +49,8 @@ VERB(ASK_TOKEN, "list", "token list", TABLE(ask_verb), BY_LOGIN | BY_USERS, NEED
    Reply: a document {after: where the next request goes on, or 0; end; reasons: [{count, reason}...]; unseen}. */
 VERB(ASK_TOKEN, "reach", "token reach", TABLE(ask_token_reach), BY_LOGIN | BY_USERS, SHOWS | NEEDS_TO_READ(ACCOUNTS),
      tokens_ask_reach)
-/* The tokens, live clients and hooks that got more before the upgrade. Reply: a document {tools: [{kind, lost: [names], name, remedy}...]}. */
+/* The tokens, live clients and hooks that got more before the upgrade. Reply: a document {tools: [{kind, lost: [names], name,
+   remedy}...]}. */
 VERB(ASK_TOKEN, "losses", "token losses", TABLE(ask_verb), BY_LOGIN, 0, tool_losses_ask)
 
 /* Reply: for each pinned agency, a document {agency, agreements, carriers, confirmed, contact, contradicted, fingerprint, groups,

@@ -33,7 +33,8 @@ static inline bool scope_takes(const struct scope *scope, struct bytes group) {
     return scope->any;
 }
 
-/* The kinds that a tool was given by name. A stored position depends on these and not on `withheld`, so that it outlasts an upgrade. */
+/* The kinds that a tool was given by name. A stored position depends on these and not on `withheld`, so that it outlasts an
+   upgrade. */
 static inline unsigned scope_given(const struct scope *scope) {
     return GETS_ALL & ~scope->withheld & ~(scope->any ? 0u : GETS_HIDDEN);
 }

@@ -1,5 +1,5 @@
-/* sight: the one judgement of which stored objects a reader may see: by its labels and groups, by the policy for its exit, for a tool by
-   what it was given by name (withheld.h), and for a blocking export by the quarantine.
+/* sight: the one judgement of which stored objects a reader may see: by its labels and groups, by the policy for its exit, for a
+   tool by what it was given by name (withheld.h), and for a blocking export by the quarantine.
 
    policy/facts.h gathers the facts for gossip/policy/policy.h. */
 #ifndef NODE_SIGHT_H
@@ -32,8 +32,8 @@ static inline enum policy_exit sight_exit(const struct sight *sight) { return si
 bool sight_allows(const struct sight *sight, const struct object_view *view);
 /* May the reader see it, and is it the version that counts? Reads other pages. */
 bool sight_shows(const struct sight *sight, const struct object_view *view);
-/* For a reader of earlier versions. An earlier version is no less secret than the one that counts, so the reader must be allowed both.
-   Reads other pages: `view` is a walk's, or a copy. */
+/* For a reader of earlier versions. An earlier version is no less secret than the one that counts, so the reader must be allowed
+   both. Reads other pages: `view` is a walk's, or a copy. */
 bool sight_shows_version(const struct sight *sight, const struct object_view *view);
 /* The same for a tool, which also gets no version that its author has corrected. */
 bool sight_gives_version(const struct sight *sight, const struct object_view *view);

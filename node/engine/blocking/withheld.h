@@ -1,6 +1,6 @@
-/* withheld: the part of a sight (sight.h) that binds only tools. A token, live client or hook gets no object of a kind that it was not
-   given by name (node/access/gets.h), by whichever route it reads. The content of a topic's file is a discussion, as its post is, and
-   a photograph is personal data, as its person is. What is derived from objects follows node/engine/policy/secrecy_of.h. */
+/* withheld: the part of a sight (sight.h) that binds only tools. A token, live client or hook gets no object of a kind that it was
+   not given by name (node/access/gets.h), by whichever route it reads. The content of a topic's file is a discussion, as its post
+   is, and a photograph is personal data, as its person is. What is derived from objects follows node/engine/policy/secrecy_of.h. */
 #ifndef NODE_WITHHELD_H
 #define NODE_WITHHELD_H
 

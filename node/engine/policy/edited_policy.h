@@ -1,6 +1,7 @@
 /* edited_policy: an operator limits a partner in policy.yaml, and publishes before `comity reload`. The file's restrictions already
    bind whatever goes to another agency or over a one-way link: policy_decide asks both the running policy and this one. What the
-   file newly allows waits for the reload, and so does what it would erase. A file that is missing, empty or invalid forbids nothing. */
+   file newly allows waits for the reload, and so does what it would erase. A file that is missing, empty or invalid forbids
+   nothing. */
 #ifndef NODE_EDITED_POLICY_H
 #define NODE_EDITED_POLICY_H
 

@@ -61,7 +61,8 @@ void principal_of_login(struct principal *out, uint32_t uid);
 void principal_text(char out[static PRINCIPAL_TEXT_BYTES], const struct principal *principal);
 const char *principal_role_name(enum principal_role role);
 
-/* Call before each request. The right `share` recalls and corrects what went to the token's recipients, also if it may not read that. */
+/* Call before each request. The right `share` recalls and corrects what went to the token's recipients, also if it may not read
+   that. */
 static inline void principal_begins(struct principal *principal, bool corrects) {
     if (principal->withheld != 0) principal->scope.withheld = corrects ? 0 : principal->withheld;
 }

@@ -12,11 +12,13 @@ struct engine;
 enum err reload_policy_check(const struct engine *engine, char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 
 /* Reloads DIR/policy.yaml and puts it in force, as a start of the node would. After an error the running policy is unchanged.
-   `by_signal`: the client only passes on a SIGHUP, so it is not named as the origin of the change. `client` is null for a sibling's file. */
+   `by_signal`: the client only passes on a SIGHUP, so it is not named as the origin of the change. `client` is null for a sibling's
+   file. */
 enum err reload_policy(struct engine *engine, const struct client *client, bool by_signal, bool *changed,
                        char message[static POLICY_FILE_ERROR_MAX]) MUST_USE;
 
-/* Puts a policy file in force that another node of this agency has sent, and lets waiting work see that an edited one has changed. */
+/* Puts a policy file in force that another node of this agency has sent, and lets waiting work see that an edited one has
+   changed. */
 void reload_work(struct engine *engine);
 
 #endif
