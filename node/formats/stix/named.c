@@ -197,8 +197,11 @@ static bool is_moment(struct bytes text) {
     return isdigit(at[0]) && at[16] == ':' && isdigit(at[text.size - 2]);
 }
 
+/* By its shape alone, for a report lists thousands. Without a dot, a colon, an escape or a blank, it can hide no name. */
 static bool is_id(struct bytes text) {
-    return text.size > UUID_CHARS + 2 && text.data[text.size - UUID_CHARS - 1] == '-' && references_is_id(text);
+    if (text.size <= UUID_CHARS + 2 || text.size >= UUID_CHARS + 32) return false;
+    const uint8_t *uuid = text.data + text.size - UUID_CHARS;
+    return uuid[-2] == '-' && uuid[-1] == '-' && uuid[8] == '-' && uuid[23] == '-' && !(signs_of(text) & ~(DIGIT | DASH));
 }
 
 static void content_read(struct naming *naming, struct bytes base64) {
