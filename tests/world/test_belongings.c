@@ -51,7 +51,7 @@ static bool inside(struct diode *diode, const char *text) {
 static void a_persons_file_and_comments_stay_outside(void **state) {
     struct diode diode;
     (void)state;
-    diode_open(&diode, 1, HOOK);
+    diode_open(&diode, 1, HOOK ", gets: [discussions]");
     struct world *world = diode.world;
     person_send(world, PERSON_ID(1), "");
     object_send(world, part);
