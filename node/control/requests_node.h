@@ -29,6 +29,13 @@ VERB(ASK_BACKUPS, "show", "backup show", TABLE(ask_verb), BY_LOGIN | BY_ANALYSTS
 VERB(ASK_BACKUPS, "now", "backup now", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "init", "backup init", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
 VERB(ASK_BACKUPS, "drop", "backup drop kept", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), backups_ask_make)
+/* What the backup of a restored node had queued (node/engine/restoring/held_outbox.h). Reply: {count, objects}; to the two
+   decisions {dropped, released}. */
+VERB(ASK_BACKUPS, "outbox", "backup outbox", TABLE(ask_verb), BY_LOGIN, SHOWS, held_outbox_ask_list)
+VERB(ASK_BACKUPS, "confirm-outbox", "backup confirm outbox", TABLE(ask_verb), BY_LOGIN, CHANGES | DISCLOSES | IF_STOLEN(HARMLESS),
+     held_outbox_ask_decide)
+VERB(ASK_BACKUPS, "drop-outbox", "backup drop outbox", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS),
+     held_outbox_ask_decide)
 /* Reads all files of the node now (node/engine/repair/scrub.h). Reply: a document, when that is done. */
 REQUEST(160, ASK_SCRUB, "scrub", TABLE(ask_nothing), BY_LOGIN, 0, scrub_ask)
 /* The quarantine. A console user is told only of entries that hold an object within the user's label and groups. */

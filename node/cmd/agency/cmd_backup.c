@@ -7,7 +7,9 @@
 #include "node/backup/disks.h"
 #include "node/cmd/agency/drill.h"
 #include "node/cmd/agency/single_copy.h"
+#include "node/cmd/cli/consent.h"
 #include "node/cmd/cli/human.h"
+#include "node/cmd/cli/print.h"
 #include "node/formats/json/document.h"
 #include "node/base/clock.h"
 #include "node/base/folder.h"
@@ -234,16 +236,43 @@ static enum err made_words(struct buf *out, struct bytes document) {
     return OK;
 }
 
+/* --- what the backup of a restored node had queued --- */
+
+static enum err outbox_words(struct buf *out, struct bytes document) {
+    const uint64_t more = document_number(document, "count") - document_count(document, "objects");
+    const enum err err = print_list(out, document, "objects", "object: id, label: tlp, to, about: title", NULL,
+                                    "Nothing of a backup's outbox is held.\n");
+    if (more > 0) buf_put_format(out, "and %llu more\n", (unsigned long long)more);
+    return err;
+}
+
+static enum outcome outbox_run(const struct invocation *invocation, const char *verb) {
+    const struct link_question *list = QUESTION(BACKUPS, ask_verb, asked_text("outbox"));
+    if (strcmp(verb, "outbox") == 0) return client_print(invocation, list, outbox_words);
+    enum outcome outcome = consent_wanted(invocation) ? client_print(invocation, list, outbox_words) : OUTCOME_SUCCESS;
+    if (outcome == OUTCOME_SUCCESS)
+        outcome =
+            consent_ask(invocation, bytes_of(NULL, 0), strcmp(verb, "drop-outbox") == 0 ? "Drop these for good?" : "Send these?");
+    return outcome == OUTCOME_SUCCESS ? client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), NULL) : outcome;
+}
+
 static enum outcome run(const struct invocation *invocation) {
-    static const char *const verbs[][2] = {{"now", "now"}, {"init", "init"}, {"drop-kept", "drop"}};
+    static const char *const verbs[][2] = {{"now", "now"},
+                                           {"init", "init"},
+                                           {"drop-kept", "drop"},
+                                           {"outbox", "outbox"},
+                                           {"confirm-outbox", "confirm-outbox"},
+                                           {"drop-outbox", "drop-outbox"}};
     const bool drills = command_has(invocation, "drill");
     const char *verb = NULL;
     size_t count = drills;
     for (size_t i = 0; i < sizeof verbs / sizeof *verbs; i++)
         if (command_has(invocation, verbs[i][0])) verb = verbs[i][1], count++;
     if (count + command_has(invocation, "out") > 1 || (verb && invocation->argument_count > 0))
-        return command_usage(invocation, "give only one of PATH, --now, --init, --drop-kept and --drill");
+        return command_usage(invocation,
+                             "give only one of PATH, --now, --init, --drop-kept, --drill and the options for the outbox");
     if (drills) return drill_run(invocation);
+    if (verb && strstr(verb, "outbox")) return outbox_run(invocation, verb);
     if (verb) return client_print(invocation, QUESTION(BACKUPS, ask_verb, asked_text(verb)), made_words);
     if (command_has(invocation, "out")) return out_as_argument(invocation, 0, true, path_run);
     if (invocation->argument_count == 0) return command_incomplete(invocation);
@@ -256,13 +285,25 @@ static const struct command_option options[] = {
     {"drill", NULL, "prove that the backup folder, or the backup in PATH, restores; needs room in $TMPDIR or /var/tmp"},
     {"init", NULL, "as --now, but check all earlier copies too, and take a folder that looks like an empty mount point"},
     {"drop-kept", NULL, "as --now, and delete the backups that were kept after damage, and those of revoked nodes"},
+    {"outbox", NULL, "at a restored node: list what its backup had queued, which waits for your decision"},
+    {"confirm-outbox", NULL, "send what the backup had queued"},
+    {"drop-outbox", NULL, "delete what the backup had queued"},
+    CONSENT_OPTION(NULL),
     {"passphrase-file", "FILE",
      "take the passphrase from FILE: for --drill, and for PATH if the node has not run since an upgrade"},
     {0},
 };
 
 static const struct command_form forms[] = {
-    {NULL, "PATH", ""}, {NULL, "", "--now"}, {NULL, "[PATH]", "--drill"}, {NULL, "", "--init"}, {NULL, "", "--drop-kept"}, {0},
+    {NULL, "PATH", ""},
+    {NULL, "", "--now"},
+    {NULL, "[PATH]", "--drill"},
+    {NULL, "", "--init"},
+    {NULL, "", "--drop-kept"},
+    {NULL, "", "--outbox"},
+    {NULL, "", "--confirm-outbox"},
+    {NULL, "", "--drop-outbox"},
+    {0},
 };
 
 const struct command cmd_backup = {

@@ -10,6 +10,7 @@
 #include "node/cmd/agency/restore_advice.h"
 #include "node/engine/restoring/restored.h"
 #include "node/engine/restoring/heirs.h"
+#include "node/engine/restoring/held_outbox.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/base/clock.h"
@@ -130,6 +131,7 @@ static enum err notes_put(struct restoring *restoring) {
     heir_put(&mark, restoring, claim.since_ms);
     enum err err = backup_claim_write(dir, claim);
     if (err == OK) err = restored_note_put(&note, dir);
+    if (err == OK) err = held_outbox_mark(dir);
     if (err == OK) err = backup_state_write(&state, dir);
     if (err == OK && introduces(restoring)) err = former_key_put(restoring);
     if (err == OK && !command_has(restoring->invocation, "offline")) err = dir_create(dir, DIR_RESTORED, bytes_of_buf(&mark), 0600);

@@ -317,7 +317,13 @@ static enum err unfinished_words(struct buf *out, struct bytes document) {
 static enum err status_words(struct buf *out, struct bytes document) {
     struct buf brief = {0};
     if (document_count(document, "recalls") > 0) return unfinished_words(out, document);
-    if (document_count(document, "receipts") > 0 || !document_flag(document, "complete")) return terminal_document(out, document);
+    if (document_count(document, "receipts") > 0 || !document_flag(document, "complete")) {
+        const enum err err = terminal_document(out, document);
+        if (document_number(document, "unconfirmed") > 0)
+            buf_put_text(out,
+                         "The recall is unconfirmed: a reader that cannot answer may still have the object. Ask its operators.\n");
+        return err;
+    }
     document_map(&brief, KEY("complete", (bool)true));
     const enum err err = terminal_document(out, bytes_of_buf(&brief));
     buf_put_text(out, "The node waits for no recipient's receipt.\n");
@@ -417,8 +423,9 @@ const struct command cmd_recall = {
         "(erased). Each reader's node replies with a signed receipt. Any node of the publishing agency that has the object\n"
         "can recall it.\n"
         "`status` lists the readers: which withdrew the object, which erased it, when they did, and which were not reached.\n"
+        "A recall is complete when every reader has confirmed it. One that cannot answer leaves it unconfirmed.\n"
         "It also takes a recalled value that was published from a list, a table or --value.\n"
-        "Without an id it lists the oldest recalls that are not complete, each with its reason, time and readers.\n"
+        "Without an id it lists the oldest recalls for which the node still waits, each with its reason, time and readers.\n"
         "\n"
         "Exit 0 when the recall is on this node's disk, 1 when there is no such object, 3 when the object is another agency's.\n"
         "The node completes a recall even if the command is interrupted, or the node itself stops. A recall cannot remove\n"

@@ -13,8 +13,8 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define STEPS_MAX 300  /* the most values and objects that are looked up */
-#define TIME_MS   2000 /* time limit of the search */
+#define STEPS_MAX 300   /* the most values and objects that are looked up */
+#define TIME_MS   60000 /* a busy node makes the search slower, and does not change its result before this */
 
 static void text_put(struct buf *out, struct bytes text) {
     char safe[256];
@@ -90,19 +90,21 @@ static void line_json(struct buf *out, const struct related *related, uint32_t n
     json_out_line(&json);
 }
 
-static enum outcome follow(struct related_look *look, uint32_t start) {
-    uint64_t until_ms = clock_monotonic_ms() + TIME_MS;
+/* *finished: no link that is strong enough is left to follow. */
+static enum outcome follow(struct related_look *look, uint32_t start, bool *finished) {
+    const uint64_t until_ms = clock_monotonic_ms() + TIME_MS;
     enum outcome outcome = OUTCOME_SUCCESS;
-    uint32_t node;
     related_start(&look->related, start);
-    for (unsigned steps = 0; outcome == OUTCOME_SUCCESS && steps < STEPS_MAX && clock_monotonic_ms() < until_ms; steps++) {
-        if ((node = related_next(&look->related)) == 0) break;
+    for (unsigned steps = 0; outcome == OUTCOME_SUCCESS; steps++) {
+        const uint32_t node = related_next(&look->related);
+        *finished = node == 0;
+        if (*finished || steps == STEPS_MAX || clock_monotonic_ms() >= until_ms) break;
         outcome = related_look_at(look, node);
     }
     return outcome;
 }
 
-static enum outcome show(const struct invocation *invocation, struct related_look *look, uint32_t start) {
+static enum outcome show(const struct invocation *invocation, struct related_look *look, uint32_t start, bool finished) {
     struct buf out = {0};
     enum outcome outcome = OUTCOME_SUCCESS;
     size_t count;
@@ -123,6 +125,10 @@ static enum outcome show(const struct invocation *invocation, struct related_loo
     free(list);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (err != OK) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
+    if (!finished)
+        return command_fail(invocation, count > 0 ? OUTCOME_SUCCESS : OUTCOME_INTERNAL,
+                            "not finished: the search stopped at its limit of %d look-ups or %d s, so %s may be related to it",
+                            STEPS_MAX, TIME_MS / 1000, count > 0 ? "more" : "something");
     if (look->objects == 0) return command_fail(invocation, OUTCOME_NOT_FOUND, "no object here mentions it");
     if (count == 0)
         return command_fail(invocation, OUTCOME_NOT_FOUND, "nothing is related to it%s",
@@ -132,12 +138,13 @@ static enum outcome show(const struct invocation *invocation, struct related_loo
 
 static enum outcome print(const struct invocation *invocation) {
     struct related_look look;
+    bool finished = false;
     enum outcome outcome = related_look_open(&look, invocation);
     uint32_t start = outcome == OUTCOME_SUCCESS ? related_look_node(&look, bytes_of_text(invocation->arguments[0])) : 0;
     if (outcome == OUTCOME_SUCCESS && start == 0)
         outcome = command_usage(invocation, "invalid search: the value is empty or too long");
-    if (outcome == OUTCOME_SUCCESS) outcome = follow(&look, start);
-    if (outcome == OUTCOME_SUCCESS) outcome = show(invocation, &look, start);
+    if (outcome == OUTCOME_SUCCESS) outcome = follow(&look, start, &finished);
+    if (outcome == OUTCOME_SUCCESS) outcome = show(invocation, &look, start, finished);
     related_look_close(&look);
     return outcome;
 }
@@ -159,7 +166,7 @@ const struct command cmd_related = {
     .details =
         "The command follows the addresses, names, certificates, hashes, malware and reports that stored objects have in common,\n"
         "strongest link first. A value that few objects share is a strong link; a dynamic DNS name is a weak link. The ledger\n"
-        "records each look-up.",
+        "records each look-up. A search that stops at its limit says so; if it has found nothing by then, it exits with 5.",
     .prints_json = true,
     .options = options,
     .run = run,

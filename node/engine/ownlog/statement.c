@@ -275,7 +275,8 @@ static enum err readers_judge(struct engine *engine, struct record *record) {
 /* A restored node first asks its siblings. It sends other statements when it has caught up, and objects when it is briefed. */
 static bool is_held_back(const struct engine *engine, const struct record *record) {
     struct item item;
-    if (!engine->replaying) return engine->unbriefed && discloses(record);
+    if (!engine->replaying)
+        return (engine->unbriefed || statements_of(engine)->at < statements_of(engine)->held_end) && discloses(record);
     return item_decode(&item, record->item) != OK || !bytes_equal_text(item.type, COMMON_ASK_TYPE);
 }
 
@@ -407,15 +408,16 @@ struct taking_back {
     statement_takes_back *takes;
     void *context;
     uint64_t dropped;
+    uint64_t held_end; /* only the held ones; 0: all */
 };
 
 static bool record_take_back(void *context, const struct stored_row *row) {
     struct taking_back *taking = context;
     struct record record;
     struct item item;
-    if (!record_read(&record, row->value) || item_decode(&item, record.item) != OK || !taking->takes(taking->context, &item))
-        return true;
-    if (!taking->batch) return true;
+    if (taking->held_end != 0 && row->numbers[0] >= taking->held_end) return false;
+    if (!record_read(&record, row->value) || (taking->held_end != 0 && !discloses(&record))) return true;
+    if (item_decode(&item, record.item) != OK || !taking->takes(taking->context, &item) || !taking->batch) return true;
     rows_erase(taking->batch, row->key);
     taking->dropped++;
     return true;
@@ -423,9 +425,22 @@ static bool record_take_back(void *context, const struct stored_row *row) {
 
 enum err statement_take_back(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context,
                              uint64_t *dropped) {
-    struct taking_back taking = {batch, takes, context, 0};
+    struct taking_back taking = {batch, takes, context, 0, 0};
     const enum err err = rows_each(engine->store, ROW_RANGE(ROW_STATEMENT), record_take_back, &taking);
     if (taking.dropped > 0) statement_again(engine);
     *dropped += taking.dropped;
     return err;
+}
+
+void statement_hold(struct engine *engine, uint64_t end) {
+    struct statements *waiting = statements_of(engine);
+    waiting->held_end = end;
+    if (waiting->next < end && waiting->first == waiting->next) waiting->at = waiting->first = end;
+    if (waiting->next < end) waiting->next = end;
+    statement_again(engine);
+}
+
+enum err statement_held_each(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context) {
+    struct taking_back taking = {batch, takes, context, 0, statements_of(engine)->held_end};
+    return taking.held_end != 0 ? rows_each(engine->store, ROW_RANGE(ROW_STATEMENT), record_take_back, &taking) : OK;
 }

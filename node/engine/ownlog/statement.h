@@ -118,6 +118,11 @@ void statement_drain(struct engine *engine); /* continues to pack the queued sta
 void statement_again(struct engine *engine); /* call when trust or keys change: resolves the queued messages' recipients again */
 
 /* The queue of statements that wait to be packed into a block of this node's log. */
+/* Queued statements with a number below `end` wait if they disclose something (restoring/held_outbox.h). 0 ends that. */
+void statement_hold(struct engine *engine, uint64_t end);
+/* As statement_take_back, for those that wait so. */
+enum err statement_held_each(struct engine *engine, struct store_batch *batch, statement_takes_back *takes, void *context) MUST_USE;
+
 struct statements {
     /* the queued statements are numbered from `first` to before `next`, with gaps; if both are equal, the queue is empty */
     uint64_t first, next;
@@ -127,6 +132,7 @@ struct statements {
        at again_ms */
     bool passed;
     uint64_t again_ms;
+    uint64_t held_end; /* see statement_hold */
     struct buf record, readers;
     /* True while a block is being filled with messages that all go to the same recipients. */
     bool open;

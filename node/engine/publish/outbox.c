@@ -5,6 +5,7 @@
 #include "node/engine/publish/outbox_record.h"
 
 #include <string.h>
+#include <sys/param.h>
 
 #define FLOWING_BYTES_MAX (16u << 20) /* while the outbox flows, clients wait when it holds so much */
 
@@ -45,7 +46,9 @@ bool outbox_takes(const struct engine *engine) {
 
 bool outbox_awaits(struct engine *engine, uint64_t end) { return outbox_of(engine)->first < end && outbox_flows(engine); }
 
-bool outbox_crowded(struct engine *engine) { return outbox_of(engine)->bytes > FLOWING_BYTES_MAX && outbox_flows(engine); }
+bool outbox_crowded(struct engine *engine) {
+    return outbox_of(engine)->bytes > outbox_of(engine)->held.bytes + FLOWING_BYTES_MAX && outbox_flows(engine);
+}
 
 enum err outbox_item(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                      struct item_verdict *verdict) {
@@ -141,6 +144,43 @@ void outbox_stored(struct engine *engine, uint64_t ticket) {
     if (ticket_owner(ticket) == TICKET_OUTBOX) outbox_of(engine)->tickets_durable = ticket_number(ticket);
 }
 
+/* --- holding --- */
+
+static uint64_t oldest(const struct outbox *outbox) { return outbox->held.first != 0 ? outbox->held.first : outbox->first; }
+
+void outbox_hold_later(struct engine *engine, uint64_t end) {
+    struct outbox *outbox = outbox_of(engine);
+    outbox->held.end = end;
+    if (outbox->next >= end) return;
+    if (outbox->first == outbox->next) outbox->first = end;
+    outbox->settled = outbox->next = end;
+}
+
+static bool held_count(void *context, const struct stored_row *row) {
+    struct outbox_held *held = context;
+    struct outbox_record record;
+    if (row->numbers[0] >= held->end) return false;
+    held->bytes += row->value.size;
+    if (outbox_record_read(&record, row->value)) held->items += outbox_record_count(&record);
+    return true;
+}
+
+enum err outbox_hold(struct engine *engine) {
+    struct outbox *outbox = outbox_of(engine);
+    if (outbox->first >= outbox->held.end) return OK;
+    outbox_round_close(engine);
+    outbox->held.first = outbox->first;
+    outbox->first = outbox->held.end;
+    return rows_each(engine->store, ROW_RANGE(ROW_OUTBOX), held_count, &outbox->held);
+}
+
+void outbox_release(struct engine *engine) {
+    struct outbox *outbox = outbox_of(engine);
+    if (outbox->held.first != 0) outbox_round_close(engine);
+    if (outbox->held.items > 0) outbox->first = oldest(outbox);
+    outbox->held = (struct outbox_held){0};
+}
+
 /* --- taking items back --- */
 
 /* Appends the record's items that `takes` leaves. Returns the number of the others. */
@@ -169,8 +209,9 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
         outbox_recent_free(&outbox->recent);
         outbox_again(engine);
     }
-    for (uint64_t number = outbox->first; number < outbox->next && err == OK; number++) {
+    for (uint64_t number = oldest(outbox); number < outbox->next && err == OK; number++) {
         struct outbox_record record;
+        if (number >= outbox->held.end && number < outbox->first) number = outbox->first; /* those between have been sent */
         const struct row_key key = ROW_KEY(ROW_OUTBOX, number);
         buf_clear(&value), buf_clear(&kept);
         err = rows_get(engine->store, key, &value, NULL);
@@ -188,6 +229,8 @@ enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outb
         uint64_t bytes = value.size - (kept.size > head ? kept.size : 0);
         outbox->items -= count < outbox->items ? count : outbox->items;
         outbox->bytes -= bytes < outbox->bytes ? bytes : outbox->bytes;
+        if (number < outbox->first) outbox->held.items -= MIN(count, outbox->held.items);
+        if (number < outbox->first) outbox->held.bytes -= MIN(bytes, outbox->held.bytes);
         *dropped += count;
     }
     if (*dropped > 0) rows_scrub(batch, ROW_OUTBOX, ROW_OUTBOX);
@@ -210,9 +253,9 @@ static bool ids_note(void *context, const struct stored_row *stored) {
 
 bool outbox_has(struct engine *engine, struct bytes id) {
     struct outbox *outbox = outbox_of(engine);
-    if (outbox->first >= outbox->ids_end) inflight_clear(&outbox->ids);
-    if (outbox->first == outbox->next) return false;
-    const struct row_key from = ROW_KEY(ROW_OUTBOX, outbox->first > outbox->ids_end ? outbox->first : outbox->ids_end);
+    if (oldest(outbox) >= outbox->ids_end) inflight_clear(&outbox->ids);
+    if (oldest(outbox) == outbox->next) return false;
+    const struct row_key from = ROW_KEY(ROW_OUTBOX, MAX(oldest(outbox), outbox->ids_end));
     if (outbox->ids_end < outbox->next && rows_each_from(engine->store, ROW_RANGE(ROW_OUTBOX), from, ids_note, engine) != OK)
         return false;
     return inflight_has(&outbox->ids, store_id_mark(engine->store, id) | 1);

@@ -31,6 +31,12 @@ struct outbox_round {
     char refused_why[POLICY_REASON_BYTES]; /* of the last refused item */
 };
 
+/* The records of a backup, which wait for a person (restoring/held_outbox.h). Those from `first` of the outbox on go past them. */
+struct outbox_held {
+    uint64_t first, end;   /* `first` is 0 until the hold begins; `end` is 0 without a hold */
+    uint64_t items, bytes; /* they count in the outbox's totals too */
+};
+
 struct outbox {
     uint64_t first, next;  /* numbers of the records that wait; none when equal */
     uint64_t items, bytes; /* totals of those records */
@@ -41,6 +47,7 @@ struct outbox {
     uint64_t tickets, tickets_durable;
     uint64_t wake_ms; /* when the loop must run again for the outbox, or for a client that waits for it */
     bool stuck;       /* the first records wait for a key */
+    struct outbox_held held;
     struct pace pace;
     struct outbox_recent recent; /* of the records that were added while the outbox flowed */
     struct inflight ids;         /* of the records below `ids_end`, made only for outbox_has */
@@ -76,6 +83,10 @@ void outbox_round_close(struct engine *engine); /* gives up the round; its recor
 typedef bool outbox_takes_back(void *context, const struct item *item, const struct outbox_record *record);
 enum err outbox_take_back(struct engine *engine, struct store_batch *batch, outbox_takes_back *takes, void *context,
                           uint64_t *dropped) MUST_USE;
+/* Says that the records below `end` are to be held. No new record gets such a number. */
+void outbox_hold_later(struct engine *engine, uint64_t end);
+enum err outbox_hold(struct engine *engine) MUST_USE; /* they are held also after an error, which is one of counting them */
+void outbox_release(struct engine *engine);
 /* Does a version of this object wait? May also be true of one that has just left. */
 bool outbox_has(struct engine *engine, struct bytes id);
 /* Discards the records with numbers below `end` without publishing them; returns the number of their objects. */

@@ -2,6 +2,7 @@
 
 #include "node/base/dir.h"
 #include "node/engine/restoring/backup_outbox.h"
+#include "node/engine/restoring/held_outbox.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/publish/outbox.h"
@@ -49,6 +50,7 @@ void briefing_end(struct engine *engine) {
     backup_outbox_settle(engine);
     lost_grants_settle(engine);
     store_wait(engine->store);
+    held_outbox_begin(engine);
     const enum err err = dir_remove(engine->settings.dir, DIR_HELD_BACK);
     if (err != OK && err != ERR_NOT_FOUND)
         engine_notice(engine, "the mark \"" DIR_HELD_BACK "\" cannot be removed: %s", err_text(err));
@@ -59,6 +61,7 @@ void briefing_end(struct engine *engine) {
 }
 
 void briefing_matters(struct engine *engine, const struct matter_visitor *visitor) {
+    held_outbox_matters(engine, visitor);
     for (size_t i = 0; i < AGENCY_NODES_MAX && !engine->replaying; i++) {
         const uint8_t *node_id = sibling_at(engine, i);
         struct matter matter = {.source = secrecy_of_agency()};

@@ -4,6 +4,7 @@
 #include "node/engine/restoring/backup_outbox.h"
 #include "node/engine/restoring/briefing.h"
 #include "node/engine/restoring/heirs.h"
+#include "node/engine/restoring/held_outbox.h"
 #include "node/engine/restoring/restored.h"
 #include "node/engine/memory/memory_sync.h"
 #include "node/engine/runtime/request_answers.h"
@@ -50,6 +51,7 @@ void recovery_opened(struct engine *engine) {
     struct heir heir;
     if (restored_of(engine)->is && restored_alone(engine)) gossip_own_unasked(engine->gossip);
     if (!engine->unbriefed) engine->unbriefed = briefing_of(engine)->waived = backup_outbox_noted(engine);
+    held_outbox_opened(engine);
     if (!engine->unbriefed) return;
     /* The store names the lost node only at the first start. */
     if (heir_load(&heir, engine)) memcpy(memory_sync_of(engine)->former, heir.lost, NODE_ID_BYTES);

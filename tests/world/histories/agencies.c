@@ -167,6 +167,9 @@ static void from_backup(struct run *run, unsigned slot, const char *name) {
               "restore %s/%s.%s --card %s/%c.card --key %s/%c.root.key --listen tcp://192.0.2.%zu:7000 --advertise "
               "tcp://192.0.2.%zu:7000",
               dir, slot_names[slot], name, dir, 'a' + agency, dir, 'a' + agency, host, host);
+    /* The model knows what was taken back, and has no person who decides on the backup's outbox. */
+    char held[DIR_PATH_MAX];
+    if (dir_path(held, world_dir(run->world, run->places[slot].node), DIR_BACKUPS) == OK) (void)!dir_remove(held, "held-outbox");
     mesh_save_card(run, slot);
     for (unsigned other = 0; other < SLOTS; other++)
         if (HAS(keeper < SLOTS ? BIT(keeper) : running, other))

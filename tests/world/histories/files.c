@@ -251,7 +251,7 @@ static void status_check(struct run *run, unsigned slot, const struct filed *fil
     if (!file->recalled || !file->id[0] || agency_of(slot) != file->author) return;
     (void)snprintf(line, sizeof line, "recall status %s --json", file->id);
     (void)mesh_look(run, slot, line);
-    if (!mesh_said(run, "\"complete\":true")) {
+    if (!mesh_said(run, "\"waiting\":0")) {
         if (!at_rest) return;
         if (HAS(run->forgetful, file->author) && strstr(world_blamed(run->world), "was lost may have recalled"))
             run->outcome->exempt[EXEMPT_ONLY_NODE]++;

@@ -185,11 +185,13 @@ void check_recall_status(struct run *run, unsigned slot, unsigned number, bool a
                           slot_names[reader]);
         return;
     }
-    if (!mesh_said(run, "\"complete\":true")) {
+    if (!mesh_said(run, "\"waiting\":0")) {
         if (at_rest)
             run_fault(run, FAULT_NEVER, "%s o%u: %s%s", slot_names[slot], number, world_said(run->world), world_blamed(run->world));
         return;
     }
+    if (mesh_said(run, "\"complete\":true") && mesh_said(run, "may still have it"))
+        run_fault(run, FAULT_NEVER, "%s o%u: complete, though a reader may have it", slot_names[slot], number);
     /* The answer does not wait for a reader that is not pinned, or for a node that it has never met, but lists them. */
     bool unpinned_listed = mesh_said(run, "not pinned: may still have it");
     const bool further_listed = mesh_said(run, "its reader may still have it");

@@ -195,8 +195,10 @@ static void outbox_awaits_sibling(void **state, bool revokes) {
         world_start(world, node);
     }
     world_run(world, 5 * MINUTE);
+    assert_true(world_finds(world, A, "new.example") && !world_finds(world, A, "waiting.example"));
+    world_must(world, node, "backup --confirm-outbox");
+    world_run(world, MINUTE);
     assert_true(world_finds(world, A, "waiting.example"));
-    assert_true(world_finds(world, A, "new.example"));
     assert_false(world_finds(world, A, "x.example") || world_finds(world, A, "wrong.example"));
     world_must(world, added, "status");
     assert_null(strstr(world_must(world, node, "status"), named));
@@ -219,6 +221,8 @@ static void test_outbox_outlasts_a_siblings_recall(void **state) {
     world_start(world, node);
     world_run(world, 10 * MINUTE);
     assert_null(strstr(world_must(world, node, "status"), "sends objects again")); /* it was briefed before it showed any */
+    world_must(world, node, "backup --confirm-outbox");
+    world_run(world, MINUTE);
     assert_true(world_finds(world, A, "waiting.example"));
     assert_false(world_finds(world, A, "mistake.example"));
     world_close(world);

@@ -108,6 +108,7 @@ struct counting {
     struct engine *engine;
     struct own_block block;
     uint32_t waiting, by_log; /* awaited readers, and those of them that can have no link with this node */
+    uint32_t silent;
     bool asks, asked, doubted;
     uint64_t dial_pause_ms; /* between dials of an awaited reader; 0: this node listens, so the readers dial it */
 };
@@ -115,6 +116,7 @@ struct counting {
 static void reader_count(void *context, const struct recall_reader *reader) {
     struct counting *counting = context;
     counting->waiting += reader->outlook == OUTLOOK_AWAITED;
+    counting->silent += recall_reader_silent(reader);
     counting->by_log += reader->outlook == OUTLOOK_AWAITED && say_unlinkable(counting->engine, reader->receipt.node_id);
     /* The author may never hear from a reader that keeps a share. Of this agency's own holds it is told directly. */
     const bool own = agency_node_find(gossip_agency(counting->engine->gossip, 0), reader->receipt.node_id) != NULL;
@@ -159,6 +161,13 @@ static bool block_look(struct engine *engine, struct recall_due *due, uint64_t n
     }
     if (due->passed_on && counting.doubted) passed_on_doubt(engine, due->noted_ms);
     if (due->before) return true;
+    if (counting.silent > 0) {
+        engine_notice(engine,
+                      "the recall of block %llu is unconfirmed: %u of its readers cannot answer, and may still have the objects. "
+                      "`comity recall status OBJECT-ID` names them",
+                      (unsigned long long)due->block.seq, (unsigned)counting.silent);
+        return true;
+    }
     engine->counters.recalls_completed++;
     log_event(LOG_RECALL_COMPLETE,
               LOG_FIELDS(LOG_NUMBER("block", due->block.seq), LOG_NUMBER("seconds", (now_ms - due->noted_ms) / 1000)),

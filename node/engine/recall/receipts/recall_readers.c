@@ -1,4 +1,5 @@
-/* Compares who had a recalled block with who has answered. The recall is complete when no reader is OUTLOOK_AWAITED.
+/* Compares who had a recalled block with who has answered. The node waits for readers that are OUTLOOK_AWAITED. The recall is
+   complete when every reader has confirmed it.
 
    Say A1 recalls a block that went to B1 and C1. B1 has sent its receipt "erased". C1 is off, so it is awaited, until it answers or
    C revokes it. If A1 is lost and A2 recalls in its name, A2 may not know the block's readers. It then tells the nodes that are

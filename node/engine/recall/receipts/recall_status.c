@@ -30,7 +30,7 @@ struct status {
     struct buf rows;
     uint32_t row_count;
     uint64_t block; /* whose readers are being listed */
-    uint64_t blocks, since_ms, waiting;
+    uint64_t blocks, since_ms, waiting, silent;
     struct bytes reason;
     struct document_rows recalls; /* without an id: when and why each listed block was recalled */
 };
@@ -48,6 +48,7 @@ static void row_put(void *context, const struct recall_reader *reader) {
                  KEY("withdrawn_ms", receipt->withdrawn_ms));
     status->row_count++;
     status->waiting += reader->outlook == OUTLOOK_AWAITED;
+    status->silent += recall_reader_silent(reader);
 }
 
 static void own_row_put(struct status *status, const uint8_t *node_id, struct recall_reader reader) {
@@ -211,12 +212,13 @@ enum err recall_status_ask(struct engine *engine, struct client *client, const s
     char oneway[sizeof left.link + 64] = "";
     if (id.size > 0 && carried_left_get(engine, id, &left) == OK)
         snprintf(oneway, sizeof oneway, "left by the one-way link %s; " CARRIED_UNCONFIRMED, left.link);
+    status.silent += oneway[0] != 0;
     if (err == OK) {
-        document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting == 0)),
+        document_map(&body, KEY("blocks", status.blocks), KEY("complete", (bool)(status.waiting + status.silent == 0)),
                      KEY_IF(oneway[0], KEY("oneway", oneway)), KEY("reason", status.reason),
                      KEY_IF(status.recalls.count > 0, KEY("recalls", &status.recalls)),
                      KEY("receipts", ((struct schema_list){status.row_count, bytes_of_buf(&status.rows)})),
-                     KEY("since_ms", status.since_ms), KEY("waiting", status.waiting));
+                     KEY("since_ms", status.since_ms), KEY("unconfirmed", status.silent), KEY("waiting", status.waiting));
         server_document(client, frame->tag, &body);
     } else if (err == ERR_NOT_FOUND) {
         err = unknown_refuse(engine, client, id);

@@ -63,6 +63,10 @@ struct recall_reader {
     enum recall_outlook outlook;
     bool unknown; /* no reader: stands for those that only this node knows */
 };
+/* It has not confirmed the recall and cannot be waited for, so the recall is not complete. */
+static inline bool recall_reader_silent(const struct recall_reader *reader) {
+    return reader->outlook == OUTLOOK_DOUBTED || reader->outlook == OUTLOOK_REVOKED;
+}
 typedef void recall_reader_visit(void *context, const struct recall_reader *reader);
 /* Visits the recall's maker, the block's readers, the nodes that may be copies of one, and those that got an object of it from a
    reader. The last are known only from their receipts. ERR_NOT_FOUND: no recall of the block is known. */
