@@ -52,7 +52,7 @@ static struct group_version *follower(struct group *group) {
     int best_first = 0;
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *version = group->versions[i];
-        if (version->version != group->roster.version + 1) continue;
+        if (version->barred || version->version != group->roster.version + 1) continue;
         if (roster_decode(&roster, bytes_of_buf(&version->bytes)) != OK) continue;
         if (roster_follows(&group->roster, group->hash, &roster) != OK) continue;
         struct vote vote = vote_of(version, &group->roster);
@@ -78,7 +78,7 @@ static struct group_version *anchor(const struct group *group, bool handover) {
     struct group_version *best = NULL;
     for (size_t i = 0; i < group->version_count; i++) {
         struct group_version *version = group->versions[i];
-        if (version->version <= group->roster.version || (handover && !is_handover(group, version))) continue;
+        if (version->barred || version->version <= group->roster.version || (handover && !is_handover(group, version))) continue;
         /* Something follows directly. If several must sign it, a newcomer may never hear a signer that is gone by now. */
         if (version->version == group->roster.version + 1 && group->roster.threshold == 1 && !handover) return NULL;
         if (version->version == group->roster.version + 1) continue;
@@ -102,7 +102,7 @@ static enum err adopt(struct group *group, struct bytes bytes) {
 
 /* --- what the versions beside it say --- */
 
-static struct group_version *version_find(const struct group *group, const uint8_t *hash) {
+struct group_version *group_version_find(const struct group *group, const uint8_t hash[static HASH_BYTES]) {
     for (size_t i = 0; i < group->version_count; i++)
         if (memcmp(group->versions[i]->hash, hash, HASH_BYTES) == 0) return group->versions[i];
     return NULL;
@@ -110,23 +110,17 @@ static struct group_version *version_find(const struct group *group, const uint8
 
 bool group_before(const struct group *group, const struct roster *roster, struct roster *out) {
     uint8_t base[HASH_BYTES];
-    const struct group_version *before = version_find(group, roster->previous);
+    const struct group_version *before = group_version_find(group, roster->previous);
     roster_hash(base, bytes_of_buf(&group->base));
     if (!before && memcmp(base, roster->previous, HASH_BYTES) != 0) return false;
     return roster_decode(out, bytes_of_buf(before ? &before->bytes : &group->base)) == OK;
 }
 
-/* Does the version that this one follows count? The base does. */
-static bool before_good(const struct group *group, const struct roster *roster, const bool *good) {
-    for (size_t i = 0; i < group->version_count; i++)
-        if (memcmp(group->versions[i]->hash, roster->previous, HASH_BYTES) == 0) return good[i];
-    return true;
-}
-
 /* Did as many admins as it takes sign the version, and did it follow one of which the same is true? */
-static bool version_good(const struct group *group, const struct group_version *version, const bool *good, struct roster *roster) {
+static bool version_good(const struct group *group, const struct group_version *version, struct roster *roster) {
+    const struct group_version *previous = group_version_find(group, version->previous); /* null: the base, or unknown */
     struct roster before;
-    return roster_decode(roster, bytes_of_buf(&version->bytes)) == OK && before_good(group, roster, good) &&
+    return !version->barred && (!previous || previous->good) && roster_decode(roster, bytes_of_buf(&version->bytes)) == OK &&
            group_before(group, roster, &before) && roster_follows(&before, roster->previous, roster) == OK &&
            vote_of(version, &before).votes >= before.threshold;
 }
@@ -152,17 +146,19 @@ static void members_hear(const struct group *group, const struct group_version *
 
 /* Versions that contradict the one in force cannot change it, but to shut out: whom they removed, and, when they closed the group, everybody. */
 static void beside(struct group *group) {
-    bool good[LIMIT_GROUP_VERSIONS] = {0};
     struct spoken spoken[LIMIT_GROUP_MEMBERS] = {0};
     struct roster roster;
     size_t aside = 0;
     group->contested_count = 0, group->contested_ms = group->closed_ms = 0;
-    for (size_t i = 0; i < group->version_count; i++) good[i] = group->versions[i]->in_force, aside += !good[i];
+    for (size_t i = 0; i < group->version_count; i++) {
+        group->versions[i]->good = group->versions[i]->in_force;
+        aside += !group->versions[i]->good;
+    }
     for (bool more = aside > 0; more;) { /* whatever order they stand in */
         more = false;
         for (size_t i = 0; i < group->version_count; i++) {
-            if (good[i] || !version_good(group, group->versions[i], good, &roster)) continue;
-            good[i] = more = true;
+            if (group->versions[i]->good || !version_good(group, group->versions[i], &roster)) continue;
+            group->versions[i]->good = more = true;
             members_hear(group, group->versions[i], &roster, spoken);
             if (roster.closed && roster.time_ms > group->closed_ms) group->closed_ms = roster.time_ms;
         }
@@ -179,8 +175,24 @@ static void beside(struct group *group) {
     if (group->closed_ms) group->roster.closed = true;
 }
 
-static enum err walk(struct group *group) {
+static void bars_spread(struct group *group) {
+    bool more = false;
+    for (size_t i = 0; i < group->version_count; i++) {
+        group->versions[i]->barred = group->versions[i]->aside != GROUP_COUNTS;
+        more |= group->versions[i]->barred;
+    }
+    while (more) {
+        more = false;
+        for (size_t i = 0; i < group->version_count; i++) {
+            const struct group_version *previous = group_version_find(group, group->versions[i]->previous);
+            if (previous && previous->barred && !group->versions[i]->barred) group->versions[i]->barred = more = true;
+        }
+    }
+}
+
+enum err group_walk(struct group *group) {
     struct group_version *next;
+    bars_spread(group);
     group->contradicted = 0;
     for (size_t i = 0; i < group->version_count; i++) group->versions[i]->in_force = false;
     enum err err = adopt(group, bytes_of_buf(&group->base));
@@ -194,6 +206,110 @@ static enum err walk(struct group *group) {
     }
     if (err == OK) beside(group);
     return err;
+}
+
+/* --- forks --- */
+
+bool group_signed_alone(const struct group *group, const struct group_version *version,
+                        const uint8_t agency_id[static AGENCY_ID_BYTES]) {
+    for (size_t i = 0; i < version->signer_count; i++)
+        if (memcmp(version->signers[i], agency_id, AGENCY_ID_BYTES) != 0 &&
+            memcmp(version->signers[i], group->id, AGENCY_ID_BYTES) != 0)
+            return false;
+    return true;
+}
+
+static struct group_version *in_force_at(const struct group *group, uint64_t number) {
+    for (size_t i = 0; i < group->version_count; i++)
+        if (group->versions[i]->in_force && group->versions[i]->version == number) return group->versions[i];
+    return NULL;
+}
+
+/* What was in force before a version was taken. */
+struct known {
+    const struct group_version *versions[LIMIT_GROUP_VERSIONS];
+    size_t count, contested_count;
+    uint64_t contested_ms, number;
+    bool closed;
+};
+
+static struct known known_of(const struct group *group) {
+    struct known known = {.contested_count = group->contested_count,
+                          .contested_ms = group->contested_ms,
+                          .number = group->roster.version,
+                          .closed = group->roster.closed};
+    for (size_t i = 0; i < group->version_count; i++)
+        if (group->versions[i]->in_force) known.versions[known.count++] = group->versions[i];
+    return known;
+}
+
+/* Has the version displaced one that was in force, or shut somebody out from beside? Filling a gap in the past does neither. */
+static bool upsets(const struct group *group, const struct known *known, const struct group_version *taken) {
+    for (size_t i = 0; i < known->count; i++)
+        if (!known->versions[i]->in_force && in_force_at(group, known->versions[i]->version)) return true;
+    return !taken->in_force && known->number == group->roster.version &&
+           (group->contested_count > known->contested_count || group->contested_ms > known->contested_ms ||
+            group->roster.closed != known->closed);
+}
+
+static bool led_alone_from(const struct group *group, uint64_t number, const uint8_t *admin) {
+    for (size_t i = 0; i < group->version_count; i++)
+        if (group->versions[i]->in_force && group->versions[i]->version >= number &&
+            !group_signed_alone(group, group->versions[i], admin))
+            return false;
+    return true;
+}
+
+/* `side` has lost, but dismisses an admin in force. If its signers are no admins, it is a fork. If they are, and all that is in force
+   since is that admin's own work, then this is the fork, and has only arrived first. Returns the fork's first version. */
+static struct group_version *fork_beside(const struct group *group, struct group_version *side) {
+    struct roster roster, before;
+    struct group_version *root = side;
+    if (side->in_force || !side->good || roster_decode(&roster, bytes_of_buf(&side->bytes)) != OK) return NULL;
+    if (!group_before(group, &roster, &before)) return NULL;
+    for (struct group_version *up; (up = group_version_find(group, root->previous)) && !up->in_force;) root = up;
+    for (size_t i = 0; i < before.admin_count; i++) {
+        const uint8_t *admin = before.admins[i];
+        if (roster_admin(&roster, admin) >= 0 || roster_admin(&group->roster, admin) < 0) continue;
+        if (vote_of(side, &group->roster).votes == 0) return root;
+        if (!group_signed_alone(group, side, admin) && led_alone_from(group, root->version, admin))
+            return in_force_at(group, root->version);
+    }
+    return NULL;
+}
+
+static enum err dispute(struct group *group, struct group_version *fork) {
+    fork->aside = GROUP_DISPUTED;
+    return group_walk(group);
+}
+
+/* `place`: what the author was before the version was taken, if it was an admin; otherwise ROSTER_NEVER. */
+static enum err guard(struct group *group, const struct known *known, struct group_version *taken, enum roster_place place) {
+    if (place != ROSTER_MEMBER &&
+        (upsets(group, known, taken) || (place == ROSTER_REMOVED && taken->in_force && taken->version > known->number)))
+        return dispute(group, taken);
+    for (size_t i = 0; i < group->version_count; i++) {
+        struct group_version *fork = fork_beside(group, group->versions[i]);
+        if (fork) return dispute(group, fork);
+    }
+    return OK;
+}
+
+const struct group_version *group_disputed(const struct group *group) {
+    for (size_t i = 0; i < group->version_count; i++)
+        if (group->versions[i]->aside == GROUP_DISPUTED) return group->versions[i];
+    return NULL;
+}
+
+void group_fork_choose(struct group *group, bool fork) {
+    for (size_t i = 0; i < group->version_count; i++) {
+        struct group_version *version = group->versions[i], *root = version;
+        if (version->aside != GROUP_DISPUTED) continue;
+        for (struct group_version *up; (up = group_version_find(group, root->previous)) && !up->in_force;) root = up;
+        struct group_version *rival = in_force_at(group, root->version);
+        version->aside = fork ? GROUP_COUNTS : GROUP_REJECTED;
+        if (fork && rival) rival->aside = GROUP_REJECTED;
+    }
 }
 
 /* --- taking versions --- */
@@ -301,6 +417,7 @@ static enum err version_add(struct group *group, const uint8_t *author, const st
     if (!version) return ERR_MEMORY;
     version->version = roster->version;
     memcpy(version->hash, hash, HASH_BYTES);
+    memcpy(version->previous, roster->previous, HASH_BYTES);
     memcpy(version->signers[version->signer_count++], author, AGENCY_ID_BYTES);
     enum err err = buf_set(&version->bytes, encoded);
     if (err == OK)
@@ -319,10 +436,14 @@ enum err group_take(struct group *group, const uint8_t author[static AGENCY_ID_B
     roster_hash(hash, encoded);
     if (memcmp(roster.version == 1 ? hash : roster.group_id, group->id, HASH_BYTES) != 0) return ERR_CHAIN;
     if (roster.version <= base.version) return ERR_EXISTS;
-    struct group_version *version = version_find(group, hash);
+    struct group_version *version = group_version_find(group, hash);
     if (!version) err = room(group, author, roster.version, hash);
     if (err == OK) err = version ? version_sign(version, author) : version_add(group, author, &roster, hash, encoded);
-    return err == OK ? walk(group) : err;
+    if (err != OK) return err;
+    const struct known known = known_of(group);
+    const enum roster_place place = roster_admin(&group->roster, author) >= 0 ? group_place(group, author) : ROSTER_NEVER;
+    err = group_walk(group);
+    return err == OK && group->guards ? guard(group, &known, group_version_find(group, hash), place) : err;
 }
 
 /* --- questions --- */
@@ -358,7 +479,7 @@ uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[sta
 }
 
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed) {
-    const struct group_version *version = version_find(group, hash);
+    const struct group_version *version = group_version_find(group, hash);
     *needed = group->roster.threshold;
     return version ? vote_of(version, &group->roster).votes : 0;
 }
@@ -371,7 +492,7 @@ size_t group_signed(const struct group *group, const uint8_t agency_id[static AG
         bool ours = false;
         for (size_t k = 0; k < version->signer_count; k++)
             ours = ours || memcmp(version->signers[k], agency_id, AGENCY_ID_BYTES) == 0;
-        if (ours && memcmp(version->hash, group->hash, HASH_BYTES) != 0) out[count++] = version;
+        if (ours && !version->barred && memcmp(version->hash, group->hash, HASH_BYTES) != 0) out[count++] = version;
     }
     return count;
 }
@@ -384,7 +505,9 @@ enum err group_save(struct buf *out, const struct group *group) {
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         const struct bytes signers = bytes_of(version->signers, version->signer_count * AGENCY_ID_BYTES);
-        group_vote_write(&versions, &(struct group_vote){bytes_of_buf(&version->bytes), signers});
+        group_vote_write(&versions, &(struct group_vote){bytes_of_buf(&version->bytes), signers, version->aside,
+                                                         bytes_of(version->node_id, version->heard_ms ? NODE_ID_BYTES : 0),
+                                                         version->heard_ms});
     }
     saved.versions.values = bytes_of_buf(&versions);
     enum err err = versions.failed ? ERR_MEMORY : group_saved_write(out, &saved);
@@ -401,11 +524,17 @@ static enum err version_load(struct group *group, struct pack_reader *reader) {
     enum err err = roster_decode(&roster, vote.roster);
     if (err != OK) return err;
     roster_hash(hash, vote.roster);
-    if (memcmp(roster.group_id, group->id, HASH_BYTES) != 0 || version_find(group, hash)) return ERR_CHAIN;
+    if (memcmp(roster.group_id, group->id, HASH_BYTES) != 0 || group_version_find(group, hash)) return ERR_CHAIN;
     err = version_add(group, vote.signers.data, &roster, hash, vote.roster);
     for (size_t at = AGENCY_ID_BYTES; err == OK && at < vote.signers.size; at += AGENCY_ID_BYTES)
         err = version_sign(group->versions[group->version_count - 1], vote.signers.data + at);
-    return err;
+    if (err != OK) return err;
+    struct group_version *version = group->versions[group->version_count - 1];
+    version->aside = vote.aside;
+    if (vote.node_id.size != NODE_ID_BYTES) return OK;
+    memcpy(version->node_id, vote.node_id.data, NODE_ID_BYTES);
+    version->heard_ms = vote.heard_ms;
+    return OK;
 }
 
 enum err group_load(struct group *out, struct bytes saved) {
@@ -415,11 +544,12 @@ enum err group_load(struct group *out, struct bytes saved) {
     struct pack_reader reader = pack_reader_of(kept.versions.values);
     enum err err = begin(out, kept.first, kept.base);
     for (uint32_t i = 0; err == OK && i < kept.versions.count; i++) err = version_load(out, &reader);
-    if (err == OK) err = walk(out);
+    if (err == OK) err = group_walk(out);
     if (err != OK) group_free(out);
     return err;
 }
 
 SCHEMA(group_said, IS(1), UINT(kind), BIN(first), BIN(text));
-SCHEMA(group_vote, BIN(roster), BIN(signers));
+SCHEMA_SHORT(group_vote, 2, NULL, BIN(roster), BIN(signers), UINT(aside, GROUP_COUNTS, GROUP_REJECTED),
+             BIN(node_id, 0, NODE_ID_BYTES), UINT(heard_ms));
 SCHEMA(group_saved, IS(1), BIN(first), BIN(base), RECORDS(versions, group_vote));

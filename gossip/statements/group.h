@@ -1,5 +1,9 @@
 /* group: the versions of one roster that its admins published, and which of them is in force. A pure function of what was taken: whoever
-   took the same versions, in whatever order, holds the same roster. PROTOCOL.md 5.7 */
+   took the same versions, in whatever order, holds the same roster. PROTOCOL.md 5.7
+
+   That alone would let an expelled admin return: it signs a rival of an earlier version, and wins because it is listed first. The
+   versions do not say which of two admins who expel each other was right. So a group that `guards` sets such a fork aside, and keeps
+   what it knew until a person chooses. */
 #ifndef GOSSIP_GROUP_H
 #define GOSSIP_GROUP_H
 
@@ -16,6 +20,9 @@ struct group_said {
 };
 SCHEMA_FOR(group_said);
 
+/* The numbers are stored. */
+enum group_aside { GROUP_COUNTS = 0, GROUP_DISPUTED = 1, GROUP_REJECTED = 2 };
+
 /* One version, and who published it. The group's own id among the signers says that a hand-over proves it (handover.h). */
 struct group_version {
     struct buf bytes;
@@ -24,6 +31,13 @@ struct group_version {
     uint8_t signers[LIMIT_GROUP_SIGNERS][AGENCY_ID_BYTES]; /* never empty */
     size_t signer_count;
     bool in_force; /* it, or one that follows from it */
+    uint8_t previous[HASH_BYTES];
+    enum group_aside aside;
+    bool barred; /* it is set aside, or follows from one that is: it has no effect */
+    bool good;   /* enough admins have signed it and those before it */
+    /* Kept for the caller: the node of the first signer that published it, and when. 0: not known. */
+    uint8_t node_id[NODE_ID_BYTES];
+    uint64_t heard_ms;
 };
 
 struct group {
@@ -32,6 +46,7 @@ struct group {
     struct buf base;  /* where the walk begins: the first one, or a later one behind which nothing is looked at again */
     struct group_version *versions[LIMIT_GROUP_VERSIONS]; /* those after the base */
     size_t version_count;
+    bool guards; /* group_take disputes forks; not saved */
 
     /* What follows from the above: */
     struct roster roster; /* in force */
@@ -58,6 +73,16 @@ void group_free(struct group *group);
    ERR_EXISTS: known already, or older than what is looked at again. ERR_CHAIN: another group's. ERR_LIMIT. Else as roster_decode. */
 enum err group_take(struct group *group, const uint8_t author[static AGENCY_ID_BYTES], struct bytes encoded) MUST_USE;
 
+struct group_version *group_version_find(const struct group *group, const uint8_t hash[static HASH_BYTES]);
+bool group_signed_alone(const struct group *group, const struct group_version *version,
+                        const uint8_t agency_id[static AGENCY_ID_BYTES]);
+/* The first version of a fork that waits for a person; null: none does. */
+const struct group_version *group_disputed(const struct group *group);
+/* Rejects the disputed forks, or what they contradict. Call group_walk then. */
+void group_fork_choose(struct group *group, bool fork);
+/* Finds the version in force anew, after an `aside` was changed. */
+enum err group_walk(struct group *group) MUST_USE;
+
 /* Begins the next version: the one in force with number, hash and time set, and without those who count as removed. */
 void group_next(const struct group *group, struct roster *next, uint64_t now_ms);
 /* The version by which the one in force learns that the group was closed beside it: the same bytes at every admin. False: there is nothing to say. */
@@ -74,7 +99,7 @@ uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[sta
 /* How many admins published a version that is not in force yet; `needed` is the threshold. 0: unknown. */
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed);
 
-/* The versions that an agency has signed, but the one in force: what its node says again to newcomers, so that they hold what all hold.
+/* The versions that an agency has signed, but the one in force and the barred ones: what its node says again to newcomers, so that they hold what all hold.
    Borrowed; returns how many. */
 size_t group_signed(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES],
                     const struct group_version *out[static LIMIT_GROUP_VERSIONS]);
@@ -83,6 +108,9 @@ size_t group_signed(const struct group *group, const uint8_t agency_id[static AG
 struct group_vote {
     struct bytes roster;
     struct bytes signers;
+    enum group_aside aside;
+    struct bytes node_id;
+    uint64_t heard_ms;
 };
 SCHEMA_FOR(group_vote);
 

@@ -10,11 +10,11 @@ VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS
 VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(GROUPS) | WIDENS | IF_STOLEN(LISTED), group_ask_create)
 VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(LISTED), group_ask_members)
+     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), group_ask_members)
 VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | IF_STOLEN(LISTED), group_ask_members)
 /* With `foresee` it changes nothing, and replies {all_must_sign, shuts_out_older}. */
-VERB(ASK_GROUP, "admins", "group admins", TABLE(ask_group_admins), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(LISTED),
+VERB(ASK_GROUP, "admins", "group admins", TABLE(ask_group_admins), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE),
      group_ask_admins)
 VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(LISTED), group_ask_link)
 VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
@@ -26,6 +26,9 @@ VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS
      SECOND(when_closing, shows_name, seen_in_every_group))
 VERB(ASK_GROUP, "confirm", "group confirm", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(LISTED), group_ask_confirm)
+/* `note`: "known" or "fork". It holds at this node alone. */
+VERB(ASK_GROUP, "choose", "group choose", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | WIDENS | DISCLOSES | IF_STOLEN(HARMLESS),
+     group_ask_choose)
 /* The following are in node/engine/community/. Reply to "follow" and "unfollow": {admins, fingerprint, member, name, problem,
    suspended, threshold, tlp_max}. */
 VERB(ASK_GROUP, "follow", "group follow", TABLE(ask_group_follow), BY_LOGIN,

@@ -5,6 +5,7 @@
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/remarks.h"
 #include "node/engine/community/following.h"
+#include "node/engine/community/group_returns.h"
 #include "node/engine/community/handovers.h"
 #include "node/engine/community/told.h"
 #include "node/engine/exchange/sharing_matters.h"
@@ -111,6 +112,7 @@ const struct module modules_community[] = {
      .free = handovers_free,
      .work = handovers_work,
      .arrived = handovers_arrived},
+    {.name = "groups after a theft", STATE(group_returns), .work = group_returns_work},
     {.name = "following", STATE(following), .free = following_free, .work = following_work, .matters = community_matters},
     {.name = "routing",
      STATE(routing),

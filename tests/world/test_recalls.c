@@ -199,6 +199,11 @@ static bool status_has(struct world *world, const char *id, const char *text) {
     return strstr(world_must(world, A, "recall status %s --json", id), text);
 }
 
+/* The node waits for nobody, and does not call the recall complete. */
+static bool is_unconfirmed(struct world *world, const char *id) {
+    return status_has(world, id, "\"complete\":false") && status_has(world, id, "\"waiting\":0");
+}
+
 /* A reader that will never answer is named, and not waited for: a revoked node of either agency, or a former partner. */
 static void test_readers_that_are_gone(void **state) {
     struct world *world = *state = world_open(3, 41);
@@ -217,7 +222,7 @@ static void test_readers_that_are_gone(void **state) {
     assert_true(status_has(world, id, "\"state\":\"revoked: may still have it\""));
     world_must(world, A, "trust remove c");
     world_run(world, MINUTE);
-    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(is_unconfirmed(world, id));
     assert_true(status_has(world, id, "\"state\":\"not pinned: may still have it\""));
     world_close(world);
 }
@@ -259,7 +264,7 @@ static void test_further_reader_that_is_gone(void **state) {
     assert_true(status_has(world, id, "\"complete\":false"));
     world_must(world, B, "trust remove c");
     world_run(world, 2 * MINUTE);
-    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(is_unconfirmed(world, id));
     assert_true(status_has(world, id, "\"state\":\"erased: its reader may still have it\""));
     world_close(world);
 }
@@ -277,7 +282,7 @@ static void test_stranger_keeps_a_share(void **state) {
     world_must(world, C, "evidence hold %s --order 26/118", id);
     recall(world, A, "wrong.example");
     world_run(world, 2 * MINUTE);
-    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(is_unconfirmed(world, id));
     assert_true(status_has(world, id, "its reader may still have it"));
     world_close(world);
 }
@@ -295,7 +300,7 @@ static void test_revoked_reader_of_a_replaced_block(void **state) {
     world_run(world, MINUTE);
     recall(world, A, "two.example");
     world_run(world, MINUTE);
-    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(is_unconfirmed(world, id));
     assert_true(status_has(world, id, "revoked: may still have it"));
     world_close(world);
 }
@@ -315,7 +320,7 @@ static void test_node_that_was_never_met(void **state) {
     world_run(world, MINUTE);
     recall(world, A, "wrong.example");
     world_run(world, 2 * MINUTE);
-    assert_true(status_has(world, id, "\"complete\":true"));
+    assert_true(is_unconfirmed(world, id));
     assert_true(status_has(world, id, "\"state\":\"new node: may still have it\""));
     assert_false(status_has(world, id, "\"agency\":\"c\""));
     world_start(world, theirs);

@@ -132,10 +132,10 @@ static enum outcome judge(struct join *join) {
     if (err == ERR_RANGE) return command_usage(invocation, "--as %s: %s", join->guest.name, problem);
     const bool unseen = !wanted && command_has(invocation, "yes") && join->admission.change == TRUST_NEW;
     if (err == OK && unseen && trust_name_in_policy(invocation->dir, join->guest.name))
-        command_fail(invocation, OUTCOME_SUCCESS,
-                     "warning: the agency whose code you gave calls itself %s, and gets the rights that the policy file has for "
-                     "that name; `comity trust remove %s` if it is another one",
-                     join->guest.name, join->guest.name);
+        return command_fail(invocation, OUTCOME_REFUSED,
+                            "the agency whose code you gave calls itself %s, a name with rights in the policy file. Nothing was "
+                            "pinned: leave out --yes and compare its fingerprint, or give --as %s",
+                            join->guest.name, join->guest.name);
     if (err == OK) return OUTCOME_SUCCESS;
     return command_fail(invocation, OUTCOME_REFUSED, "%s", problem[0] ? problem : err_text(err));
 }

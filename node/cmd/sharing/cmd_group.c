@@ -248,6 +248,12 @@ static enum outcome community_run(const struct invocation *invocation) {
     return by_file ? group_join_by_file(invocation) : plain_run(invocation);
 }
 
+static enum outcome choose_run(const struct invocation *invocation) {
+    const struct ask_noted ask = {asked_text("choose"), asked_text(invocation->arguments[1]), asked_text(invocation->arguments[2])};
+    const enum outcome outcome = options_own(invocation);
+    return outcome == OUTCOME_SUCCESS ? page_print(invocation, QUESTION_OF(GROUP, ask_noted, &ask)) : outcome;
+}
+
 static enum outcome close_run(const struct invocation *invocation) {
     if (command_has(invocation, "dry-run")) return close_foresee(invocation);
     enum outcome outcome = consent_wanted(invocation) ? close_foresee(invocation) : OUTCOME_SUCCESS;
@@ -277,6 +283,7 @@ static const struct command_form forms[] = {
     {"plan", "NAME", "", group_plan},
     {"show", "NAME", "", show_run},
     {"confirm", "NAME", "", plain_run},
+    {"choose", "NAME known|fork", "", choose_run, .marks = FORM_WEIGHTY},
     {"close", "NAME", "[--dry-run]", close_run, .marks = FORM_WEIGHTY, .means = "delete"},
     {"list", "", "", plain_run},
     {0},

@@ -110,7 +110,7 @@ bool group_version_signed(const struct group_version *version, const uint8_t age
 
 bool group_version_waits(const struct group *group, const struct group_version *version) {
     size_t needed, votes = group_votes(group, version->hash, &needed);
-    return !version->in_force && version->version == group->roster.version + 1 && votes > 0 && votes < needed;
+    return !version->in_force && !version->barred && version->version == group->roster.version + 1 && votes > 0 && votes < needed;
 }
 
 struct document_rows group_changes(const struct engine *engine, const struct group_known *known) {
@@ -141,7 +141,7 @@ static bool proposed(const struct group *group, const struct group_change *chang
     for (size_t i = 0; i < group->version_count; i++) {
         const struct group_version *version = group->versions[i];
         struct roster theirs, ours;
-        if (version->in_force || version->version != group->roster.version + 1) continue;
+        if (version->in_force || version->barred || version->version != group->roster.version + 1) continue;
         if (roster_decode(&theirs, bytes_of_buf(&version->bytes)) != OK) continue;
         group_next(group, &ours, theirs.time_ms);
         buf_clear(out);

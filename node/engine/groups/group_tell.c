@@ -3,6 +3,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/groups/group_change.h"
+#include "node/engine/groups/group_forks.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/places.h"
 #include "node/engine/publish/outbox.h"
@@ -342,7 +343,9 @@ static enum err known_open(const struct statement_seen *seen, struct bytes first
     struct group_known *known = *out = known_new(seen);
     if (!known || !(known->group = calloc(1, sizeof *known->group))) return ERR_MEMORY;
     roster_hash(known->id, first);
-    return group_open(known->group, first);
+    const enum err err = group_open(known->group, first);
+    known->group->guards = true;
+    return err;
 }
 
 /* Adds a new group from its first version, and possibly a later one, sent by an agency that both versions name as an admin.
@@ -432,6 +435,7 @@ static enum err version_hear(struct engine *engine, struct store_batch *batch, c
     struct group_mark mark = {.contested = group->contested_count, .contested_ms = group->contested_ms, .closed = before->closed};
     memcpy(mark.hash, group->hash, HASH_BYTES);
     enum err err = group_take(group, seen->agency_id, version);
+    if (group_origin_note(engine, group, seen, version, err == OK) && err == ERR_EXISTS) err = OK;
     if (err == OK) {
         if (told) memcpy(known->told, group->hash, HASH_BYTES);
         if (another(group, &mark) && group->roster.version >= known->lost_version) known->lost_version = 0;
@@ -548,7 +552,7 @@ void group_copies(const struct engine *engine, const struct copy_visitor *visito
         if ((!group || known->membership.standing.closed) && membership_save(&saved, &known->membership) == OK)
             copy_tell(visitor, true, known->introducer, bytes_of_buf(&saved), bytes_of(NULL, 0));
         for (size_t k = 0; group && k < group->version_count; k++)
-            for (size_t j = 0; j < group->versions[k]->signer_count; j++)
+            for (size_t j = 0; !group->versions[k]->barred && j < group->versions[k]->signer_count; j++)
                 copy_tell(visitor, false, group->versions[k]->signers[j], bytes_of_buf(&group->first),
                           bytes_of_buf(&group->versions[k]->bytes));
         buf_free(&saved);

@@ -5,6 +5,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/ended_agreements.h"
 #include "node/engine/groups/group_change.h"
+#include "node/engine/groups/group_forks.h"
 #include "node/engine/exchange/sharing_matters.h"
 #include "node/engine/policy/group_word.h"
 
@@ -101,12 +102,14 @@ void group_matters(struct engine *engine, const struct matter_visitor *visitor) 
         group_reply_matter(engine, visitor, known);
         group_link_matter(engine, visitor, known);
         lost_version_tell(engine, visitor, known);
+        group_fork_matter(engine, visitor, known);
         if (!group || group->version_count == 0 || roster_admin(&group->roster, engine->agency_id) < 0) continue;
         if (roster_phase(&group->roster, visitor->now_ms) == ROSTER_OVER) continue;
         for (size_t k = 0; k < group->version_count; k++) {
             const struct group_version *version = group->versions[k];
             bool ours = group_version_signed(version, engine->agency_id);
-            if (version->in_force || (ours ? version->version > group->roster.version : !group_version_waits(group, version)))
+            if (version->in_force || version->barred ||
+                (ours ? version->version > group->roster.version : !group_version_waits(group, version)))
                 continue;
             group_change_read(change, group, version);
             if (change->kind == GROUP_SAME || (ours && made_again(engine, group, change, change + 1))) continue;

@@ -264,6 +264,7 @@ static enum err known_read(struct group_known *out, struct bytes value) {
     out->group = calloc(1, sizeof *out->group);
     if (!out->group) return ERR_MEMORY;
     enum err err = group_load(out->group, row.part);
+    out->group->guards = true;
     memcpy(out->id, out->group->id, HASH_BYTES);
     return err;
 }

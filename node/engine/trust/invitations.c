@@ -144,6 +144,9 @@ static const char *card_judge(struct engine *engine, const struct card *card, ch
         return "another agency has used this code; ask for a new code over a safer channel";
     if (memcmp(card->agency.id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return "this is a code of your own agency; it is for partners";
+    /* The name was judged, or shown to a person, with the first card. */
+    if (invitation->guest.card.chain.size > 0 && strcmp(invitation->guest.card.agency.name, card->agency.name) != 0)
+        return "this card has another name than the first; ask for a new invitation";
     if (trust_name_for(engine->settings.dir, &card->agency, invitation->wanted, invitation->name) != OK)
         return "the inviting node uses your name for another agency; ask for a new invitation";
     return trust_judge(&change, engine->settings.dir, invitation->name, card, engine->agency_id, problem) == OK ? NULL : problem;
@@ -174,9 +177,13 @@ static void card_hear(struct engine *engine, struct bytes binary) {
                           invitation->name);
         }
         if (invitation->accepted && !engine_agency(engine, id) && !invitation->wanted[0] &&
-            pin_name_reserved(engine, invitation->name))
-            engine_notice(engine, "the guest of `invite --yes` calls itself %s, and gets that name's rights in the policy file",
+            pin_name_reserved(engine, invitation->name)) {
+            invitation->accepted = false;
+            engine_notice(engine,
+                          "the guest of `invite --yes` calls itself %s, a name with rights in the policy file: compare its "
+                          "fingerprint, and run `comity invite accept`",
                           invitation->name);
+        }
     }
     card_file_free(&invitation->guest);
     invitation->guest = file;

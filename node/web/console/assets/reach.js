@@ -285,15 +285,20 @@ export function redraw(place, ...parts) {
   if (focused) folded()?.querySelector("summary")?.focus({ preventScroll: true });
 }
 
+// A recall is complete only when every reader has confirmed it.
+/** @param {{waiting: number, receipts?: Api["Receipt"][]}} recall */
+export function recall_badge({ waiting, receipts = [] }) {
+  if (waiting > 0) return badge(t("reach.missing", { count: waiting }), "bad");
+  const confirmed = receipts.every((each) => ["erased", "kept: court order"].includes(each.state));
+  return confirmed ? badge(t("reach.complete"), "good") : badge(t("reach.unconfirmed"), "warn");
+}
+
 /** @param {ObjectReach} answer */
 const recall_line = (answer) =>
   el(
     "p",
     { class: "recalled" },
-    badge(
-      answer.waiting > 0 ? t("reach.missing", { count: answer.waiting }) : t("reach.complete"),
-      answer.waiting > 0 ? "bad" : "good",
-    ),
+    recall_badge(answer),
     el(
       "span",
       {},

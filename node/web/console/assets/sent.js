@@ -4,8 +4,8 @@ import { ask } from "./ask.js";
 import { object_buttons } from "./deeds.js";
 import { shown, stored_facts } from "./object.js";
 import { publication_page, publication_pages, publication_search } from "./publications.js";
-import { reach_of, reach_picture, recall_rows } from "./reach.js";
-import { address, badge, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
+import { reach_of, reach_picture, recall_badge, recall_rows } from "./reach.js";
+import { address, el, empty, foreign, head, put, section, tlp, when } from "./show.js";
 import { hold_mark } from "./wholes.js";
 import { t } from "./words.js";
 
@@ -20,7 +20,7 @@ function recalls(blocks) {
     found.set(key, { ...one, waiting: one.waiting + block.waiting, receipts: one.receipts.concat(block.receipts) });
   }
   return [...found.values()].map((one) => {
-    const state = one.waiting > 0 ? badge(t("reach.missing", { count: one.waiting }), "bad") : badge(t("reach.complete"), "good");
+    const state = recall_badge(one);
     const summary = el("summary", {}, state, " ", foreign(one.reason, 160), " ", el("span", { class: "quiet" }, when(one.since)));
     return el(
       "details",
