@@ -63,6 +63,8 @@ static struct row {
     ROW(restored_beside_a_sibling),
     ROW(restored_unknown),
     ROW(restored_admin),
+    ROW(restored_outbox),
+    ROW(forked_group),
     ROW(retired_sender),
     ROW(stolen_rights),
     ROW(two_histories),

@@ -25,8 +25,8 @@ enum outcome backup_source_stage(struct backup_source *source, const struct invo
 void backup_source_unstage(const char *dir);
 /* Checks its key files and cards, unless --damaged is given. */
 enum outcome backup_source_sound(const struct backup_source *source, const struct invocation *invocation) MUST_USE;
-/* Opens its node.key, with the passphrase if that needs one, checks its seal, and opens its sealed files. `there` names backup_source_files. The
-   passphrase is the caller's to release, also after a failure; `keys` is guarded memory. */
+/* Opens its node.key, with the passphrase if that needs one, checks its seal, and opens its sealed files. `there` names
+   backup_source_files. The passphrase is the caller's to release, also after a failure; `keys` is guarded memory. */
 struct keyfile;
 struct passphrase;
 enum outcome backup_source_keys(struct backup_source *source, const struct invocation *there, struct passphrase *passphrase,

@@ -1,5 +1,5 @@
-/* held_outbox: a restored node asks before it sends what its backup had queued. A1 queued an object, was backed up, and recalled the
-   object while it still waited. No log has a trace of that, so only a person knows. What backup_outbox.h does not take out is
+/* held_outbox: a restored node asks before it sends what its backup had queued. A1 queued an object, was backed up, and recalled
+   the object while it still waited. No log has a trace of that, so only a person knows. What backup_outbox.h does not take out is
    therefore held, with the queued statements that disclose something. Later publications go past it.
 
    `comity restore` makes the file backups/held-outbox. The first start writes into it where the backup's two queues end, and the

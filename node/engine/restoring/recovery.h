@@ -5,8 +5,8 @@
      1. B2 shows no object and publishes nothing until a peer, and each sibling that it can reach, have told it what has happened
         since, and the recalls are carried out. That is this file. DIR/restored marks the node until then. A node without
         partners and siblings waits for nobody.
-     2. It discloses nothing until a sibling has told it today's pins and policy (briefing.h). What the backup had queued waits for a
-        person (held_outbox.h).
+     2. It discloses nothing until a sibling has told it today's pins and policy (briefing.h). What the backup had queued waits
+        for a person (held_outbox.h).
      3. It tells the author A1 whose heir it is (heirs.h). A1 sends it the secrets of the epochs since Monday (late_epochs.h),
         and copies of what can no longer be fetched (delivery/delivery.h). If A1 was revoked meanwhile, its sibling A2 sends the
         copies (gaps.h).

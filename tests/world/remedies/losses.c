@@ -123,6 +123,32 @@ struct world *story_restored_admin(void) {
     return world;
 }
 
+struct world *story_restored_outbox(void) {
+    struct world *world = world_open(2, 74);
+    world_stop(world, B);
+    world_cut(world, B, A);
+    world_start(world, B);
+    world_publish(world, B, "queued.example", "amber", "a");
+    const size_t heir = lost_since(world, backed_up(world), A);
+    world_run(world, 5 * MINUTE);
+    closes(world, heir, "restored.outbox");
+    return world;
+}
+
+struct world *story_forked_group(void) {
+    struct world *world = world_open(3, 75);
+    step(world, A, "group create dune --admins b");
+    step(world, A, "group add dune c");
+    world_cut(world, A, B);
+    world_cut(world, A, C);
+    step(world, B, "group remove dune a");
+    step(world, A, "group remove dune b");
+    world_heal(world, A, C);
+    world_run(world, 5 * MINUTE);
+    closes(world, C, "group.forked");
+    return world;
+}
+
 struct world *story_retired_sender(void) {
     struct world *world = world_open(3, 66);
     const size_t second = police_sibling(world, A);
