@@ -4,6 +4,8 @@
 VERBS(209, ASK_ONCE)
 /* Before a write with an Idempotency-Key. Reply, once the key is on disk: a document {answer}, which is "" if the key is new. */
 VERB(ASK_ONCE, "begin", "key begin", TABLE(ask_once), BY_API, 0, idempotency_ask_begin)
+/* The same for a write that does nothing twice, such as a publication: an unfinished key counts as new. */
+VERB(ASK_ONCE, "resume", "key resume", TABLE(ask_once), BY_API, 0, idempotency_ask_resume)
 /* After it. An empty `answer` frees the key. Reply: empty, once that is on disk. */
 VERB(ASK_ONCE, "end", "key end", TABLE(ask_once), BY_API, 0, idempotency_ask_end)
 

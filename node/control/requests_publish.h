@@ -7,8 +7,7 @@
    now; it gets the objects later. */
 REQUEST(80, ASK_PUBLISH, "publish", TABLE(ask_publish), BY_LOGIN | BY_FETCH | BY_TOKEN | BY_ANALYSTS | BY_API,
         NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(LISTED), publish_ask)
-/* Begins a dry run of a publication: ANSWER_ITEMS reports the decision on each submitted item (err 0: the item may be published),
-   and nothing is published. */
+/* Begins a dry run. It takes the steps of a publication, and nothing is kept. ANSWER_ITEMS has every item (err 0: it would go). */
 REQUEST(131, ASK_LINT, "lint", TABLE(ask_publish), BY_LOGIN | BY_ANALYSTS | BY_API, NEEDS(SHARE) | OWN_ROW | IF_STOLEN(HARMLESS),
         publish_ask)
 /* Submits items to the open publication. The body has, for each item: u8 CONTROL_ITEM_ flags, u32 length, encoded item

@@ -43,6 +43,7 @@ static const struct scribe_file files[] = {
     {DIR_STOLEN, SCRIBE_REMOVES_ONLY},
     {CHANGED_BY_FILE, SCRIBE_REMOVES_ONLY},
     {EVENT_CACHE_FOLDER "/*.events", SCRIBE_REMOVES_ONLY},
+    {MISP_EVENTS_FOLDER "/*", SCRIBE_REMOVES_ONLY},
     {0},
 };
 

@@ -1,4 +1,5 @@
 /* The level "service" (modules.c): requests of local clients, the ledger, reading new entries, and the node's health. */
+#include "node/engine/migrations/event_import.h"
 #include "node/engine/modules.h"
 
 #include "node/engine/accounts/tool_losses.h"
@@ -37,7 +38,7 @@
 #include "node/engine/trust/courier.h"
 
 const struct module modules_service[] = {
-    {.name = "publications", CLIENT(publishing), .left = publish_left},
+    {.name = "publications", .load = event_import, CLIENT(publishing), .left = publish_left},
     {.name = "register of publications",
      STATE(registry),
      .free = register_free,

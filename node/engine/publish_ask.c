@@ -1,5 +1,7 @@
 /* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
 #include "node/control/items_body.h"
+#include "node/control/requests_publications.h"
+#include "node/engine/blocking/neverblock.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/policy/follows.h"
 #include "node/engine/policy/kept.h"
@@ -23,6 +25,7 @@
 #include "node/engine/publish/outdated.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/exchange/reply.h"
+#include "node/formats/values/observable.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -83,8 +86,8 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     publication->lint = frame->type == FRAME_ASK_LINT;
     publication->exception = acting_of(engine)->exception;
     room_look(engine);
-    const char *why = publication->lint ? NULL : room_barred(engine);
-    if (!why && !publication->lint) why = publisher_barred(engine);
+    const char *why = room_barred(engine);
+    if (!why) why = publisher_barred(engine);
     if (why) return server_refuse_as(client, ERR_DENIED, "publish.barred", WITH(why, why));
     if (!ask->to_all && ask->recipients.count == 0) return server_refuse_as(client, ERR_DENIED, "publish.no-recipient");
     /* this node's own agency has index 0, so a count of 1 selects only that agency */
@@ -100,12 +103,19 @@ static void input_break(struct engine *engine, struct client *client) {
     parts_close(engine, client);
 }
 
+static void input_forget(struct engine *engine, struct client *client) {
+    publisher_drop(engine, &publishing_of(client)->publication);
+    route_forget(client);
+    events_free(&publishing_of(client)->events);
+    rehearsal_free(&publishing_of(client)->rehearsal);
+}
+
 enum err publish_ask(struct engine *engine, struct client *client, const struct frame *frame) {
     struct publication *publication = &publishing_of(client)->publication;
     struct buf rows = {0}, body = {0};
     input_break(engine, client);
     if (client->process == ROLE_WEB) parts_forget(client); /* the last publication was another user's */
-    publisher_drop(engine, publication);
+    input_forget(engine, client);
     edition_left(engine, client);
     publishing_of(client)->over = NULL;
     enum err err = audience_take(engine, client, frame, &rows);
@@ -167,8 +177,9 @@ static void item_told(struct client *client, const struct item_verdict *verdict)
     told_item_write(&publishing->answer, &(struct told_item){publishing->item_index, verdict->err, bytes_of_text(verdict->rule),
                                                              bytes_of_text(verdict->reason)});
     publishing->answer_count++;
+    if (verdict->err == ERR_EXISTS && strcmp(verdict->rule, CONTROL_RULE_RECALLED) == 0) publishing->route.torn = true;
     if (verdict->err == ERR_EXISTS)
-        publishing->frame_known++;
+        publishing->frame_known += strcmp(verdict->rule, CONTROL_RULE_DRAFT) != 0;
     else if (verdict->err != OK && !item_early(verdict))
         publishing->frame_refused++;
 }
@@ -181,7 +192,7 @@ static void stop(struct engine *engine, struct client *client, const char *why) 
     struct publication *publication = &publishing_of(client)->publication;
     if (publication->open && !publication->lint) stricter_record(engine, NULL, client, &publication->user);
     input_break(engine, client);
-    publisher_drop(engine, publication);
+    input_forget(engine, client);
     publishing_of(client)->stalled = false;
     publishing_of(client)->over = why;
 }
@@ -211,9 +222,7 @@ static enum err publication_open(struct engine *engine, struct client *client) {
     /* The web process shares its connections among users, and nobody continues another one's publication. */
     if (!why && publishing->publication.open && strcmp(by, publishing->publication.user.by) != 0) why = STOPPED;
     if (why) stop(engine, client, why);
-    if (publishing->publication.open) return OK;
-    return server_refuse(client, publishing->over ? ERR_CLOSED : ERR_FORMAT, "%s",
-                         publishing->over ? publishing->over : "no publication is open on this connection");
+    return publishing_open(client);
 }
 
 /* --- items --- */
@@ -221,6 +230,8 @@ static enum err publication_open(struct engine *engine, struct client *client) {
 static enum err not_kept(struct engine *engine, struct client *client, enum err err) {
     const char *full = "256 MiB of publications wait until a partner can be reached, and the queue is full: publish the rest when "
                        "`comity peers` shows a link";
+    if (publishing_of(client)->route.whole && outbox_of(engine)->bytes < OUTBOX_BYTES_MAX / 2)
+        full = "what goes whole may have 256 MiB, and nothing was published: publish so long a list without a title";
     stop(engine, client, STOPPED);
     return server_refuse(client, err, "%s", err == ERR_FULL ? full : err_text(err));
 }
@@ -250,10 +261,7 @@ static enum err item_take(struct engine *engine, struct client *client, struct b
     const enum err waiting = route_item(engine, client, encoded);
     if (waiting == ERR_EXISTS) *verdict = ITEMS_KNOWN;
     if (waiting != OK) return waiting == ERR_EXISTS ? OK : waiting;
-    if (publication->lint) {
-        items_lint(engine, publication, encoded, flags, verdict);
-        return verdict->err == ERR_BUSY ? ERR_BUSY : OK;
-    }
+    if (publication->lint || publishing_of(client)->route.whole) return route_hold(engine, client, encoded, flags, verdict);
     return publication->boxed ? outbox_item(engine, publication, encoded, flags, verdict)
                               : items_publish(engine, publication, encoded, flags, verdict);
 }
@@ -283,6 +291,46 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
         err = part_take(engine, client, bytes_of_buf(&carried), flags, verdict);
     buf_free(&carried);
     return err;
+}
+
+/* A draft's attribute goes to nobody. An edition keeps it if it was published before. */
+static void draft_take(struct engine *engine, struct client *client, struct bytes encoded) {
+    const struct item_verdict verdict = {.err = ERR_EXISTS, .rule = CONTROL_RULE_DRAFT, .reason = "its event is a draft"};
+    if (events_draft_take(engine, client, encoded)) edition_note(client, encoded, &verdict);
+    item_told(client, &verdict);
+}
+
+/* Tells the web process of an accepted indicator that no list will block. The command reads the never-block lists itself, which
+   keeps that work of a long file off this thread. */
+static bool unblocked_told(const struct engine *engine, struct client *client, struct bytes encoded) {
+    struct item item;
+    if (client->process != ROLE_WEB || item_decode(&item, encoded) != OK || !bytes_equal_text(item.type, "indicator")) return false;
+    for (size_t i = 0; i < item.observable_count; i++) {
+        const struct lists_verdict found = neverblock_explain(engine, item.observables[i]);
+        struct buf text = {0};
+        if (found.word != LISTS_STOPPED) continue;
+        observable_text(&text, item.observables[i]);
+        buf_put_format(&text, ": on the never-block list %s, so no blocking export will contain it%c", found.list, 0);
+        item_told(client, &(struct item_verdict){.rule = CONTROL_RULE_UNBLOCKED, .reason = text.failed ? "" : (char *)text.data});
+        buf_free(&text);
+        return true;
+    }
+    return false;
+}
+
+static void accepted_tell(struct engine *engine, struct client *client, struct bytes encoded, const struct item_verdict *verdict) {
+    struct publishing *publishing = publishing_of(client);
+    if (verdict->warning) stricter_warned(&publishing->publication.user);
+    marking_answers_boxed(engine, client);
+    publishing->frame_accepted++;
+    if (verdict->warning)
+        item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_AUDIENCE, .reason = verdict->warning});
+    else if (verdict->replaces)
+        item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict->replaces});
+    else if (verdict->older)
+        item_told(client, &ITEMS_OLDER);
+    else if (!unblocked_told(engine, client, encoded) && publishing->publication.lint)
+        item_told(client, verdict);
 }
 
 static enum err items_go_on(struct engine *engine, struct client *client);
@@ -315,9 +363,14 @@ static enum err items_take(struct engine *engine, struct client *client) {
         const struct bytes encoded = list_kept(publication->list) ? kept_mark(publication->list, row.encoded, marked)
                                                                   : groups_mark(engine, group_id, row.encoded, marked);
         if (row.flags & CONTROL_ITEM_FIRST) parts_close(engine, client);
+        if (publishing->events.draft != CONTROL_DRAFT_NONE) {
+            draft_take(engine, client, encoded);
+            publishing->item_index++;
+            continue;
+        }
         bool barred = item_barred(engine, client, encoded, &verdict);
         enum err err = barred ? OK : entry_take(engine, client, encoded, row.flags, &verdict);
-        const char *why = err == ERR_BUSY && !publication->lint ? publisher_barred(engine) : NULL;
+        const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;
             return items_pause(client);
@@ -326,20 +379,14 @@ static enum err items_take(struct engine *engine, struct client *client) {
             stop(engine, client, STOPPED);
             return server_refuse(client, why ? ERR_DENIED : err, "publishing stopped: %s", why ? why : stop_reason(err));
         }
-        if (verdict.repeats && !publishing->route.queued) renewals_note(engine, publication);
+        if (verdict.repeats && !publishing->route.queued && !publication->lint) renewals_note(engine, publication);
         item_counted(engine, client, &verdict);
         edition_note(client, encoded, &verdict);
-        if (verdict.err == OK && verdict.warning) stricter_warned(&publication->user);
-        if (verdict.err == OK) marking_answers_boxed(engine, client);
-        if (verdict.err == OK) publishing->frame_accepted++;
-        if (verdict.err == OK && verdict.warning)
-            item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_AUDIENCE, .reason = verdict.warning});
-        else if (verdict.err == OK && verdict.replaces)
-            item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict.replaces});
-        else if (verdict.err != OK || publication->lint)
+        if (publication->lint && !item_early(&verdict)) rehearsal_note(engine, client, encoded, row.flags, &verdict);
+        if (verdict.err == OK)
+            accepted_tell(engine, client, encoded, &verdict);
+        else
             item_told(client, &verdict);
-        else if (verdict.older)
-            item_told(client, &ITEMS_OLDER);
         publishing->item_index++;
     }
     return items_done(engine, client);
@@ -357,7 +404,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
     struct publishing *publishing = publishing_of(client);
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
-    const char *why = publishing->publication.lint ? NULL : room_barred(engine);
+    const char *why = room_barred(engine);
     if (why) {
         stop(engine, client, STOPPED);
         return server_refuse(client, ERR_FULL, "publishing stopped: %s", why);
@@ -373,7 +420,7 @@ enum err publish_items(struct engine *engine, struct client *client, const struc
 
 void publish_left(struct engine *engine, struct client *client) {
     if (!engine->stopping) input_break(engine, client);
-    publisher_drop(engine, &publishing_of(client)->publication);
+    input_forget(engine, client);
     buf_free(&publishing_of(client)->answer);
 }
 
@@ -388,7 +435,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     if (publication->last_seq > publisher_of(engine)->durable)
         return server_refuse(client, ERR_FORK, "publishing stopped: %s", err_text(ERR_FORK));
     const uint64_t all = publication->accepted + publication->known + publication->refused;
-    if (publication->refused > 0)
+    if (publication->refused > 0 && !publication->lint)
         log_event(LOG_POLICY_REFUSED,
                   LOG_FIELDS(LOG_NUMBER("refused", publication->refused), LOG_NUMBER("published", publication->accepted),
                              LOG_TEXT("rule", publication->refused_rule), LOG_NUMBER("uid", client->uid)),
@@ -404,18 +451,22 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
 
 static void all_refuse(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing_of(client)->publication;
-    engine->counters.published -= publication->accepted;
+    if (!publication->lint) engine->counters.published -= publication->accepted;
     publication->refused += publication->accepted;
     publication->accepted = publication->box_items = 0;
     buf_free(&publication->box);
     parts_forget(client);
+    route_forget(client);
+    events_free(&publishing_of(client)->events);
+    publishing_of(client)->rehearsal.torn = true;
 }
 
 enum err publish_commit(struct engine *engine, struct client *client, const struct frame *frame) {
     enum err err = publication_open(engine, client);
     if (err != OK) return err;
     struct publication *publication = &publishing_of(client)->publication;
-    if (publishing_of(client)->route.whole && publication->refused > 0) all_refuse(engine, client);
+    const struct route *route = &publishing_of(client)->route;
+    if (route->whole && (route->torn || publication->refused > 0)) all_refuse(engine, client);
     err = route_commit(engine, client);
     if (err != OK) return not_kept(engine, client, err);
     renewals_send(engine);

@@ -22,10 +22,7 @@ const struct refusal_row refusals_of_api[] = {
      "the first request with this Idempotency-Key was broken off, and may have acted: look, and use a new key if it has not", NULL},
     {"api.recipient", "this would go to an agency that is not among this token's recipients; nothing was done", NULL},
     {"api.label", "the label is stricter than this token's; nothing was done", NULL},
-    {"api.not-text",
-     "the API reads only text, and no archives, workbooks or documents: unpack the archive, save "
-     "the sheet as CSV, send the document's text with the format 'text', or ask the node's operator to publish the file",
-     NULL},
+    {"api.not-text", "the file cannot be read: {reason}", NULL},
     {"api.comment-internal", "this comment would stay within this agency, and a token writes no internal comments", NULL},
     {"api.nothing-published", "nothing was published: {reason} [{rule}]", NULL},
     {0},

@@ -147,6 +147,8 @@ ROW_KIND(ROW_LOST_EPOCHS_ASK, "lost-ask/", PER_NODE) /* per node id: that node's
 /* --- Publishing (publish/, ownlog/, objects/) --- */
 /* per serial number: part of the outbox: accepted objects that are not yet in a block */
 ROW_KIND(ROW_OUTBOX, "secret/outbox/", PER_NUMBER)
+/* per keyed hash of a MISP event's UUID: the attributes that it had when this node published it last */
+ROW_KIND(ROW_EVENT_PUBLISHED, "secret/~event-published/", PER_NUMBER)
 /* per serial number: a statement that is not yet in a block */
 ROW_KIND(ROW_STATEMENT, "secret/statement/", PER_NUMBER)
 /* per node id and serial number: a statement sent to that node over the direct link, kept until that node has stored it */

@@ -1,11 +1,9 @@
-/* web_publish: publishes the objects that clients post, in order, on a thread of its own and through the engine's usual interface.
+/* web_publish: publishes the objects that clients post, in order, on a thread of its own: TAXII's door to publish_send.h.
    Also writes the status resources that report the outcome, which the engine stores. Before a POST is answered, a provisional
    status is stored in case this process ends before publishing; the final status replaces it. */
-#include "node/control/requests_publish.h"
-#include "node/control/items_body.h"
 #include "node/base/clock.h"
+#include "node/client/publish_send.h"
 #include "node/control/post_status.h"
-#include "node/formats/derived.h"
 #include "node/formats/json/json.h"
 #include "node/web/web_offline.h"
 #include "node/web/web_markings.h"
@@ -18,8 +16,6 @@
 
 #define POSTS_MAX        32 /* that wait */
 #define POSTS_A_TOKEN    8  /* of them, so that one token keeps no other from posting */
-#define FRAME_BYTES      (512 * 1024)
-#define FRAME_ITEMS_MAX  4096
 #define REASON_BYTES_MAX 400
 #define ROWS_BYTES_MAX   (CONTROL_KEPT_BYTES_MAX - 4096) /* that a status tells one by one; refused ones first */
 #define INTERRUPTED      "the node was stopped before the result was known: post it again, which creates no duplicates"
@@ -61,18 +57,10 @@ struct web_publisher {
 
 /* The work on one post, in the thread. */
 struct work {
-    struct web *web;
-    struct link *link;
+    struct publish_send send;
     struct post *post;
-    struct derived derived; /* facts about all objects of the body */
-    struct buf references;  /* of the object under way */
-    struct web_markings markings;
-    struct buf frame;
-    size_t rows[FRAME_ITEMS_MAX]; /* which row each item of the frame has */
-    size_t items;
-    size_t rows_sent; /* the rows below this were refused or sent to the engine, which publishes before the commit */
-    bool failed;
-    char why[REASON_BYTES_MAX];
+    struct answers answers;
+    bool short_of_memory;
 };
 
 /* --- rows --- */
@@ -97,48 +85,51 @@ static void row_refuse(struct post *post, size_t at, struct bytes rule, struct b
     post->rows[at].message = strdup(text);
 }
 
-static void rows_refuse_all(const struct work *work) {
-    char unsure[sizeof BROKEN_OFF + sizeof work->why + 4];
-    snprintf(unsure, sizeof unsure, BROKEN_OFF " (%s)", work->why);
-    for (size_t i = 0; i < work->post->row_count; i++)
-        row_refuse(work->post, i, bytes_of(NULL, 0), bytes_of_text(i < work->rows_sent ? unsure : work->why));
+/* --- the door --- */
+
+static struct work *work_of(void *send) { return send; }
+
+/* Why this token or collection does not take an object, or null. */
+static const char *label_problem(const struct post *post, const struct item *item) {
+    if (post->collection != COLLECTION_ALL && item->tlp > (enum tlp)post->collection)
+        return "its own label is stricter than the collection's: post it to the collection of its label";
+    if (item->tlp > post->label_max) return "its label is stricter than this token's";
+    return NULL;
 }
 
-/* --- to the engine --- */
-
-static void verdicts_read(struct work *work, struct bytes body) {
-    struct pack_reader in = pack_reader_of(body);
-    struct told_item told;
-    for (uint32_t left = pack_read_array(&in); left > 0 && schema_next(&told, told_item_schema(), &in); left--) {
-        /* An object that is skipped because it was recalled is reported as refused, since it is not shared. */
-        bool passes = told.err == OK || (told.err == ERR_EXISTS && !bytes_equal_text(told.rule, CONTROL_RULE_RECALLED));
-        if (told.index < work->items && !passes) row_refuse(work->post, work->rows[told.index], told.rule, told.reason);
-    }
+static enum publish_choice on_offer(struct publish_send *send, const struct item *item, struct intake_place *place) {
+    struct work *work = work_of(send);
+    const char *problem = label_problem(work->post, item);
+    const size_t row = row_add(work->post, item->id, item->modified_ms, problem);
+    work->short_of_memory |= row == SIZE_MAX;
+    place->source = (uint32_t)row;
+    return row == SIZE_MAX ? PUBLISH_STOP : problem ? PUBLISH_LEAVE : PUBLISH_TAKE;
 }
 
-static enum err answer_read(void *context, const struct frame *frame) {
-    struct work *work = context;
-    if (frame->type == FRAME_ANSWER_ITEMS) verdicts_read(work, frame->body);
-    if (frame->type == FRAME_ANSWER_AUDIENCE) web_offline(work->post->away, frame->body);
-    return OK;
+static bool on_heeds(struct publish_send *send, struct intake_place *place) {
+    (void)send;
+    place->source = UINT32_MAX; /* it has no row yet */
+    return true;
 }
 
-/* If the engine refuses the request, its reason applies to all objects that depend on the request. */
-static enum err ask(struct work *work, struct link_question question) {
-    struct link_end end;
-    question.part = answer_read, question.context = work;
-    enum err err = link_ask(work->link, &question, &end);
-    if (err == OK && end.err == OK) return OK;
-    work->failed = true;
-    if (err == OK)
-        snprintf(work->why, sizeof work->why, "%.300s", end.why);
-    else
-        snprintf(work->why, sizeof work->why, "the node does not answer (%s): post again, which creates no duplicates",
-                 err_text(err));
-    return err;
+/* An object that is skipped because it was recalled is reported as refused, since it is not shared. */
+static void on_told(struct publish_send *send, const struct publish_verdict *verdict) {
+    struct work *work = work_of(send);
+    const struct intake_place *place = verdict->place;
+    char text[REASON_BYTES_MAX];
+    if (verdict->state != PUBLISH_REFUSED && verdict->state != PUBLISH_RECALLED) return;
+    const bool unread = place->source == UINT32_MAX;
+    const size_t row = unread ? row_add(work->post, verdict->id, 0, NULL) : place->source;
+    work->short_of_memory |= row == SIZE_MAX;
+    snprintf(text, sizeof text, "line %llu (byte %llu): %.*s", (unsigned long long)place->line,
+             (unsigned long long)place->byte_offset, (int)(verdict->reason.size < 300 ? verdict->reason.size : 300),
+             (const char *)verdict->reason.data);
+    row_refuse(work->post, row, verdict->rule, unread && verdict->rule.size == 0 ? bytes_of_text(text) : verdict->reason);
 }
 
-static enum err publication_open(struct work *work) {
+static const struct publish_door door = {.offer = on_offer, .heeds = on_heeds, .told = on_told};
+
+static bool publication_open(struct work *work) {
     const char *names = work->post->recipients;
     bool all = strcmp(names, "*") == 0;
     struct buf recipients = {0};
@@ -154,151 +145,58 @@ static enum err publication_open(struct work *work) {
         names += names[size] ? size + 1 : size;
     }
     asked.recipients.values = bytes_of_buf(&recipients);
-    enum err err = ask(work, *QUESTION_OF(PUBLISH, ask_publish, &asked));
+    const bool open = publish_send_open(&work->send, &asked);
     buf_free(&recipients);
-    return err;
+    return open;
 }
 
-static enum err items_send(struct work *work) {
-    if (work->items == 0 || work->failed) return OK;
-    work->rows_sent = work->rows[work->items - 1] + 1;
-    enum err err = ask(work, (struct link_question){.type = FRAME_ASK_ITEMS, .body = &work->frame});
-    buf_clear(&work->frame);
-    work->items = 0;
-    return err;
-}
-
-/* --- from the body --- */
-
-/* Why this token or collection does not take an object, or null. */
-static const char *label_problem(const struct post *post, const struct item *item) {
-    if (post->collection != COLLECTION_ALL && item->tlp > (enum tlp)post->collection)
-        return "its own label is stricter than the collection's: post it to the collection of its label";
-    if (item->tlp > post->label_max) return "its label is stricter than this token's";
-    return NULL;
-}
-
-static enum err item_take(struct work *work, const struct item *item, const struct intake_place *place) {
-    struct post *post = work->post;
-    const char *problem = label_problem(post, item);
-    size_t row = row_add(post, item->id, item->modified_ms, problem);
-    if (row == SIZE_MAX) return ERR_MEMORY;
-    if (problem || work->failed) return OK;
-    char reason[DERIVED_REASON_BYTES];
-    buf_clear(&work->references);
-    const char *rule = derived_refuses(&work->derived, item, place, &work->references, reason);
-    if (rule) {
-        row_refuse(post, row, bytes_of_text(rule), bytes_of_text(reason));
-        return OK;
-    }
-    const struct bytes references = bytes_of_buf(&work->references), answers = bytes_of_buf(&work->markings.used);
-    enum err err = buf_result(&work->references);
-    if (err == OK) err = items_body_put(&work->frame, 0, item, references, answers);
-    if (err == ERR_TOO_BIG && work->items > 0) {
-        /* The item did not fit behind the others; alone it may. */
-        err = items_send(work);
-        if (err != OK) return err;
-        err = items_body_put(&work->frame, 0, item, references, answers);
-    }
-    if (err != OK) {
-        row_refuse(post, row, bytes_of(NULL, 0), bytes_of_text(items_body_why(err)));
-        return OK;
-    }
-    work->rows[work->items++] = row;
-    return work->items == FRAME_ITEMS_MAX || work->frame.size > FRAME_BYTES ? items_send(work) : OK;
-}
-
-static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
-    struct work *work = context;
-    enum err err = item_take(work, item, place);
-    buf_clear(&work->markings.used);
-    return err;
-}
-
-static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
-    struct work *work = context;
-    char text[REASON_BYTES_MAX];
-    snprintf(text, sizeof text, "line %llu (byte %llu): %.300s", (unsigned long long)place->line,
-             (unsigned long long)place->byte_offset, reason);
-    if (row_add(work->post, id ? bytes_of_text(id) : bytes_of(NULL, 0), 0, text) == SIZE_MAX) work->failed = true;
-}
-
-static bool on_containers(void *context) { return derived_containers(&((const struct work *)context)->derived); }
-
-static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
-                      size_t count) {
-    struct work *work = context;
-    char text[REASON_BYTES_MAX];
-    (void)place, (void)count;
-    buf_clear(&work->markings.used);
-    web_markings_reason(text, sizeof text, unsure);
-    if (row_add(work->post, id, 0, text) == SIZE_MAX) work->failed = true;
-}
-
-static void on_answered(void *context, const struct answer *answer, struct bytes source) {
-    struct work *work = context;
-    (void)source;
-    web_markings_answered(&work->markings, answer);
-}
-
-/* Examines all objects of the body before the first is published. False: the examination failed, and nothing is published. */
-static bool body_look(struct work *work, const struct intake_options *options) {
-    struct bytes body = bytes_of_buf(&work->post->body);
-    struct derived *derived = &work->derived;
-    enum err err = derived_begin(derived, options, body);
-    if (err == OK && derived_wants_prescan(derived)) derived_prescan(derived, body, true);
-    if (err == OK && derived_wants_full_pass(derived)) err = derived_feed(derived, body);
-    if (err == OK) err = derived_finish(derived);
-    if (err != ERR_MEMORY && !derived->full) return true; /* bad input is told of when it is read again */
-    (void)row_add(work->post, bytes_of(NULL, 0), 0, err_text(err));
-    work->failed = true;
-    return false;
-}
-
-static void body_read(struct work *work) {
-    struct intake_options options = {.format = INTAKE_STIX,
-                                     .now_ms = clock_wall_ms(),
-                                     .tlp = (enum tlp)work->post->collection,
-                                     .context = work,
-                                     .answers = &work->markings.answers,
-                                     .source = bytes_of_text(work->post->user),
-                                     .accept = on_accept,
-                                     .refuse = on_refuse,
-                                     .unsure = on_unsure,
-                                     .answered = on_answered,
-                                     .containers = on_containers};
-    memcpy(options.agency_id, work->web->settings.agency_id, sizeof options.agency_id);
-    if (!body_look(work, &options)) return;
-    struct intake *intake = intake_new(&options);
-    enum err err = intake ? intake_feed(intake, bytes_of_buf(&work->post->body)) : ERR_MEMORY;
-    if (err == OK) err = intake_finish(intake);
-    intake_free(intake);
-    if (err == OK || err == ERR_SYNTAX || err == ERR_TRUNCATED) return; /* said through `refuse` */
-    work->failed = true;
-    snprintf(work->why, sizeof work->why, "%s", err_text(err));
+/* The reason applies to all objects. The engine publishes before the commit, so some may be out once it has taken any. */
+static void rows_refuse_all(const struct work *work, enum err err, const struct link_end *end) {
+    const struct publish_batches *batches = &work->send.batches;
+    char why[REASON_BYTES_MAX], unsure[sizeof BROKEN_OFF + sizeof why + 4];
+    if (batches->lost != OK)
+        snprintf(why, sizeof why, "the node does not answer (%s): post again, which creates no duplicates",
+                 err_text(batches->lost));
+    else
+        snprintf(why, sizeof why, "%.300s", end->why[0] ? end->why : err_text(end->err != OK ? end->err : err));
+    snprintf(unsure, sizeof unsure, BROKEN_OFF " (%s)", why);
+    if (work->post->row_count == 0) (void)row_add(work->post, bytes_of(NULL, 0), 0, why);
+    for (size_t i = 0; i < work->post->row_count; i++)
+        row_refuse(work->post, i, bytes_of(NULL, 0), bytes_of_text(batches->ring ? unsure : why));
+    work->post->given_up = true;
 }
 
 static void post_publish(struct web *web, struct post *post) {
     struct work *work = calloc(1, sizeof *work);
+    const struct bytes body = bytes_of_buf(&post->body);
+    enum err err = OK;
     if (!work) {
         row_add(post, bytes_of(NULL, 0), 0, err_text(ERR_MEMORY));
         post->given_up = true;
         return;
     }
-    *work = (struct work){.web = web, .post = post};
-    web_markings_open(&work->markings, web); /* over a link of its own */
-    work->link = link_pool_take(&web->links, bytes_of(post->proof.bytes, sizeof post->proof.bytes));
-    enum err err = publication_open(work);
-    if (err == OK) body_read(work);
-    if (err == OK && !work->failed) err = items_send(work);
-    if (err == OK && !work->failed) err = ask(work, (struct link_question){.type = FRAME_ASK_COMMIT});
-    if (work->failed) rows_refuse_all(work);
-    post->given_up = work->failed;
-    link_pool_give(work->link);
-    buf_free(&work->frame);
-    buf_free(&work->references);
-    derived_free(&work->derived);
-    web_markings_close(&work->markings);
+    struct publish_send *send = &work->send;
+    work->post = post;
+    web_markings_load(&work->answers, web);
+    send->door = &door;
+    send->options = (struct intake_options){.format = INTAKE_STIX,
+                                            .now_ms = clock_wall_ms(),
+                                            .tlp = (enum tlp)post->collection,
+                                            .answers = &work->answers,
+                                            .source = bytes_of_text(post->user)};
+    memcpy(send->options.agency_id, web->settings.agency_id, sizeof send->options.agency_id);
+    send->link = link_pool_take(&web->links, bytes_of(post->proof.bytes, sizeof post->proof.bytes));
+    if (publication_open(work)) {
+        web_offline(post->away, bytes_of_buf(&send->audience));
+        err = publish_send_look(send, intake_input_of(&body), body.size);
+        if (err == OK) err = publish_send_read(send);
+        (void)publish_send_end(send);
+    }
+    link_pool_give(send->link);
+    if (work->short_of_memory) err = ERR_MEMORY;
+    if (err != OK || publish_send_failed(send)) rows_refuse_all(work, err, &send->batches.end);
+    publish_send_free(send);
+    answers_free(&work->answers);
     free(work);
 }
 

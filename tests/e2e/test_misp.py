@@ -117,7 +117,7 @@ def real_events(place):
     a, b = place.mesh("agency.a", "agency.b")
     total, wanted, counted = 0, {}, 0
     for path in EVENTS:
-        result = a("publish", data(path), "--json", "--tlp", "green", "--to", "agency.b")
+        result = a("publish", data(path), "--json", "--tlp", "green", "--to", "agency.b", "--drafts")
         report = result.value
         check(result.code in (OK, REFUSED) and report["format"] == "misp" and report["complete"], "%s is taken" % path, lambda: result)
         (original,) = events_of(read(data(path)))
@@ -148,7 +148,7 @@ def real_events(place):
     note("%d of %d attributes came back as they were" % (same, counted))
     some = events_of(read(export(b, "misp", "--kind", "sha1", "--from", "agency.a", name="some")[0]))
     check_equal({each["type"] for one in some for each, _ in attributes_of(one)} - {"sha1", "filename|sha1"}, set(), "by kind and author")
-    again = [a("publish", data(path), "--json", "--tlp", "green", "--to", "agency.b").value for path in EVENTS]
+    again = [a("publish", data(path), "--json", "--tlp", "green", "--to", "agency.b", "--drafts").value for path in EVENTS]
     check_equal((sum(each["accepted"] for each in again), sum(each["known"] for each in again)), (0, total), "publishing them again doubles nothing")
 
 
@@ -285,8 +285,8 @@ def feed_made(node):
 def feeds(place):
     """B's feed folder is whole, B's partner can publish it, only what changed is read again, and a damaged event costs itself only."""
     a, b = place.mesh("agency.a", "agency.b")
-    total = a("publish", data(EVENTS[1]), "--json", "--tlp", "green", "--to", "agency.b").value["accepted"]
-    total += a("publish", data(EVENTS[5]), "--json", "--tlp", "green", "--to", "agency.b").value["accepted"]
+    total = a("publish", data(EVENTS[1]), "--json", "--tlp", "green", "--to", "agency.b", "--drafts").value["accepted"]
+    total += a("publish", data(EVENTS[5]), "--json", "--tlp", "green", "--to", "agency.b", "--drafts").value["accepted"]
     a.publish_good("evil.example.org\n9.8.9.9\n", "green", [b])
     must_hold(b, total + 2, 60, "B has it all", b.log_tail)
     folder, manifest = feed_made(b)
@@ -371,7 +371,7 @@ def feeds(place):
     check_equal(feed_of(), (REFUSED, 0, 1), "an empty feed recalls nothing without a word")
     check_equal(b("publish", small, "--misp-feed", "--to", "agency.a", "--recall-missing", "--json").value["withdrawn"], 1, "and all of it with one")
     listed = b("publish", "-", "--tlp", "green", "--to", "agency.a", "--recall-missing", input=b"listed.example.net\n")
-    check(listed.code == OK and b"stays published" in listed.err, "for a list, the option says that it does nothing", listed)
+    check(listed.code == USAGE and b"--edition" in listed.err, "for a list, the option would do nothing, and is refused", listed)
 
 
 @story

@@ -256,6 +256,11 @@ files 'node/*.c' | xargs -r grep -nE '[.>]source(\.tlp)? = .*TLP_[A-Z]' /dev/nul
     sed 's/$/   (a fixed label: take it from the source, with secrecy_of_item, object_secrecy or secrecy_of_agency)/' >"$found"
 verdict "no matter has a fixed label"
 
+files 'node/*.c' 'node/*.h' | grep -vE '^node/(engine|control)/|^node/client/publish_batches\.c$' |
+    xargs -r grep -nE 'FRAME_ASK_(ITEMS|COMMIT)\b|\((ITEMS|COMMIT)[,)]' /dev/null |
+    sed 's|$|   (a second publisher: be a door to node/client/publish_send.h)|' >"$found"
+verdict "objects are published in one place"
+
 # --- layout ---------------------------------------------------------------------------------------------------------------
 if clang-format --version 2>/dev/null | grep -q 'version 14\.'; then
     if files '*.c' '*.h' | /usr/bin/python3 -B tests/rules/remembered.py --settings .clang-format -- \

@@ -41,6 +41,10 @@ static void test_keys_outlast_a_crash_and_a_day(void **state) {
     assert_int_equal(key_ask(world, "key begin", 1, ""), OK);
     assert_non_null(strstr(asker_said(), "first-answer"));
     assert_int_equal(key_ask(world, "key begin", 2, ""), ERR_EXISTS);
+    /* An act that does nothing twice is completed by its repeat, and one that has answered is not. */
+    assert_int_equal(key_ask(world, "key resume", 1, ""), OK);
+    assert_non_null(strstr(asker_said(), "first-answer"));
+    assert_int_equal(key_ask(world, "key resume", 2, ""), OK);
     assert_true(keys_stored(world));
     world_run(world, 26 * HOUR);
     assert_false(keys_stored(world));

@@ -28,6 +28,7 @@ static const struct {
     {"invite accept", "trust"},
     {"join accept", "trust"},
     {"match --tell", "sighting"},        /* it sends sightings */
+    {"publication settle", "recall"},    /* it makes recalls */
     {"user welcome", "user passphrase"}, /* its first step */
     {"group confirm", "group remove"},   /* only a restored node takes it, after it has been told who left */
     /* The rest of an erasure that another node has ordered, once a second person confirms it. */

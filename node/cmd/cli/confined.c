@@ -38,11 +38,14 @@ void confined_enter(int input, int output) {
         {"/dev/null", LANDLOCK_READ | LANDLOCK_WRITE, false},
     };
     const struct sandbox_program wish = {paths, sizeof paths / sizeof *paths, .network = false, .cpu_seconds = CONFINED_SECONDS};
+    static bool entered; /* by this process, or by one that forked it */
     const rlim_t memory = memory_limit();
     char why[256];
     const int nowhere = open("/dev/null", O_WRONLY | O_CLOEXEC);
     if (dup2(input, 0) != 0 || dup2(output, 1) != 1 || dup2(nowhere, 2) != 2 || chdir("/") != 0) _exit(CONFINED_NO_SANDBOX);
     closefrom(3);
+    if (entered) return;
+    entered = true;
     if (sandbox_program_enter(&wish, why) != OK) _exit(CONFINED_NO_SANDBOX);
     /* a failure is harmless: it means that the memory limit is lower already */
     (void)setrlimit(RLIMIT_AS, &(struct rlimit){memory, memory});

@@ -187,6 +187,7 @@ static enum err convert(struct job *job, const struct converter *converter) {
     const char *what = converter->what;
     int code = EXIT_FAILURE;
     if (converter->prose && job->purpose == CONVERSION_TABLES) {
+        if (job->archive) job->archive->prose = true;
         snprintf(job->reason, DOCUMENT_FILE_REASON_BYTES,
                  "this is %s, and no list: `comity extract` takes the indicators out of it", what);
         return ERR_FORMAT;

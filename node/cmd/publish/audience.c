@@ -1,6 +1,7 @@
 #include "node/cmd/publish/audience.h"
 #include "node/formats/json/document_map.h"
 
+#include "node/client/publish_send.h"
 #include "node/control/readers/audience_rows.h"
 #include "node/control/requests_publish.h"
 #include "gossip/policy/setexpr.h"
@@ -67,12 +68,6 @@ static enum outcome names_pack(const struct invocation *invocation, const char *
     return OUTCOME_SUCCESS;
 }
 
-static enum err audience_take(void *context, const struct frame *frame) {
-    buf_clear(context);
-    buf_put(context, frame->body);
-    return frame->type == FRAME_ANSWER_AUDIENCE ? buf_result(context) : ERR_FORMAT;
-}
-
 static bool addressed(void *context, const char *name) {
     struct audience_rows rows = audience_rows_of(bytes_of_buf(context));
     struct audience_row row;
@@ -92,7 +87,7 @@ static void left_out_tell(const struct invocation *invocation, struct buf *audie
     buf_free(&cards);
 }
 
-enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) {
+enum outcome audience_begin(struct client *client, const struct audience_request *request, struct publish_send *send) {
     struct buf names = {0};
     enum outcome outcome = request->to && !request->kept ? names_pack(client->invocation, request->to, &names) : OUTCOME_SUCCESS;
     if (request->kept) pack_write_str(&names, bytes_of_text(LIST_SELF));
@@ -102,13 +97,24 @@ enum outcome audience_open(struct client *client, const struct audience_request 
                                     .own_source = asked_text(request->own_source),
                                     .list = asked_text(request->list[0] ? request->list : NULL),
                                     .valid_for_ms = request->valid_for_ms};
-    const struct link_question question = {
-        .type = request->lint ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH, .schema = ask_publish_schema(), .record = &ask};
-    if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(client, &question, audience_take, audience, NULL);
-    if (outcome == OUTCOME_SUCCESS && request->to_all) left_out_tell(client->invocation, audience);
+    send->link = &client->link;
+    send->dry = request->lint;
+    if (outcome == OUTCOME_SUCCESS && !publish_send_open(send, &ask))
+        outcome = client_ended(client, send->batches.lost, &send->batches.end);
+    if (outcome == OUTCOME_SUCCESS && request->to_all) left_out_tell(client->invocation, &send->audience);
     buf_free(&names);
     /* An unknown recipient is a refusal, not a search that found nothing. */
     return outcome == OUTCOME_NOT_FOUND ? OUTCOME_REFUSED : outcome;
+}
+
+enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) {
+    struct publish_send *send = calloc(1, sizeof *send);
+    if (!send) return command_fail(client->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
+    const enum outcome outcome = audience_begin(client, request, send);
+    buf_put(audience, bytes_of_buf(&send->audience));
+    publish_send_free(send);
+    free(send);
+    return outcome;
 }
 
 enum outcome audience_check(const struct invocation *invocation, const struct audience_request *request, struct buf *audience) {

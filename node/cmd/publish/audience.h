@@ -26,7 +26,10 @@ struct audience_request {
 /* Reads the three options; says what is wrong with them and returns the exit code. */
 enum outcome audience_options(const struct invocation *invocation, struct audience_request *request) MUST_USE;
 
-/* Asks the engine to open the publication. `audience` (owned) receives what it answers: ANSWER_AUDIENCE. */
+/* Asks the engine to open the publication. */
+struct publish_send;
+enum outcome audience_begin(struct client *client, const struct audience_request *request, struct publish_send *send) MUST_USE;
+/* The same for one without objects. `audience` (owned) receives what the engine answers: ANSWER_AUDIENCE. */
 enum outcome audience_open(struct client *client, const struct audience_request *request, struct buf *audience) MUST_USE;
 /* The same on a connection of its own, which publishes nothing. */
 enum outcome audience_check(const struct invocation *invocation, const struct audience_request *request,

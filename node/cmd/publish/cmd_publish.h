@@ -3,13 +3,13 @@
 #define NODE_CMD_PUBLISH_H
 
 #include "gossip/records/marks.h"
+#include "node/client/publish_send.h"
 #include "node/cmd/publish/audience.h"
 #include "node/cmd/publish/marking_questions.h"
 #include "node/formats/cover.h"
 #include "node/formats/table/list.h"
 
-#define PUBLISH_IDS_MAX  256
-#define PUBLISH_ID_BYTES 17 /* a publication's id as a text */
+#define PUBLISH_IDS_MAX 256
 
 /* The ids of the objects that went out or were out already, in the order of the file: canonical str, one after the other. */
 struct publish_ids {
@@ -51,6 +51,7 @@ struct publish_task {
     bool whole;          /* `data` is a file and its content, which go together or not at all */
     bool closed;         /* comments on it are not passed on to its other readers */
     bool strict;         /* objects that are no valid STIX are refused */
+    bool drafts;         /* MISP events go although they are not published */
     bool recall_missing; /* of MISP events and feeds: however much is gone from them */
     uint64_t *missing;   /* how many attributes were kept, because too much was gone; null: likewise */
 };

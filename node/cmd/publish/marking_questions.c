@@ -236,7 +236,6 @@ void marking_talk_close(struct marking_talk *talk) {
     answers_free(&talk->answers);
     marking_questions_free(&talk->questions);
     arena_free(&talk->texts);
-    buf_free(&talk->used);
 }
 
 static void use_note(struct marking_talk *talk, size_t answer, struct bytes source) {
@@ -247,8 +246,6 @@ static void use_note(struct marking_talk *talk, size_t answer, struct bytes sour
 }
 
 void marking_talk_answered(struct marking_talk *talk, const struct answer *answer, struct bytes source) {
-    buf_put_format(&talk->used, "%s%.*s = %.*s", talk->used.size > 0 ? "\n" : "", (int)answer->name.size,
-                   (const char *)answer->name.data, (int)answer->meaning.size, (const char *)answer->meaning.data);
     if (!answer->fresh) return;
     talk->fresh = true;
     use_note(talk, (size_t)(answer - talk->answers.list), source);
@@ -256,10 +253,7 @@ void marking_talk_answered(struct marking_talk *talk, const struct answer *answe
 
 bool marking_talk_takes(const struct marking_talk *talk) { return !talk->again || talk->fresh; }
 
-void marking_talk_next(struct marking_talk *talk) {
-    buf_clear(&talk->used);
-    talk->fresh = false;
-}
+void marking_talk_next(struct marking_talk *talk) { talk->fresh = false; }
 
 struct bytes marking_talk_source(const struct invocation *invocation, const char *path) {
     const char *name = command_value(invocation, "made-by"), *slash = strrchr(path, '/');

@@ -66,9 +66,6 @@ enum outcome marking_answers_keep(const struct invocation *invocation, struct by
 struct marking_talk {
     struct answers answers;
     struct marking_questions questions;
-    /* the definitions of markings applied to the next object, one per line as the ledger records them: "House: yellow =
-           TLP:AMBER" */
-    struct buf used;
     bool fresh; /* the next object uses a definition of a marking that the user has just typed */
     bool again; /* second pass over the input: publish only objects whose markings the user has just defined */
     struct marking_use {
@@ -87,8 +84,7 @@ void marking_talk_close(struct marking_talk *talk);
 
 /* Callback from the file parser: notes that the operator's definition of a marking applies to the next object. */
 void marking_talk_answered(struct marking_talk *talk, const struct answer *answer, struct bytes source);
-/* Call for each object; true if it is to be published in this pass over the input. The definitions of its markings stay in `used`
-   until marking_talk_next. */
+/* Call for each object; true if it is to be published in this pass over the input. Then call marking_talk_next. */
 bool marking_talk_takes(const struct marking_talk *talk);
 void marking_talk_next(struct marking_talk *talk);
 

@@ -200,4 +200,12 @@ void misp_folder_done(struct misp_folder *folder, bool whole) { folder->settled[
 
 const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder) { return &folder->manifest; }
 
+uint64_t misp_folder_number(const struct misp_folder *folder) {
+    char *whole = realpath(folder->dir, NULL);
+    uint8_t hash[HASH_BYTES];
+    hash_of(hash, "comity misp feed", bytes_of_text(whole ? whole : folder->dir), bytes_of(NULL, 0));
+    free(whole);
+    return get_be64(hash) | 1;
+}
+
 uint64_t misp_folder_unchanged(const struct misp_folder *folder) { return folder->unchanged; }

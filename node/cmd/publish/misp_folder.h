@@ -34,6 +34,9 @@ void misp_folder_done(struct misp_folder *folder, bool whole);
 
 const struct misp_manifest *misp_folder_manifest(const struct misp_folder *folder);
 
+/* The number by which the node knows this feed's events: a hash of its path, never 0. */
+uint64_t misp_folder_number(const struct misp_folder *folder);
+
 /* Events that did not change. */
 uint64_t misp_folder_unchanged(const struct misp_folder *folder);
 

@@ -88,6 +88,7 @@ static enum outcome run_file(const struct invocation *invocation) {
                                 .talk = &talk,
                                 .closed = command_has(invocation, "private-comments"),
                                 .strict = command_has(invocation, "strict"),
+                                .drafts = command_has(invocation, "drafts"),
                                 .recall_missing = command_has(invocation, "recall-missing"),
                                 .missing = &missing};
     if (outcome == OUTCOME_SUCCESS) outcome = cover_check(invocation, &task.cover);
@@ -134,7 +135,7 @@ static const struct command_option options_known[] = {
     {"again-to", "NAME", "no file: send the objects published for everybody earlier to this agency, and to no other"},
     {"again-forked", NULL, "no file: publish the objects after the fork in this node's earlier log again, under its new key"},
     {"format", "FORMAT", "stix, misp, list (one value per line), csv (a table), yara, sigma, suricata (rules) or auto"},
-    {"title", "TEXT", "also publish a report of this name, which lists the objects and has their strictest label and conditions"},
+    {"title", "TEXT", "add a report of this name, which lists the objects; if one entry is refused, nothing goes"},
     {"summary", "TEXT", "with --title, the report's description"},
     {"source", "TEXT", "with --title, where the report comes from: a name or a URL, which readers see"},
     {"file", NULL, "FILE is a photograph, a warrant or similar, up to 32 MiB; `comity get ID --out FILE` retrieves it"},
@@ -150,6 +151,7 @@ static const struct command_option options_known[] = {
     {"policy", "FILE", "lint: check against this policy file, without a node; --to takes names of agencies"},
     {"misp-feed", NULL, "FILE is a MISP feed's folder: manifest.json, hashes.csv, events; changed events are published"},
     {"recall-missing", NULL, "end all that is now missing from an edition, MISP events or a feed, even if little is left"},
+    {"drafts", NULL, "also send MISP events that say \"published\": false, as vendors' files often do"},
     {"own-source", "TEXT", "your own source for values that this node holds as restricted; applies to the whole file"},
     {"private-comments", NULL, "pass no reader's comment on to the group's other readers"},
     MARKING_OPTIONS,
@@ -158,7 +160,7 @@ static const struct command_option options_known[] = {
     STILL_RECALLED_OPTION,
     {"strict", NULL,
      "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
-    {"dry-run", NULL, "show the recipients, and for each object whether it may go and by which rule; change nothing"},
+    {"dry-run", NULL, "show what each recipient would get, keep and lose, and what is refused by which rule; change nothing"},
     {"verbose", NULL, "list all refusals, not just 20"},
     {"quiet", NULL, "print no progress and no notes"},
     {0},

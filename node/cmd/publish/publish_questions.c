@@ -41,6 +41,10 @@ enum outcome publish_markings_settle(const struct invocation *invocation, const 
         return kept ? kept : outcome;
     enum outcome asked = marking_talk_ask(talk, invocation, &again);
     if (asked != OUTCOME_SUCCESS || !again) return asked ? asked : outcome;
+    if (task->whole || task->cover.title.size > 0) { /* nothing has gone, so all is read again */
+        talk->again = false;
+        talk->objects = 0;
+    }
     outcome = publish_run(invocation, task);
     return outcome == OUTCOME_SUCCESS && talk->others > 0 ? OUTCOME_REFUSED : outcome;
 }

@@ -1,8 +1,10 @@
-/* The lines of a publication's report that concern one place of the input: refusals and notes. */
+/* The lines of a publication's report that concern one place of the input, or one agency: verdicts, notes, and a dry run's
+   forecast. */
 #include "node/cmd/publish/publish_report.h"
 
 #include "node/base/log.h"
 #include "node/cmd/publish/input_format.h"
+#include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 
 #include <inttypes.h>
@@ -16,8 +18,18 @@ const char *publish_path_of(const struct work *work, const struct intake_place *
     return work->folder ? misp_folder_path(work->folder, place->source) : work->path;
 }
 
-static void refusal_json(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
-                         struct bytes reason, bool allow) {
+static const struct {
+    const char *name, *words;
+} states[] = {[PUBLISH_GOES] = {"goes", "may go"},
+              [PUBLISH_KNOWN] = {"known", "known"},
+              [PUBLISH_RECALLED] = {"recalled", "passed over"},
+              [PUBLISH_REPLACED] = {"replaced", "passed over"},
+              [PUBLISH_LEFT_OUT] = {"left-out", "left out"},
+              [PUBLISH_REFUSED] = {"refused", "refused"}};
+
+static void verdict_json(struct work *work, const struct publish_verdict *verdict) {
+    const struct intake_place *place = verdict->place;
+    const struct bytes id = verdict->id, rule = verdict->rule, reason = verdict->reason;
     struct json_out json = json_out_of(&work->refusals);
     if (work->refusals.size > REFUSALS_BYTES_MAX) {
         work->left_out++;
@@ -25,7 +37,8 @@ static void refusal_json(struct work *work, const struct intake_place *place, st
     }
     json.comma = work->refusals.size > 0;
     json_out_object(&json);
-    if (work->lint) json_out_keys(&json, KEY("allow", allow));
+    if (work->send.dry)
+        json_out_keys(&json, KEY("allow", (bool)(verdict->state <= PUBLISH_KNOWN)), KEY("state", states[verdict->state].name));
     json_out_keys(&json, KEY("file", publish_path_of(work, place)), KEY("line", place->line),
                   KEY_IF(place->sheet > 0, KEY("sheet", place->sheet)), KEY_IF(place->column > 0, KEY("column", place->column)));
     json_out_keys(&json, KEY("byte", place->byte_offset), KEY("index", place->index), id.size > 0 ? KEY("id", id) : KEY_NIL("id"),
@@ -33,18 +46,19 @@ static void refusal_json(struct work *work, const struct intake_place *place, st
     json_out_object_end(&json);
 }
 
-static void refusal_text(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule,
-                         struct bytes reason, bool allow) {
+static void verdict_text(struct work *work, const struct publish_verdict *verdict) {
+    const struct intake_place *place = verdict->place;
+    const struct bytes id = verdict->id, rule = verdict->rule, reason = verdict->reason;
     char safe[2048], line[INTAKE_LINE_BYTES];
     struct buf *out = &work->refusals;
-    if (work->listed == LISTED_MAX && !work->lint && !command_has(work->invocation, "verbose")) {
+    if (work->listed == LISTED_MAX && !work->send.dry && !command_has(work->invocation, "verbose")) {
         work->left_out++;
         return;
     }
     progress_end(&work->progress);
     work->listed++;
     log_escape(safe, sizeof safe, bytes_of_text(publish_path_of(work, place)));
-    buf_put_format(out, "%s: %s", allow ? "may go" : "refused", intake_line_text(line, place));
+    buf_put_format(out, "%s: %s", states[verdict->state].words, intake_line_text(line, place));
     if (place->column > 0) buf_put_format(out, ", column %" PRIu64, place->column);
     buf_put_format(out, " (byte %" PRIu64 ") of %s", place->byte_offset, safe);
     if (id.size > 0) {
@@ -61,9 +75,8 @@ static void refusal_text(struct work *work, const struct intake_place *place, st
     command_print_buf(out);
 }
 
-void publish_refusal(struct work *work, const struct intake_place *place, struct bytes id, struct bytes rule, struct bytes reason,
-                     bool allow) {
-    (work->invocation->json ? refusal_json : refusal_text)(work, place, id, rule, reason, allow);
+void publish_verdict_put(struct work *work, const struct publish_verdict *verdict) {
+    (work->invocation->json ? verdict_json : verdict_text)(work, verdict);
 }
 
 void publish_note(struct work *work, const struct intake_place *place, const char *text) {
@@ -76,4 +89,52 @@ void publish_note(struct work *work, const struct intake_place *place, const cha
     if (command_has(work->invocation, "quiet")) return;
     progress_end(&work->progress);
     input_format_note(work->invocation, place, text);
+}
+
+/* --- a dry run, agency by agency --- */
+
+static void name_put(void *context, struct bytes value) {
+    struct buf *names = context;
+    struct pack_reader reader = pack_reader_of(value);
+    char safe[1024];
+    log_escape(safe, sizeof safe, pack_read_str(&reader));
+    buf_put_format(names, "%s%s", names->size > 0 ? ", " : ": ", safe);
+}
+
+static void agency_text(struct buf *out, struct bytes document) {
+    static const struct {
+        const char *key, *named, *words;
+    } fates[] = {{"goes", "goes_named", "would go"},
+                 {"replaced", "replaced_named", "would be replaced"},
+                 {"recalled", "recalled_named", "would be recalled"},
+                 {"refused", "refused_named", "would be refused"},
+                 {"passed_over", "passed_over_named", "would be passed over"},
+                 {"known", "known_named", "known already"}};
+    char agency[256];
+    log_escape(agency, sizeof agency, document_string(document, "agency"));
+    for (size_t i = 0; i < sizeof fates / sizeof *fates; i++) {
+        const uint64_t count = document_number(document, fates[i].key);
+        struct buf names = {0};
+        if (count == 0) continue;
+        const size_t named = document_each(document, fates[i].named, name_put, &names);
+        buf_put_format(out, "At %s, %" PRIu64 " %s", agency, count, fates[i].words);
+        buf_put(out, bytes_of_buf(&names));
+        if (named > 0 && named < count) buf_put_format(out, " and %" PRIu64 " more", count - named);
+        buf_put_text(out, "\n");
+        buf_free(&names);
+    }
+}
+
+void publish_rehearsal_text(const struct work *work, struct buf *out) {
+    struct bytes rest = bytes_of_buf(&work->rehearsal);
+    for (struct bytes one; (one = document_value(rest)).size > 0; rest = bytes_of(rest.data + one.size, rest.size - one.size))
+        agency_text(out, one);
+}
+
+void publish_rehearsal_json(const struct work *work, struct json_out *json) {
+    struct pack_reader documents = pack_reader_of(bytes_of_buf(&work->rehearsal));
+    json_out_key(json, "forecast");
+    json_out_array(json);
+    while (documents.cursor.left > 0 && document_json(json, &documents) == OK) continue;
+    json_out_array_end(json);
 }

@@ -5,7 +5,6 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/table/column.h"
-#include "node/formats/text/excerpt.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -148,19 +147,10 @@ void source_downloaded(struct bytes path) {
 bool source_apply(struct source *source, const char *path, struct intake_options *options, struct marks *room,
                   struct column_choices *choices) {
     struct archive_wish *archive = &source->archive;
-    const struct intake_place start = {.line = 1};
-    char text[INTAKE_REASON_BYTES], shown[EXCERPT_BYTES(120)];
     choices->file = archive->name[0] ? archive->name : downloaded[0] ? downloaded : strcmp(path, "-") != 0 ? path : NULL;
     textfile_path_label(&archive->label, path);
     outer_label_path(&archive->label, bytes_of_text(downloaded));
-    if (!outer_label_apply(&archive->label, options, room, source->reason)) return false;
-    if (archive->others > 0 && options->leave_out) options->leave_out(options->context, &start, archive->reason, archive->others);
-    if (!archive->unread[0] || !options->note) return true;
-    snprintf(text, sizeof text,
-             "the read-me \"%s\" is no text, so a label in it is not seen: open it, and give its label with --tlp",
-             excerpt(shown, 120, bytes_of_text(archive->unread)));
-    options->note(options->context, &start, text);
-    return true;
+    return archive_apply(archive, options, room, source->reason);
 }
 
 void source_close(struct source *source) {

@@ -134,6 +134,7 @@ static const struct addressing {
     {"publish", NULL},
     {"publish items", NULL},
     {"publish commit", NULL},
+    {"publication settle", NULL}, /* it looks at each object by itself, and leaves those alone that went to others */
     {"notify begin", NULL},
     {"notify send", NULL},
     {"notify end", NULL},

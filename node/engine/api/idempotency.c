@@ -46,7 +46,7 @@ static enum err once_store(struct engine *engine, struct once *once, const struc
     return store_durable(engine->store);
 }
 
-enum err idempotency_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
+static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, bool resumes) {
     const struct ask_once *ask = frame->record;
     struct once once = {0};
     enum err err = once_find(&once, engine, client, ask);
@@ -54,11 +54,19 @@ enum err idempotency_ask_begin(struct engine *engine, struct client *client, con
         err = once_store(engine, &once, ask, false);
     else if (err == OK && memcmp(once.value.data, ask->digest, HASH_BYTES) != 0)
         err = server_refuse_as(client, ERR_FORMAT, "api.key-reused");
-    else if (err == OK && once.value.size == HASH_BYTES)
+    else if (err == OK && once.value.size == HASH_BYTES && !resumes)
         err = server_refuse_as(client, ERR_EXISTS, "api.key-unfinished");
     if (err == OK) err = reply(client, frame, KEY("answer", bytes_of(once.value.data + HASH_BYTES, once.value.size - HASH_BYTES)));
     buf_free(&once.value);
     return err;
+}
+
+enum err idempotency_ask_begin(struct engine *engine, struct client *client, const struct frame *frame) {
+    return begin(engine, client, frame, false);
+}
+
+enum err idempotency_ask_resume(struct engine *engine, struct client *client, const struct frame *frame) {
+    return begin(engine, client, frame, true);
 }
 
 enum err idempotency_ask_end(struct engine *engine, struct client *client, const struct frame *frame) {

@@ -2,8 +2,9 @@
    again, with the same Idempotency-Key, and gets the first answer; the partner is asked once.
 
    The key is on disk before the act begins, and the answer is added afterwards. If the node dies between the two, the key stays
-   unfinished and every repeat is refused, so nothing is done twice. A row has hashes, ids and counts, but no content. It is filed
-   under its day, and dropped when the next day is over. */
+   unfinished and every repeat is refused, so nothing is done twice. Only a publication is made again, which
+   completes it. A row has hashes, ids and counts, but no content. It is filed under its day, and dropped when the next day is
+   over. */
 #ifndef NODE_ENGINE_IDEMPOTENCY_H
 #define NODE_ENGINE_IDEMPOTENCY_H
 

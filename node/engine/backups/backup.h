@@ -5,6 +5,7 @@
 
 #include "node/base/dir.h"
 #include "node/config/config.h"
+#include "node/engine/publish/event_memory.h"
 #include "node/identity/backup_seal.h"
 
 #include <sys/stat.h>
@@ -13,8 +14,6 @@
 #define BACKUP_TEXT "comity backup 1\n"
 /* Its files are sealed (node/identity/backup_seal.h). A release that could not open them refuses this mark. */
 #define BACKUP_TEXT_SEALED "comity backup 1 sealed\n"
-
-#define MISP_EVENTS_FOLDER "misp-events" /* in the node's directory (node/cmd/publish/misp_memory.h) */
 
 /* The individual files, in addition to the folders DIR_TRUST, DIR_STORE, MISP_EVENTS_FOLDER and LAYOUTS_FOLDER. */
 struct backup_file {

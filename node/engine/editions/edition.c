@@ -106,8 +106,10 @@ enum err edition_ask(struct engine *engine, struct client *client, const struct 
     if (engine->unbriefed) return server_refuse(client, ERR_BUSY, PUBLISHER_UNBRIEFED "; nothing was published: `comity status`");
     if (!publication->lint && open_find(engine, publication->list))
         return server_refuse(client, ERR_DENIED, "another edition of this list is being published; nothing was published");
-    *edition =
-        (struct edition){.list = publication->list, .lint = publication->lint, .asked = *(const struct ask_edition *)frame->record};
+    *edition = (struct edition){.list = publication->list,
+                                .lint = publication->lint,
+                                .client = client,
+                                .asked = *(const struct ask_edition *)frame->record};
     if (is_broken(fault, &edition->asked, edition->asked.count, 0) ||
         is_short(fault, &edition->asked, edition->asked.count, last_count(engine, edition->list)))
         return edition_refuse(engine, client, fault, "Nothing was changed");
@@ -167,6 +169,7 @@ static bool object_leave(struct engine *engine, struct edition *edition, struct 
     if (end.at_ms <= engine_wall_ms(engine) + 1) end.at_ms = edition->at_ms;
     const bool shared = is_shared(engine, edition->list, name, &end.at_ms);
     edition->shared += shared && first;
+    if (edition->lint && first && !shared && cursor != 0) rehearsal_ends(engine, edition->client, name.id);
     if (batch && shared && cursor != 0) ending_one(engine, batch, name, cursor, RECALL_BY_AUTHOR, reason);
     if (batch && !shared) ending_put(engine, batch, name, &end, reason);
     return true;

@@ -20,6 +20,7 @@
 struct edition {
     struct list_id list; /* zeros: the client has begun none */
     bool lint;
+    struct client *client;
     struct ask_edition asked;
     struct inflight seen; /* the ids of its objects */
     bool failed;          /* some are missing, for want of memory */

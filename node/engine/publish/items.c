@@ -199,7 +199,8 @@ static bool sender_says(const struct publication *publication, const struct item
     return verdict->err == OK;
 }
 
-/* Decides whether an item may be published: checks its form, the policy, and whether it was published before. */
+/* Decides whether an item may be published: checks its form, the policy, and whether it was published before. It changes
+   nothing, so a dry run gets the same verdict. */
 static void judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags, struct item *item,
                   enum carriage *carriage, struct item_verdict *verdict) {
     *verdict = (struct item_verdict){.err = OK};
@@ -226,8 +227,8 @@ static void judge(struct engine *engine, struct publication *publication, struct
     }
     uint64_t upto_ms;
     if (ends_object(engine, publication, item, flags, decision->allow, &upto_ms)) {
-        take_back(engine, publication, item, upto_ms);
         *verdict = ENDS;
+        verdict->ends_ms = upto_ms;
         return;
     }
     const bool ended = outdated_ended(engine, publication, item, flags);
@@ -242,7 +243,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
         known = publication->unmarked = false;
     }
     *carriage = decision->carriage;
-    verdict->rule = decision->rule;
+    refuse(verdict, OK, decision->rule, decision->reason);
     /* A version that has taken its object back stays in its file. */
     if (!decision->allow && ended && !(flags & CONTROL_ITEM_AGAIN) && says_its_end(engine, item))
         *verdict = ITEMS_KNOWN;
@@ -270,7 +271,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
     verdict->repeats = known && bytes_equal_text(item->type, "indicator") && !item->revoked && !(flags & CONTROL_ITEM_CONVERTED);
     if (verdict->err != OK) buf_clear(&publication->lacks);
     if (verdict->err != OK && !known) publication->unmarked = false;
-    if (verdict->err == OK && ended) again_allow(engine, publication, item, flags);
+    verdict->lifts = verdict->err == OK && ended;
 }
 
 enum err items_undecided(const struct item_verdict *verdict) {
@@ -280,26 +281,24 @@ enum err items_undecided(const struct item_verdict *verdict) {
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                 struct item_verdict *verdict) {
     struct item item;
-    enum err err = item_decode(&item, encoded);
-    if (err != OK || statement_is(item.type)) {
-        refuse(verdict, err == OK ? ERR_DENIED : err, "item.form", "the client sent an item that is not well formed");
-        return;
-    }
-    const struct verdict *decision = items_decide(engine, publication, &item);
-    refuse(verdict, decision->allow ? OK : ERR_DENIED, decision->rule, decision->reason);
-    uint64_t upto_ms;
-    if (ends_object(engine, publication, &item, flags, decision->allow, &upto_ms)) *verdict = ENDS;
-    if (verdict->err != OK || verdict->ends) return;
-    publisher_find(engine, &item);
-    items_look(engine, publication, &item, flags, verdict);
-    if (verdict->err == OK) size_judge(engine, &item, encoded, verdict);
+    enum carriage carriage;
+    judge(engine, publication, encoded, flags, &item, &carriage, verdict);
+}
+
+void items_act(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
+               const struct item_verdict *verdict) {
+    struct item item;
+    if (!(verdict->ends || verdict->lifts) || item_decode(&item, encoded) != OK) return;
+    if (verdict->ends)
+        take_back(engine, publication, &item, verdict->ends_ms);
+    else
+        again_allow(engine, publication, &item, flags);
 }
 
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict) {
-    struct item item;
-    enum carriage carriage;
-    judge(engine, publication, encoded, flags, &item, &carriage, verdict);
+    items_lint(engine, publication, encoded, flags, verdict);
+    items_act(engine, publication, encoded, flags, verdict);
 }
 
 /* Adds the item to the block for its delivery mode (`carriage`). An item that is already on its way to the store counts as a
@@ -353,6 +352,7 @@ enum err items_publish(struct engine *engine, struct publication *publication, s
     enum err err = publisher_room(engine, 2);
     if (err != OK) return err;
     judge(engine, publication, encoded, flags, &item, &carriage, verdict);
+    items_act(engine, publication, encoded, flags, verdict);
     owing_note(publication);
     if (verdict->err != OK) return items_undecided(verdict);
     if (publication->lacks.size > 0 || verdict->ends) return OK;

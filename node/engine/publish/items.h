@@ -20,6 +20,8 @@ struct item_verdict {
     const char *replaces; /* if it is accepted, what the user has to hear about the version that it replaces; null: nothing */
     const char *warning;  /* if it is accepted, whose value it takes to others (stricter.h); null: nobody's */
     bool ends;            /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
+    uint64_t ends_ms;     /* if it `ends`: the `modified` of the last version that ends */
+    bool lifts;           /* it is accepted although it was recalled, which takes that bar away */
 };
 #define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 #define ITEMS_RECALLED                                                                                                             \
@@ -47,10 +49,11 @@ enum err items_keep(struct engine *engine, struct publication *publication, stru
 /* Checks an item's form, the policy, and whether it is already published, as items_publish does, but adds it to no block. */
 void items_judge(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                  struct item_verdict *verdict);
-/* Dry run of publishing one item: decides whether the item would be accepted or refused, as if it had not been published before.
-   Fills in the deciding rule and its reason even if the item is accepted. */
+/* The verdict of items_judge without its effects: nothing ends, and no recall is lifted. items_act makes up for those. */
 void items_lint(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
                 struct item_verdict *verdict);
+void items_act(struct engine *engine, struct publication *publication, struct bytes encoded, unsigned flags,
+               const struct item_verdict *verdict);
 
 /* items_decide.c: returns the policy's verdict on sending an item to all recipients of the publication; the result is valid until
    the next call. */

@@ -124,7 +124,7 @@ void outdated_note(struct engine *engine, const struct item *item, unsigned flag
 
 void outdated_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                     struct item_verdict *verdict) {
-    const bool on_purpose = (flags & CONTROL_ITEM_AGAIN) || publication->lint; /* a lint ignores what was published */
+    const bool on_purpose = flags & CONTROL_ITEM_AGAIN;
     const bool row = flags & CONTROL_ITEM_GENERATED;
     struct stored_versions stored;
     struct item corrected;

@@ -4,18 +4,23 @@
 
 #include "node/control/frame.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/publish/events.h"
+#include "node/engine/publish/rehearsal.h"
 #include "node/engine/runtime/state.h"
 
 /* For one connection: whether its items go through the outbox, and which outbox records it must wait for (route.h). */
 struct route {
     bool queued;     /* the log could not be written when the publication began, so all its items go through the outbox */
     bool whole;      /* its items wait in memory until the commit, and then enter the outbox together */
+    bool torn;       /* it is to go whole, and a part cannot */
     bool decided;    /* publication.boxed is set for the current frame */
     uint64_t bytes;  /* bytes of the client's frames of items since its last commit */
     uint64_t before; /* the outbox records below this number were written before the client's current frame of items */
     /* for each label: the number after that of the last outbox record with this label from before the client's current frame */
     uint64_t label_ends[TLP_RED + 1];
     uint64_t whole_end;                 /* the commit waits for the records below this number; 0: it does not */
+    struct buf effects;                 /* of a whole's items, which wait for the commit too */
+    struct inflight held;               /* the items of a whole or a dry run, so that one that comes twice is known */
     bool asked;                         /* a question of this client has waited for the outbox already */
     uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
 };
@@ -23,6 +28,8 @@ struct route {
 struct publishing {
     struct publication publication;
     struct route route;
+    struct events events;
+    struct rehearsal rehearsal;
     uint64_t follows_changes; /* when the recipients were last compared with the followed groups */
     const char *over;         /* why the publication ended before the client ended it; null: it did not */
     bool stalled;             /* processing is paused in the middle of an ASK_ITEMS frame */
@@ -35,6 +42,8 @@ struct publishing {
 };
 CLIENT_STATE(publishing);
 
+/* Refuses the request unless the client has a publication open that is its own. */
+enum err publishing_open(struct client *client) MUST_USE;
 void publish_left(struct engine *engine, struct client *client);
 /* Ends the client's publication if the facts that determined its recipients have changed; the client must start it again. */
 void publish_look(struct engine *engine, struct client *client);

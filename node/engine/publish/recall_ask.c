@@ -431,19 +431,25 @@ static enum err answer(const struct engine *engine, struct client *client, uint6
     return server_document(client, tag, &body);
 }
 
-enum err recall_ask_go_on(struct engine *engine, struct client *client) {
+enum err recall_ask_wait(struct engine *engine, struct client *client) {
     const struct ending_wait wait = recall_asked_of(client)->wait;
     const enum err err = ending_done(engine, wait);
     const char *why = wait.own ? publisher_barred(engine) : NULL;
-    if (err == OK) return answer(engine, client, client->tag, false);
+    if (err == OK) return OK;
     if (err != ERR_BUSY) return server_refuse_as(client, err, "recall.pending");
-    return why ? server_refuse_as(client, ERR_DENIED, "recall.unsent", WITH(why, why)) : OK;
+    return why ? server_refuse_as(client, ERR_DENIED, "recall.unsent", WITH(why, why)) : ERR_BUSY;
 }
 
-/* Only a login erases, and a token names the versions that it recalls. */
+enum err recall_ask_go_on(struct engine *engine, struct client *client) {
+    const enum err err = recall_ask_wait(engine, client);
+    return err == OK ? answer(engine, client, client->tag, false) : err == ERR_BUSY ? OK : err;
+}
+
+/* Only a login erases or reaches a kept list, and a token of TAXII names the versions that it recalls. */
 static bool permitted(const struct principal *principal, const struct ask_recall *asked) {
-    const bool named = by_cursors(asked) || (principal->role & BY_ENTITLED) != 0;
-    return principal->role == BY_LOGIN || (principal->writes && named && asked->cause == RECALL_BY_AUTHOR);
+    const bool entitled = (principal->role & BY_ENTITLED) != 0;
+    const unsigned cause = asked->cause & ~(entitled && asked->kept.size == 0 ? (unsigned)CONTROL_RECALL_BY_SOURCE : 0);
+    return principal->role == BY_LOGIN || (principal->writes && (by_cursors(asked) || entitled) && cause == RECALL_BY_AUTHOR);
 }
 
 static bool well_formed(const struct ask_recall *ask) {

@@ -14,6 +14,8 @@ CLIENT_STATE(recall_asked);
 /* Ends the objects durably, and does not answer. An error comes with its message, and nothing is recalled then. */
 struct ask_recall;
 enum err recall_begin(struct engine *engine, struct client *client, const struct ask_recall *sent) MUST_USE;
+/* Are the jobs in `wait` done? ERR_BUSY: not yet. Any other error comes with its message. */
+enum err recall_ask_wait(struct engine *engine, struct client *client) MUST_USE;
 /* Answers with the counts once the jobs in `wait` are done. */
 enum err recall_ask_go_on(struct engine *engine, struct client *client) MUST_USE;
 

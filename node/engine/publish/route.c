@@ -1,5 +1,6 @@
 #include "node/engine/publish/route.h"
 
+#include "node/control/items_body.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/request_answers.h"
@@ -9,6 +10,29 @@
 
 /* the longest that a client's query waits for the outbox to drain; then it is answered from what is stored */
 #define QUESTION_WAIT_MS 2000
+
+/* What an accepted item of a whole does to other versions. The encoded item follows it. */
+struct effect {
+    struct item_verdict verdict;
+    unsigned flags;
+    size_t bytes;
+};
+
+enum err publishing_open(struct client *client) {
+    const struct publishing *publishing = publishing_of(client);
+    char by[PRINCIPAL_TEXT_BYTES];
+    principal_text(by, &client->principal);
+    if (publishing->publication.open && strcmp(by, publishing->publication.user.by) == 0) return OK;
+    return server_refuse(client, publishing->over ? ERR_CLOSED : ERR_FORMAT, "%s",
+                         publishing->over ? publishing->over : "no publication is open on this connection");
+}
+
+void route_forget(struct client *client) {
+    struct route *route = &publishing_of(client)->route;
+    buf_free(&route->effects);
+    inflight_free(&route->held);
+    route->torn = false;
+}
 
 void route_open(struct engine *engine, struct client *client) {
     struct publishing *publishing = publishing_of(client);
@@ -24,8 +48,15 @@ enum err route_ask_whole(struct engine *engine, struct client *client, const str
     (void)engine;
     if (!publishing->publication.open || publishing->route.bytes > 0)
         return server_refuse(client, ERR_FORMAT, "no publication has just been opened on this connection");
-    publishing->route.whole = !publishing->publication.lint;
+    publishing->route.whole = true;
     return server_counts(client, frame->tag, NULL, 0);
+}
+
+enum err route_ask_torn(struct engine *engine, struct client *client, const struct frame *frame) {
+    const enum err err = publishing_open(client);
+    (void)engine;
+    if (err == OK) publishing_of(client)->route.torn = true;
+    return err == OK ? server_counts(client, frame->tag, NULL, 0) : err;
 }
 
 void route_frame(struct engine *engine, struct client *client, size_t bytes) {
@@ -66,7 +97,7 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
     const struct outbox *outbox = outbox_of(engine);
     struct item item;
     uint8_t key[HASH_BYTES];
-    if (outbox->recent.queue.size == 0 || publication->lint || item_decode(&item, encoded) != OK) return OK;
+    if (outbox->recent.queue.size == 0 || item_decode(&item, encoded) != OK) return OK;
     publisher_key(key, publication);
     const enum outbox_match match = outbox_recent_find(&outbox->recent, &item, encoded, key);
     if (match == OUTBOX_SAME_ITEM) {
@@ -81,6 +112,34 @@ enum err route_item(struct engine *engine, struct client *client, struct bytes e
     return OK;
 }
 
+enum err route_hold(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                    struct item_verdict *verdict) {
+    static const uint8_t one_audience[HASH_BYTES];
+    struct publication *publication = &publishing_of(client)->publication;
+    struct route *route = &publishing_of(client)->route;
+    struct item item;
+    items_lint(engine, publication, encoded, flags, verdict);
+    if (verdict->err == OK && !verdict->ends && item_decode(&item, encoded) == OK &&
+        !inflight_add(&route->held, inflight_mark(&publisher_of(engine)->inflight, &item, flags, one_audience)))
+        *verdict = ITEMS_KNOWN;
+    if (publication->lint || (verdict->err != OK && !publication->unmarked)) return items_undecided(verdict);
+    if (verdict->ends || verdict->lifts) {
+        buf_put_raw(&route->effects, &(struct effect){*verdict, flags, encoded.size}, sizeof(struct effect));
+        buf_put(&route->effects, encoded);
+    }
+    if (!verdict->ends) outbox_record_item(&publication->box, flags & ~(unsigned)CONTROL_ITEM_AGAIN, encoded);
+    publication->box_items += !verdict->ends;
+    return route->effects.failed ? ERR_MEMORY : buf_result(&publication->box);
+}
+
+static void effects_apply(struct engine *engine, struct publishing *publishing) {
+    struct effect effect;
+    for (struct cursor rest = cursor_of(bytes_of_buf(&publishing->route.effects)); rest.left > 0;) {
+        memcpy(&effect, cursor_take(&rest, sizeof effect).data, sizeof effect);
+        items_act(engine, &publishing->publication, cursor_take(&rest, effect.bytes), effect.flags, &effect.verdict);
+    }
+}
+
 enum err route_frame_end(struct engine *engine, struct client *client) {
     struct publication *publication = &publishing_of(client)->publication;
     if (publishing_of(client)->route.whole) return outbox_fits(engine, publication) ? OK : ERR_FULL;
@@ -92,9 +151,15 @@ enum err route_commit(struct engine *engine, struct client *client) {
     struct route *route = &publishing_of(client)->route;
     route->bytes = route->whole_end = 0;
     if (!route->whole) return OK;
-    const bool large = publication->box.size >= OUTBOX_BULK_BYTES; /* a question would not wait long enough for it */
+    if (!outbox_fits(engine, publication)) return ERR_FULL;
+    /* The commit waits for the block where a publication that is no whole would have got one at once. */
+    struct outbox *outbox = outbox_of(engine);
+    const bool prompt = publication->box.size >= OUTBOX_BULK_BYTES ||
+                        (outbox->first == outbox->next && pace_allows(&outbox->pace, engine_monotonic_ms(engine)));
+    effects_apply(engine, publishing_of(client));
+    route_forget(client);
     const enum err err = outbox_put(engine, publication);
-    if (large) route->whole_end = outbox_of(engine)->urgent_end = outbox_of(engine)->next;
+    if (prompt) route->whole_end = outbox->urgent_end = outbox->next;
     route->whole = err != OK;
     return err;
 }
@@ -102,8 +167,9 @@ enum err route_commit(struct engine *engine, struct client *client) {
 bool route_holds(struct engine *engine, struct client *client, const struct request *request) {
     struct route *route = &publishing_of(client)->route;
     struct outbox *outbox = outbox_of(engine);
-    const bool recalls =
-        request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL || request->type == FRAME_ASK_EDITION_END;
+    const bool recalls = request->type == FRAME_ASK_RECALL || request->type == FRAME_ASK_WHOLE_RECALL ||
+                         request->type == FRAME_ASK_EDITION_END ||
+                         (request->type == FRAME_ASK_PUBLICATION && (request->flags & REQUEST_CORRECTS));
     if (!recalls && (route->asked || client->process != 0 || !(request->flags & REQUEST_SHOWS))) return false;
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (route->awaited == 0) {

@@ -15,6 +15,11 @@ bool route_ready(struct engine *engine, struct client *client);
 /* Compares an item with those that wait in the outbox. ERR_EXISTS: it waits there already. ERR_BUSY: it cannot be judged before
    they are stored. */
 enum err route_item(struct engine *engine, struct client *client, struct bytes encoded) MUST_USE;
+/* Judges an item of a dry run or of a whole. A whole keeps it, and what it does to other versions, until the commit. */
+enum err route_hold(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
+                    struct item_verdict *verdict) MUST_USE;
+/* Forgets what the route holds of the client's publication. */
+void route_forget(struct client *client);
 /* Stores what the frame's items have left in the publication, unless they wait for the commit. */
 enum err route_frame_end(struct engine *engine, struct client *client) MUST_USE;
 /* Stores the items that have waited for this commit. */

@@ -2,6 +2,7 @@
 
 #include "node/formats/json/json_out.h"
 #include "node/formats/markings/scheme.h"
+#include "node/formats/misp/misp_event.h"
 #include "node/formats/misp/misp_select.h"
 
 #include <stdlib.h>
@@ -35,6 +36,11 @@ static uint32_t first_of(const struct applying *work, uint32_t object, const cha
 static struct bytes text_of(const struct applying *work, uint32_t object, const char *key) {
     const uint32_t node = member(work, object, key);
     return node ? jsontree_at(work->tree, node)->text : bytes_of(NULL, 0);
+}
+
+bool misp_draft_is(const struct misp_event *event) {
+    if (!bytes_equal_text(event->published, "false") && !bytes_equal_text(event->published, "0")) return false;
+    return event->creator_number.size > 0 || !misp_select_from_mesh(event->creator, event->creator_id);
 }
 
 /* --- the draft's attributes --- */

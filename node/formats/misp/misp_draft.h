@@ -6,6 +6,12 @@
 
 #include "node/formats/json/jsontree.h"
 
+struct misp_event;
+
+/* Does the event say that it is not published? One without that member is no draft. Neither is a node's own export, which says so
+   only to keep a MISP from passing it on; once a MISP has had it, it has the number of its creator there. */
+bool misp_draft_is(const struct misp_event *event);
+
 /* Appends {"Event": ...}: the event `taken`, without what `draft` takes back. Both are the members "Event" of texts in `tree`.
    ERR_MEMORY. */
 enum err misp_draft_apply(struct buf *out, const struct jsontree *tree, uint32_t taken, uint32_t draft) MUST_USE;

@@ -55,7 +55,7 @@ static enum misp_selected tags_judge(struct schema_list tags, const struct jsont
 }
 
 /* A node's feed derives the creator's UUID from its name. MISP appends "_1234" to a name that it has under another UUID. */
-static bool from_mesh(struct bytes name, struct bytes uuid) {
+bool misp_select_from_mesh(struct bytes name, struct bytes uuid) {
     char made[UUID_CHARS + 1];
     misp_made_uuid(made, MISP_UUID_ORGANISATION, name, bytes_of(NULL, 0));
     if (same(uuid, bytes_of_text(made))) return true;
@@ -71,7 +71,7 @@ enum misp_selected misp_select_judge(const struct misp_select *select, const str
     const struct bytes uuid = creator ? jsontree_string(tree, creator, "uuid") : bytes_of(NULL, 0);
     struct pack_reader reader = pack_reader_of(select->organisations.values);
     bool named = select->organisations.count == 0;
-    if (from_mesh(name, uuid)) return MISP_FROM_MESH;
+    if (misp_select_from_mesh(name, uuid)) return MISP_FROM_MESH;
     for (uint32_t i = 0; i < select->organisations.count; i++) {
         const struct bytes wanted = pack_read_str(&reader);
         named |= same(wanted, uuid_valid(wanted) ? uuid : name);

@@ -33,4 +33,7 @@ unsigned misp_select_strictness(const struct jsontree *tree, uint32_t event);
 /* The event's member as a number or flag, in any of MISP's spellings; 0 if it has none. */
 uint64_t misp_select_number(const struct jsontree *tree, uint32_t event, const char *key);
 
+/* Is the organisation with this name and UUID one that a node has written? */
+bool misp_select_from_mesh(struct bytes name, struct bytes uuid);
+
 #endif

@@ -346,3 +346,17 @@ enum err archive_read(struct buf *text, struct bytes file, struct package *packa
     arena_free(&archive.paths);
     return err;
 }
+
+bool archive_apply(const struct archive_wish *wish, struct intake_options *options, struct marks *room,
+                   char reason[static INTAKE_REASON_BYTES]) {
+    const struct intake_place start = {.line = 1};
+    char text[INTAKE_REASON_BYTES], shown[EXCERPT_BYTES(120)];
+    if (!outer_label_apply(&wish->label, options, room, reason)) return false;
+    if (wish->others > 0 && options->leave_out) options->leave_out(options->context, &start, wish->reason, wish->others);
+    if (!wish->unread[0] || !options->note) return true;
+    snprintf(text, sizeof text,
+             ADVISED("the read-me \"%s\" is no text, so a label in it is not seen: open it, and give its label", " with --tlp"),
+             excerpt(shown, 120, bytes_of_text(wish->unread)));
+    options->note(options->context, &start, text);
+    return true;
+}

@@ -16,6 +16,7 @@ struct archive_wish {
     uint64_t others;
     char reason[PACKAGE_REASON_BYTES];
     char unread[ARCHIVE_NAME_BYTES]; /* the first read-me that is no text, so that its label is not known; "": there is none */
+    bool prose;                      /* the input is a document, and was refused because rows were asked for */
     /* What was taken: */
     char name[ARCHIVE_NAME_BYTES]; /* the file's, if it is only one */
     bool joined;                   /* there are several, and each was converted to UTF-8 */
@@ -28,5 +29,10 @@ bool archive_is_tar(struct bytes head);
    several lists become the sheets of a workbook (workbook.h). An error leaves its reason in `package`, which is zeroed for a
    tar. */
 enum err archive_read(struct buf *text, struct bytes file, struct package *package, struct archive_wish *wish) MUST_USE;
+
+/* Call before the text is read with `options`. Counts the other files as left out, and applies the label, with the results of
+   outer_label_apply. */
+bool archive_apply(const struct archive_wish *wish, struct intake_options *options, struct marks *room,
+                   char reason[static INTAKE_REASON_BYTES]) MUST_USE;
 
 #endif

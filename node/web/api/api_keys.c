@@ -61,7 +61,7 @@ static void end_tell(struct api_call *call, struct ask_once *once) {
 
 void api_once(struct api_call *call, const char *header, void (*act)(struct api_call *call)) {
     const struct bytes key = key_read(header);
-    struct ask_once once = {.verb = asked_text("begin")};
+    struct ask_once once = {.verb = asked_text(call->operation->resumable ? "resume" : "begin")};
     struct link_end end = {0};
     struct buf document = {0};
     if (key.size == 0) {

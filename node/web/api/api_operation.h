@@ -59,6 +59,7 @@ struct api_operation {
     const char *summary, *details;
     enum user_right right; /* for the description: what the engine demands besides RIGHT_QUERY */
     bool writes;           /* it takes an Idempotency-Key */
+    bool resumable;        /* made again, it does nothing twice; so a repeat with its key completes one that was broken off */
     bool reasoned;         /* the policy may demand a reason */
     const struct api_shape *in, *out;
     const char *example; /* of its body */

@@ -1,10 +1,17 @@
 #include "node/web/api/api_share.h"
 
-#include "node/web/console/console_act.h"
+#include "node/control/requests_publications.h"
+#include "node/formats/json/document_map.h"
+#include "node/web/web_share.h"
 
-#include <inttypes.h>
 #include <stdio.h>
-#include <string.h>
+#include <stdlib.h>
+
+struct calling {
+    struct web_sharing share;
+    struct marks marks;
+    struct buf to;
+};
 
 void api_joined(struct buf *out, const struct api_call *call, const char *name, char between) {
     const struct jsontree_node *list = api_given(call, name);
@@ -14,95 +21,127 @@ void api_joined(struct buf *out, const struct api_call *call, const char *name, 
     }
 }
 
-static void field_add(struct console_ask *ask, const char *name, struct bytes value) {
-    if (value.size > 0) ask->fields[ask->field_count++] = (struct console_field){bytes_of_text(name), value};
+/* --- the input --- */
+
+static bool refuse(struct api_call *call, const char *text) {
+    struct link_end end = {.err = ERR_RANGE};
+    snprintf(end.why, sizeof end.why, "%s", text);
+    return api_failed(call, &end);
 }
 
-/* The client itself has refused the input, with the JSON of console_refuse. */
-static void refusal_read(struct api_call *call, const struct jsontree *tree, uint32_t root) {
-    const struct bytes text = jsontree_string(tree, root, "text");
-    struct link_end end = {.err = ERR_COUNT - 1};
-    while (end.err > ERR_MEMORY && !bytes_equal_text(jsontree_string(tree, root, "error"), err_name(end.err))) end.err--;
-    snprintf(end.why, sizeof end.why, "%.*s", (int)text.size, (const char *)text.data);
-    (void)api_failed(call, &end);
+static bool marks_take(struct api_call *call, struct marks *marks) {
+    const struct jsontree_node *purposes = api_given(call, "purposes");
+    struct buf scratch = {0};
+    bool good = api_text(call, "pap").size == 0 || pap_parse(&marks->pap, api_text(call, "pap"));
+    for (uint32_t each = purposes ? purposes->child : 0; good && each != 0; each = jsontree_at(&call->input, each)->next)
+        good = marks_names_add(&marks->purposes, jsontree_at(&call->input, each)->text) == OK;
+    marks->legal_basis = api_text(call, "legal_basis");
+    marks->retain_until_ms = api_number(call, "retain_until");
+    marks->personal = api_flag(call, "personal");
+    good = good && (marks_empty(marks) || marks_write(&scratch, marks) == OK);
+    buf_free(&scratch);
+    return good || refuse(call, "a purpose and the legal basis have 1 to 64 bytes, and no control characters");
 }
 
-/* The first row that has this text as this member; 0: none. */
-static uint32_t row_with(const struct jsontree *tree, uint32_t root, const char *member, const char *text) {
-    const uint32_t rows = jsontree_member(tree, root, bytes_of_text("rows"));
-    uint32_t row = rows ? jsontree_at(tree, rows)->child : 0;
-    while (row != 0 && !bytes_equal_text(jsontree_string(tree, row, member), text)) row = jsontree_at(tree, row)->next;
-    return row;
+static bool terms_take(struct api_call *call, struct calling *calling, struct bytes format) {
+    struct web_sharing *share = &calling->share;
+    struct publish_send *send = &share->send;
+    api_joined(&calling->to, call, "to", ',');
+    if (calling->to.failed) return api_failed(call, &(struct link_end){.err = ERR_MEMORY});
+    if ((calling->to.size > 0) == api_flag(call, "to_all"))
+        return api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-choice", WITH(members, "to, to_all"));
+    if (api_text(call, "tlp").size > 0 && !tlp_parse(&send->options.tlp, api_text(call, "tlp")))
+        return refuse(call, "the label is unknown");
+    send->words = (struct cover_words){api_text(call, "title"), api_text(call, "summary"), api_text(call, "source")};
+    if (cover_words_fault(&send->words)) return refuse(call, cover_words_fault(&send->words));
+    if (!marks_take(call, &calling->marks)) return false;
+    if (!marks_empty(&calling->marks)) send->options.marks = &calling->marks;
+    for (enum intake_format each = INTAKE_AUTO; each <= INTAKE_FORMAT_LAST; each++)
+        if (bytes_equal_text(format, intake_format_name(each))) send->options.format = each;
+    send->dry = api_flag(call, "dry_run");
+    send->drafts = api_flag(call, "drafts");
+    send->named = true;
+    share->prose = bytes_equal_text(format, "text");
+    share->name = api_text(call, "name");
+    share->encoding = api_text(call, "encoding");
+    share->to = bytes_of_buf(&calling->to);
+    share->ask = (struct ask_publish){.tlp = send->options.tlp,
+                                      .to_all = api_flag(call, "to_all"),
+                                      .own_source = api_text(call, "own_source"),
+                                      .exit = POLICY_TAXII};
+    return true;
 }
 
-static struct bytes row_text(const struct jsontree *tree, uint32_t row, const char *member, const char *otherwise) {
-    return row ? jsontree_string(tree, row, member) : bytes_of_text(otherwise);
+/* --- the answer --- */
+
+/* The first row in this state, and with this rule unless that is null. If there is none, an empty one. */
+static struct web_share_row row_find(const struct web_sharing *share, enum web_share_state state, const char *rule) {
+    for (const struct web_share_row *row = share->rows; row < share->rows + share->count; row++)
+        if (row->state == state && (!rule || bytes_equal_text(row->rule, rule))) return *row;
+    return (struct web_share_row){0};
 }
 
-static void rows_answer(struct api_call *call, struct bytes told, const struct jsontree *tree, uint32_t root, const char *id) {
-    const bool dry = api_flag(call, "dry_run");
-    const uint32_t refused = row_with(tree, root, "state", "refused"), warned = row_with(tree, root, "rule", CONTROL_RULE_AUDIENCE);
-    /* A script that looks only at the status must not take "all refused" for success. */
-    if (!dry && !row_with(tree, root, "state", "goes") && !row_with(tree, root, "state", "known")) {
-        (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.nothing-published",
-                         WITH(reason, row_text(tree, refused, "reason", "the input has no object")),
-                         WITH(rule, row_text(tree, refused, "rule", "input")));
+/* A script that looks only at the status must not take "all refused" for success. */
+static bool took_effect(const struct web_sharing *share) {
+    const struct publish_losses *losses = &share->send.losses;
+    if (share->send.torn) return false;
+    if (web_share_count(share, SHARE_GOES) + web_share_count(share, SHARE_KNOWN) + losses->withdrawn > 0) return true;
+    return web_share_count(share, SHARE_REFUSED) + losses->kept_events == 0 && losses->outdated + losses->drafts > 0;
+}
+
+static void nothing_refuse(struct api_call *call, const struct web_sharing *share, struct web_share_row refused) {
+    struct buf reason = {0};
+    if (share->send.torn && refused.value.size > 0)
+        buf_put_format(&reason, "a report goes whole, and %.*s cannot: ", (int)refused.value.size,
+                       (const char *)refused.value.data);
+    buf_put(&reason, refused.reason);
+    if (reason.size == 0)
+        buf_put_text(&reason, share->send.losses.kept_events > 0 ? "so little is left of the event that the export may be broken"
+                                                                 : "the input has no object");
+    (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.nothing-published", WITH(reason, bytes_of_buf(&reason)),
+                     WITH(rule, refused.reason.size > 0 ? refused.rule : bytes_of_text("input")));
+    buf_free(&reason);
+}
+
+static void rows_answer(struct api_call *call, struct web_sharing *share, const char *id) {
+    const struct web_share_row refused = row_find(share, SHARE_REFUSED, NULL);
+    struct web_share_row warned = row_find(share, SHARE_GOES, CONTROL_RULE_AUDIENCE);
+    struct buf told = {0};
+    struct json_out json = json_out_of(&told);
+    if (!share->send.dry && !took_effect(share)) {
+        nothing_refuse(call, share, refused);
         return;
     }
-    struct buf whole = {0}; /* a copy, for the tree may point into `told` */
-    buf_put(&whole, told);
-    struct json_out json = api_told_reopen(&whole);
-    json_out_keys(&json, KEY("dry_run", dry), KEY("id", id), KEY("warning", row_text(tree, warned, "reason", "")),
-                  KEY("rule", row_text(tree, refused, "rule", "")), KEY("reason", row_text(tree, refused, "reason", "")));
+    if (warned.reason.size == 0) warned = row_find(share, SHARE_GOES, CONTROL_RULE_UNBLOCKED);
+    web_share_tear(share);
+    json_out_object(&json);
+    web_share_json(&json, share);
+    json_out_keys(&json, KEY("dry_run", share->send.dry), KEY("id", id), KEY("warning", warned.reason), KEY("rule", refused.rule),
+                  KEY("reason", refused.reason));
     json_out_object_end(&json);
-    api_answer(call, bytes_of_buf(&whole));
-    buf_free(&whole);
-}
-
-static void told_answer(struct api_call *call, const struct buf *told, bool refused, const char *id) {
-    struct jsontree tree;
-    struct jsonwalk_fault fault;
-    uint32_t root;
-    if (jsontree_init(&tree) != OK || told->failed || jsontree_add(&tree, bytes_of_buf(told), &root, &fault) != OK)
-        (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
-    else if (refused)
-        refusal_read(call, &tree, root);
-    else
-        rows_answer(call, bytes_of_buf(told), &tree, root, id);
-    jsontree_free(&tree);
-}
-
-void api_share(struct api_call *call, struct bytes text, struct bytes format, const char *id) {
-    static const char *const same[] = {"tlp", "pap", "title", "summary", "source", "own_source", "legal_basis"};
-    const struct bytes yes = bytes_of_text("yes");
-    struct link_end end = {0};
-    struct console_ask ask = {.request = call->request, .web = call->request->web, .proof = call->proof, .by_token = &end};
-    struct buf to = {0}, purposes = {0}, told = {0};
-    char until[24];
-    api_joined(&to, call, "to", ',');
-    api_joined(&purposes, call, "purposes", ',');
-    snprintf(until, sizeof until, "%" PRIu64, api_number(call, "retain_until"));
-    for (size_t i = 0; i < sizeof same / sizeof *same; i++) field_add(&ask, same[i], api_text(call, same[i]));
-    field_add(&ask, "step", bytes_of_text(api_flag(call, "dry_run") ? "check" : "send"));
-    field_add(&ask, "text", text);
-    field_add(&ask, bytes_equal_text(format, "text") ? "prose" : "format", format);
-    field_add(&ask, "to", bytes_of_buf(&to));
-    field_add(&ask, "purpose", bytes_of_buf(&purposes));
-    field_add(&ask, "retain_until_ms", bytes_of_text(until));
-    if (api_flag(call, "to_all")) field_add(&ask, "to_all", yes);
-    if (api_flag(call, "personal")) field_add(&ask, "personal", yes);
-    if (to.failed || purposes.failed) {
-        (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
-    } else if ((to.size > 0) == api_flag(call, "to_all")) {
-        (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-choice", WITH(members, "to, to_all"));
-    } else {
-        console_share(&ask, &told);
-        if (end.err != OK)
-            (void)api_failed(call, &end);
-        else
-            told_answer(call, &told, ask.status != 0, id);
-    }
-    buf_free(&to);
-    buf_free(&purposes);
+    api_answer(call, bytes_of_buf(&told));
     buf_free(&told);
+}
+
+void api_share(struct api_call *call, struct bytes text, bool file, struct bytes format, const char *id) {
+    struct calling *calling = calloc(1, sizeof *calling);
+    if (!calling) {
+        (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
+        return;
+    }
+    struct web_sharing *share = &calling->share;
+    web_share_init(share, call->request->web);
+    share->text = text;
+    share->file = file;
+    if (terms_take(call, calling, format)) {
+        if (web_share_run(share, &call->proof))
+            rows_answer(call, share, id);
+        else if (share->fault == SHARE_FAULT_FILE && share->end.err == ERR_FORMAT)
+            (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.not-text", WITH(reason, (const char *)share->end.why));
+        else
+            (void)api_failed(call, &share->end);
+    }
+    web_share_free(share);
+    buf_free(&calling->to);
+    free(calling);
 }

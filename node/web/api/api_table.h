@@ -46,7 +46,8 @@ const char *api_label_word(uint64_t number); /* TLP:CLEAR to TLP:AMBER+STRICT */
 /* For the answer of each operation that takes OWN_SOURCE. The flag outlasts a repeat, and the text does not. */
 #define WARNING                                                                                                                    \
     FLAG("warned",                                                                                                                 \
-         "It goes, but takes a value that is held only from a partner to others than that partner named (`derived.audience`).",    \
+         "It goes, but takes a value that is held only from a partner to others than that partner named (`derived.audience`), "    \
+         "or is on a never-block list.",                                                                                           \
          .engine = "warning"),                                                                                                     \
         TEXT("warning", "Which value and partner, for people.", "evil.example is held here only as TLP:AMBER of cert.example",     \
              UNKEPT)

@@ -6,7 +6,6 @@
 #include "node/formats/intake.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/text/encoding.h"
-#include "node/formats/text/foreign.h"
 #include "node/formats/text/uuid.h"
 #include "node/web/api/api_objects.h"
 #include "node/web/api/api_share.h"
@@ -46,19 +45,23 @@ static const struct api_field publish_in_fields[] = {
     TEXT("content", "The text of a file: STIX, MISP, a list, CSV, YARA, Sigma or Suricata. At most 20,000 objects.", "evil.example",
          OPTIONAL, .least = 1, .most = WEB_BODY_BYTES_MAX),
     TEXT("content_base64",
-         "The same in base64, for a text that is not UTF-8. Unlike `comity publish`, the API opens no archives, packed files, "
-         "workbooks or documents (422 `api.not-text`): unpack them, save a sheet as CSV, or send a document's text with the "
-         "format `text`.",
+         "A file in base64. It may also be packed, an archive or a workbook, or with the format `text` a PDF, a Word document, a "
+         "mail "
+         "or a web page. One that cannot be read gets 422 `api.not-text`.",
          "ZXZpbC5leGFtcGxlCg==", OPTIONAL, .least = 1, .most = WEB_BODY_BYTES_MAX),
     TEXT("encoding",
          "Of `content_base64`, if it is not UTF-8 and has no byte order mark: one of Windows, ISO 8859, KOI8, DOS, UTF-16 or East "
          "Asia. "
          "Without it, other bytes that would be stored refuse the input.",
          "windows-1250", OPTIONAL, .most = ENCODING_NAME_BYTES - 1),
+    FLAG("drafts", "Also send MISP events whose `published` is false, as in many vendors' files.", OPTIONAL),
+    TEXT("name", "The file's name. A label in it covers all of the file, and it may decide among layouts.", "iocs_TLP-AMBER.xlsx",
+         OPTIONAL, .most = 255),
     TEXT("format", "By default it is recognised. `text` takes the indicators out of prose, and publishes only them.", "auto",
          OPTIONAL, .word = format_word),
     LABEL("The label. An object with a stricter one of its own keeps that; one without any needs this.", OPTIONAL),
-    TEXT("title", "Adds a report of this name, which lists the objects.", "Invoice phishing", OPTIONAL, .most = COVER_TITLE_BYTES),
+    TEXT("title", "Adds a report of this name, which lists the objects. If one entry is refused, nothing goes.", "Invoice phishing",
+         OPTIONAL, .most = COVER_TITLE_BYTES),
     TEXT("summary", "The report's text.", "Mails with a false invoice.", OPTIONAL, .most = COVER_SUMMARY_BYTES),
     TEXT("source", "The report's source: a name or a URL.", "Case 4711", OPTIONAL, .most = COVER_SOURCE_BYTES),
     TERMS,
@@ -93,6 +96,21 @@ static const struct api_field omission_fields[] = {
 };
 SHAPE(omission, "Omission", "Entries of the input that became no object.");
 
+#define FATE(name, about)                                                                                                          \
+    NUMBER(name, about, 1), TEXT(name "_named", "The first ten of them, by value or id.", "evil.example", MANY)
+
+static const struct api_field forecast_fields[] = {
+    TEXT("agency", "Its name.", AN_AGENCY),
+    FATE("goes", "Objects that it would get."),
+    FATE("replaced", "Those of them that take the place of a version that it has."),
+    FATE("recalled", "Objects that would be recalled there."),
+    FATE("refused", "Entries that would be refused."),
+    FATE("passed_over", "Objects that stay recalled, or have a later version."),
+    FATE("known", "Objects that it has already."),
+    {0},
+};
+SHAPE(forecast, "Forecast", "What would happen at one agency. One that is no recipient is listed if it would get a recall.");
+
 #define WAS_DRY    FLAG("dry_run", "Nothing was done.")
 #define ADDRESSEES RECORD("recipients", "To whom it goes.", addressee, MANY, UNKEPT)
 
@@ -102,11 +120,13 @@ static const struct api_field publish_out_fields[] = {
     TEXT("format", "The format that was read.", "list"),
     NUMBER("accepted", "New objects.", 2),
     NUMBER("known", "Objects that were published before.", 0),
-    NUMBER("refused", "Entries that were refused; the others still go.", 0),
-    NUMBER("withdrawn", "Attributes that a MISP event marks as deleted. They were not recalled.", 0),
+    NUMBER("refused", "Entries that were refused. Without a title, the others still go.", 0),
+    NUMBER("withdrawn", "Objects that were recalled, because their MISP events have deleted them or no longer have them.", 0),
+    NUMBER("missing_kept", "Attributes that their events no longer have, and that stay published; `notes` says why.", 0),
     NUMBER("set_aside", "Values in prose that were not taken, such as its sources.", 0, .engine = "aside_count"),
     WARNING,
     ADDRESSEES,
+    RECORD("forecast", "Of a dry run.", forecast, MANY, UNKEPT),
     RECORD("entries", "Each entry.", entry, MANY, UNKEPT, .engine = "rows"),
     RECORD("left_out", "What was passed over.", omission, MANY, UNKEPT),
     TEXT("notes", "Remarks on the input, for people.", "line 1: the column 'notes' is left out", MANY, UNKEPT),
@@ -117,14 +137,6 @@ SHAPE(publish_out, "Published", "What was published. It is on disk, and will rea
 static bool base64_read(struct buf *out, struct bytes text) {
     return buf_reserve(out, text.size) && sodium_base642bin(out->data, text.size, (const char *)text.data, text.size, "\r\n",
                                                             &out->size, NULL, sodium_base64_VARIANT_ORIGINAL) == 0;
-}
-
-static void converted_share(struct api_call *call, struct encoding *encoding, struct bytes input, bool listed) {
-    const struct bytes text = encoding_whole(encoding, input);
-    if (encoding->text.failed)
-        (void)api_failed(call, &(struct link_end){.err = ERR_MEMORY});
-    else
-        api_share(call, text, listed ? bytes_of_text("list") : api_text(call, "format"), "");
 }
 
 static void publish(struct api_call *call) {
@@ -146,11 +158,9 @@ static void publish(struct api_call *call) {
     else if (!encoding_choose(&encoding, name, api_text(call, "encoding")) || (encoding.name && encoded.size == 0))
         (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.member-invalid", WITH(member, "encoding"),
                          WITH(wanted, "a name such as windows-1250, given with content_base64"));
-    else if (!listed && foreign_binary(content.size > 0 ? content : bytes_of_buf(&text)))
-        (void)api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.not-text");
     else
-        converted_share(call, &encoding, content.size > 0 ? content : bytes_of_buf(&text), listed);
-    encoding_free(&encoding);
+        api_share(call, content.size > 0 ? content : bytes_of_buf(&text), !listed,
+                  listed ? bytes_of_text("list") : api_text(call, "format"), "");
     buf_free(&text);
 }
 
@@ -438,16 +448,19 @@ static void alert_send(struct api_call *call) {
                  KEY_IF(api_flag(call, "urgent"), KEY("urgent", (bool)true)),
                  KEY_IF(api_text(call, "about").size > 0, KEY("about", api_text(call, "about"))),
                  KEY("description", api_text(call, "text")));
-    api_share(call, bytes_of_buf(&text), bytes_of_text("stix"), id);
+    api_share(call, bytes_of_buf(&text), false, bytes_of_text("stix"), id);
     buf_free(&text);
 }
 
 #define SHARES .right = RIGHT_SHARE, .writes = true
 
 static const struct api_operation operations[] = {
-    {"publish", "POST", "/publications", "Publish values or a text file",
-     "Entries that are refused do not stop the others, so look at `refused`. If all are refused, the answer is 422.", SHARES,
-     .in = &publish_in, .out = &publish_out,
+    {"publish", "POST", "/publications", "Publish values or a file",
+     "Entries that are refused do not stop the others, so look at `refused`. If all are refused, or one part of a report, the "
+     "answer "
+     "is 422. A long list that stops midway gets `publish.midway`; the same request, also with the same Idempotency-Key, completes "
+     "it.",
+     SHARES, .resumable = true, .in = &publish_in, .out = &publish_out,
      .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"],\"title\":\"Invoice "
                 "phishing\",\"tlp\":\"TLP:AMBER\",\"to\":[\"group:nightfall\"]}",
      .make = publish},

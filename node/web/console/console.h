@@ -38,8 +38,6 @@ struct console_ask {
     } fields[CONSOLE_FIELDS_MAX];
     size_t field_count;
     bool logged_in; /* the browser sent a session cookie */
-    /* Set if no browser asks, but an operation of /api/v1. It gets the end of the last request to the engine. */
-    struct link_end *by_token;
     struct web_proof proof;
     char cookies[CONSOLE_COOKIES][224]; /* the cookies to set in the response; "": this slot is unused */
     unsigned status;                    /* HTTP error status; 0: success */

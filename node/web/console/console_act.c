@@ -6,6 +6,8 @@
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
 
+#include <sodium.h>
+
 bool console_link_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,
                       struct buf *out) {
     enum err err = link_ask(link, question, end) == OK ? end->err : ERR_CLOSED;
@@ -15,7 +17,7 @@ bool console_link_ask(struct console_ask *ask, struct link *link, const struct l
 
 void console_link_give(struct console_ask *ask, struct link *link, struct buf *out) {
     link_pool_give(link);
-    if (ask->status == MHD_HTTP_FORBIDDEN && !ask->by_token) console_session_check(ask, out);
+    if (ask->status == MHD_HTTP_FORBIDDEN) console_session_check(ask, out);
 }
 
 bool console_reasoned_ask(struct console_ask *ask, struct link *link, const struct link_question *question, struct link_end *end,
@@ -24,6 +26,13 @@ bool console_reasoned_ask(struct console_ask *ask, struct link *link, const stru
     if (reason.size > 0 && !console_link_ask(ask, link, QUESTION(EVIDENCE, ask_named, asked_text("reason"), reason), end, out))
         return false;
     return console_link_ask(ask, link, question, end, out);
+}
+
+bool console_content(struct buf *out, const struct console_ask *ask) {
+    const struct bytes text = console_field(ask, "content");
+    const size_t room = text.size / 4 * 3 + 3;
+    return buf_reserve(out, room) && sodium_base642bin(out->data, room, (const char *)text.data, text.size, NULL, &out->size, NULL,
+                                                       sodium_base64_VARIANT_URLSAFE_NO_PADDING) == 0;
 }
 
 /* --- any request --- */

@@ -28,4 +28,7 @@ bool console_reasoned_ask(struct console_ask *ask, struct link *link, const stru
 /* Gives the connection back, and turns a refusal into "log in first" if the session has ended. */
 void console_link_give(struct console_ask *ask, struct link *link, struct buf *out);
 
+/* Decodes the field "content", a file in base64url without padding, into the empty `out`. */
+bool console_content(struct buf *out, const struct console_ask *ask) MUST_USE;
+
 #endif

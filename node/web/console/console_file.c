@@ -7,8 +7,8 @@
 #include "node/web/console/console_act.h"
 
 #include "node/base/clock.h"
+#include "node/client/publish_send.h"
 #include "node/control/fetch_wire.h"
-#include "node/control/items_body.h"
 #include "node/control/requests_cases.h"
 #include "node/control/requests_publish.h"
 #include "node/formats/file_text.h"
@@ -20,7 +20,6 @@
 #include "node/formats/markings/file_label.h"
 #include "node/formats/stix/file_bundle.h"
 
-#include <sodium.h>
 #include <stdio.h>
 
 #define NAME_BYTES_MAX 255
@@ -28,11 +27,10 @@
 #define FRAME_BYTES    (768 * 1024)
 
 struct attaching {
+    struct publish_send send; /* for a case, only its `link` and `options` */
     struct console_ask *ask;
     struct buf *out;
-    struct link *link;
     struct bytes case_name; /* empty: the file goes to a partner */
-    struct intake_options options;
     struct marks marks;
     uint8_t encoded[MARKS_BYTES_MAX]; /* holds the texts of `marks` */
     struct buf frame, item;
@@ -63,8 +61,8 @@ static bool form_take(struct attaching *attaching, struct file_bundle *file) {
     *file = (struct file_bundle){.name = console_text(ask, "name"),
                                  .about = console_text(ask, "about"),
                                  .answers = console_text(ask, "answers"),
-                                 .now_ms = attaching->options.now_ms};
-    if (!tlp_parse(&attaching->options.tlp, console_text(ask, "tlp")) || attaching->options.tlp == TLP_NONE)
+                                 .now_ms = attaching->send.options.now_ms};
+    if (!tlp_parse(&attaching->send.options.tlp, console_text(ask, "tlp")) || attaching->send.options.tlp == TLP_NONE)
         return refuse(attaching, ERR_RANGE, "choose a label for the file");
     if (file->name.size == 0 || file->name.size > NAME_BYTES_MAX || file->about.size > FILE_ABOUT_BYTES_MAX)
         return refuse(attaching, ERR_RANGE, "a file's name has 1 to 255 bytes, and the name of the person in it at most 256");
@@ -107,38 +105,34 @@ static bool label_bind(struct attaching *attaching, const struct file_bundle *fi
     file_label_read(&label, file->name, file->content);
     if (attaching->case_name.size == 0) text_read(&label, words, file);
     if (words->failed) return refuse(attaching, ERR_RANGE, "the file's text is too long to be checked: send it in pieces");
-    if (!file_label_bind(&label, attaching->options.tlp, &attaching->marks, reason)) return refuse(attaching, ERR_DENIED, reason);
-    if (!marks_empty(&attaching->marks)) attaching->options.marks = &attaching->marks;
+    if (!file_label_bind(&label, attaching->send.options.tlp, &attaching->marks, reason))
+        return refuse(attaching, ERR_DENIED, reason);
+    if (!marks_empty(&attaching->marks)) attaching->send.options.marks = &attaching->marks;
     return true;
 }
 
 static bool bundle_make(struct attaching *attaching, struct file_bundle file, struct buf *out, char id[static FILE_ID_BYTES]) {
-    const struct bytes text = console_field(attaching->ask, "content");
-    const size_t room = text.size / 4 * 3 + 3;
     struct buf content = {0}, words = {0};
-    uint8_t *place = buf_grow(&content, room);
-    size_t size = 0;
-    if (place && sodium_base642bin(place, room, (const char *)text.data, text.size, NULL, &size, NULL,
-                                   sodium_base64_VARIANT_URLSAFE_NO_PADDING) != 0)
+    if (!console_content(&content, attaching->ask) && !content.failed)
         refuse(attaching, ERR_FORMAT, "the file's content did not arrive whole: attach it again");
-    else if (place && (size == 0 || size > FILE_PARTS_BYTES_MAX))
-        refuse(attaching, ERR_RANGE, size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
-    file.content = bytes_of(place, size);
-    const bool bound = place && attaching->ask->status == 0 && label_bind(attaching, &file, &words);
+    else if (!content.failed && (content.size == 0 || content.size > FILE_PARTS_BYTES_MAX))
+        refuse(attaching, ERR_RANGE, content.size == 0 ? "the file is empty" : "the file is larger than 32 MiB");
+    file.content = bytes_of_buf(&content);
+    const bool bound = !content.failed && attaching->ask->status == 0 && label_bind(attaching, &file, &words);
     file.words = bytes_of_buf(&words);
     if (bound) file_bundle_write(out, &file, id);
     buf_free(&words);
+    if (content.failed || out->failed) refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
     buf_free(&content);
-    if (!place || out->failed) refuse(attaching, ERR_MEMORY, err_text(ERR_MEMORY));
     return attaching->ask->status == 0;
 }
-
-/* --- the engine --- */
 
 static void refusal_keep(struct attaching *attaching, struct bytes reason) {
     if (!attaching->refusal[0])
         snprintf(attaching->refusal, sizeof attaching->refusal, "%.*s", (int)reason.size, (const char *)reason.data);
 }
+
+/* --- to a case --- */
 
 static enum err part_take(void *context, const struct frame *frame) {
     struct pack_reader reader = pack_reader_of(frame->body);
@@ -150,59 +144,24 @@ static enum err part_take(void *context, const struct frame *frame) {
     return OK;
 }
 
-static bool engine_ask(struct attaching *attaching, const struct link_question *question) {
-    struct link_question asked = *question;
-    struct link_end end;
-    asked.part = part_take;
-    asked.context = attaching;
-    return attaching->ask->status == 0 && console_link_ask(attaching->ask, attaching->link, &asked, &end, attaching->out);
-}
-
 static bool frame_send(struct attaching *attaching) {
     const struct ask_case_add added = {attaching->case_name, {attaching->frame_count, bytes_of_buf(&attaching->frame)}, false};
-    const bool sent = attaching->case_name.size > 0
-                          ? engine_ask(attaching, QUESTION_OF(CASE, ask_case_add, &added))
-                          : engine_ask(attaching, &(struct link_question){.type = FRAME_ASK_ITEMS, .body = &attaching->frame});
+    const struct link_question *question = QUESTION_OF(CASE, ask_case_add, &added, .part = part_take, .context = attaching);
+    struct link_end end;
+    const bool sent =
+        attaching->ask->status == 0 && console_link_ask(attaching->ask, attaching->send.link, question, &end, attaching->out);
     buf_clear(&attaching->frame);
     attaching->frame_count = 0;
     return sent;
 }
 
-/* The engine checks the user's right here, before the content is decoded. */
-static bool begin(struct attaching *attaching) {
-    struct buf recipients = {0};
-    if (attaching->case_name.size > 0) return frame_send(attaching);
-    pack_write_str(&recipients, console_text(attaching->ask, "to"));
-    const struct ask_publish asked = {.tlp = attaching->options.tlp,
-                                      .recipients = {1, bytes_of_buf(&recipients)},
-                                      .exit = POLICY_CONSOLE,
-                                      .labels = FETCH_LABELS_ALL,
-                                      .scope.any = true};
-    const bool open = engine_ask(attaching, QUESTION_OF(PUBLISH, ask_publish, &asked)) &&
-                      engine_ask(attaching, QUESTION(PUBLICATION, ask_verb, asked_text("whole")));
-    buf_free(&recipients);
-    return open;
-}
-
-/* Other users share the connection, so the parts must not wait there for a commit. Opening a dry run drops them. */
-static void abandon(struct attaching *attaching) {
-    const struct ask_publish asked = {.to_all = true, .exit = POLICY_CONSOLE, .labels = FETCH_LABELS_ALL, .scope.any = true};
-    struct link_end end;
-    (void)!link_ask(attaching->link, QUESTION_OF(LINT, ask_publish, &asked, .part = part_take, .context = attaching), &end);
-}
-
 static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
     struct attaching *attaching = context;
-    enum err err;
     (void)place;
     if (attaching->frame.size > FRAME_BYTES && !frame_send(attaching)) return ERR_CLOSED;
-    if (attaching->case_name.size > 0) {
-        buf_clear(&attaching->item);
-        err = item_encode(&attaching->item, item);
-        pack_write_bin(&attaching->frame, bytes_of_buf(&attaching->item));
-    } else {
-        err = items_body_put(&attaching->frame, 0, item, bytes_of(NULL, 0), bytes_of(NULL, 0));
-    }
+    buf_clear(&attaching->item);
+    const enum err err = item_encode(&attaching->item, item);
+    pack_write_bin(&attaching->frame, bytes_of_buf(&attaching->item));
     attaching->frame_count++;
     return err == OK ? buf_result(&attaching->frame) : err;
 }
@@ -213,12 +172,55 @@ static void on_refuse(void *context, const struct intake_place *place, const cha
     refusal_keep(context, bytes_of_text(reason));
 }
 
-static bool deliver(struct attaching *attaching, struct bytes bundle) {
-    const enum err err = intake_read(&attaching->options, intake_input_of(&bundle), NULL);
-    if (err != OK) return refuse(attaching, err, err_text(err));
-    if (!attaching->refusal[0] && !frame_send(attaching)) return false;
-    if (attaching->refusal[0]) return refuse(attaching, ERR_DENIED, attaching->refusal);
-    return attaching->case_name.size > 0 || engine_ask(attaching, &(struct link_question){.type = FRAME_ASK_COMMIT});
+static void case_attach(struct attaching *attaching, struct file_bundle file, struct buf *bundle, char id[static FILE_ID_BYTES]) {
+    struct intake_options *options = &attaching->send.options;
+    options->context = attaching;
+    options->accept = on_accept;
+    options->refuse = on_refuse;
+    /* The empty frame has the engine check the user's right, before the content is decoded. */
+    if (!frame_send(attaching) || !bundle_make(attaching, file, bundle, id)) return;
+    const struct bytes text = bytes_of_buf(bundle);
+    const enum err err = intake_read(options, intake_input_of(&text), NULL);
+    if (err != OK)
+        refuse(attaching, err, err_text(err));
+    else if (!attaching->refusal[0])
+        frame_send(attaching);
+}
+
+/* --- to a partner --- */
+
+static void on_told(struct publish_send *send, const struct publish_verdict *verdict) {
+    if (verdict->state == PUBLISH_REFUSED || verdict->state == PUBLISH_RECALLED) refusal_keep((void *)send, verdict->reason);
+}
+
+static void partner_attach(struct attaching *attaching, struct file_bundle file, struct buf *bundle,
+                           char id[static FILE_ID_BYTES]) {
+    static const struct publish_door door = {.told = on_told};
+    struct publish_send *send = &attaching->send;
+    const struct link_end *end = &send->batches.end;
+    struct buf recipients = {0};
+    enum err err = OK;
+    pack_write_str(&recipients, console_text(attaching->ask, "to"));
+    const struct ask_publish asked = {.tlp = send->options.tlp,
+                                      .recipients = {1, bytes_of_buf(&recipients)},
+                                      .exit = POLICY_CONSOLE,
+                                      .labels = FETCH_LABELS_ALL,
+                                      .scope.any = true};
+    send->door = &door;
+    send->whole = true;
+    /* The engine checks the user's right here, before the content is decoded. */
+    if (publish_send_open(send, &asked)) {
+        send->cut = !bundle_make(attaching, file, bundle, id);
+        const struct bytes text = bytes_of_buf(bundle);
+        if (!send->cut) err = publish_send_look(send, intake_input_of(&text), text.size);
+        if (!send->cut) err = publish_send_read(send);
+        (void)publish_send_end(send);
+    }
+    buf_free(&recipients);
+    if (publish_send_failed(send) && attaching->ask->status == 0)
+        console_refused(attaching->ask, attaching->out, send->batches.lost != OK ? send->batches.lost : end->err, end);
+    if (err != OK || (send->torn && !attaching->refusal[0]))
+        refuse(attaching, err != OK ? err : ERR_FORMAT, err_text(err != OK ? err : ERR_FORMAT));
 }
 
 void console_file_attach(struct console_ask *ask, struct buf *out) {
@@ -226,19 +228,18 @@ void console_file_attach(struct console_ask *ask, struct buf *out) {
     struct file_bundle file;
     struct buf bundle = {0};
     char id[FILE_ID_BYTES];
-    attaching.options = (struct intake_options){
-        .format = INTAKE_STIX, .now_ms = clock_wall_ms(), .context = &attaching, .accept = on_accept, .refuse = on_refuse};
-    memcpy(attaching.options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
+    attaching.send.options = (struct intake_options){.format = INTAKE_STIX, .now_ms = clock_wall_ms()};
+    memcpy(attaching.send.options.agency_id, ask->web->settings.agency_id, AGENCY_ID_BYTES);
     if (!form_take(&attaching, &file)) return;
-    attaching.link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
-    const bool begun = begin(&attaching);
-    if (begun && bundle_make(&attaching, file, &bundle, id) && deliver(&attaching, bytes_of_buf(&bundle))) {
+    attaching.send.link = link_pool_take(&ask->web->links, bytes_of(ask->proof.bytes, sizeof ask->proof.bytes));
+    (attaching.case_name.size > 0 ? case_attach : partner_attach)(&attaching, file, &bundle, id);
+    if (attaching.refusal[0]) refuse(&attaching, ERR_DENIED, attaching.refusal);
+    if (ask->status == 0) {
         struct json_out json = json_out_of(out);
         json_out_map(&json, KEY("id", (const char *)id));
-    } else if (begun && attaching.case_name.size == 0) {
-        abandon(&attaching);
     }
-    console_link_give(ask, attaching.link, out);
+    console_link_give(ask, attaching.send.link, out);
+    publish_send_free(&attaching.send);
     buf_free(&bundle);
     buf_free(&attaching.frame);
     buf_free(&attaching.item);

@@ -8,29 +8,20 @@
 #define NODE_CONSOLE_TABLE_H
 
 #include "node/formats/json/json_out.h"
-#include "node/formats/markings/outer_label.h"
 #include "node/formats/table/layouts.h"
 #include "node/web/console/console.h"
 
 /* Zero-initialise it. */
 struct console_table {
-    struct layouts layouts;
-    struct column_choices choices;
-    struct outer_label named; /* the label in the file's name, and the room for outer_label_apply */
-    struct marks marks;
-    char name[256];
-    struct buf json; /* of the last table */
-    size_t tables;   /* in the reading under way */
+    struct buf json; /* of the first table */
+    size_t tables;
 };
-
-/* Reads the fields, and loads the node's layouts over a connection of its own. Returns what is wrong, or null. Prose has no
-   columns, so options->columns stays as it is for it. */
-const char *console_table_open(struct console_table *table, const struct console_ask *ask, struct intake_options *options) MUST_USE;
 void console_table_free(struct console_table *table);
 
-/* Before each reading: tells options->note where the name's label stands. */
-void console_table_begin(struct console_table *table, const struct intake_options *options);
-void console_table_note(struct console_table *table, const struct table *read); /* for intake_options.layout */
+/* Reads the fields into `choices`, which have the node's layouts. Returns what is wrong, or null. */
+const char *console_table_choose(struct column_choices *choices, const struct console_ask *ask) MUST_USE;
+/* For intake_options.layout. */
+void console_table_note(struct console_table *table, const struct column_choices *choices, const struct table *read);
 void console_table_put(struct json_out *json, const struct console_table *table);
 
 #endif

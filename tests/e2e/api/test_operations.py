@@ -352,7 +352,7 @@ def conventions(place):
             ("publish", dict(good, content="a.example"), (422, "api.member-choice", None)),
             ("publish", dict(good, values=["no value"]), (422, "api.nothing-published", None)),
             *(("publish", {"content_base64": base64.b64encode(data).decode(), "tlp": GREEN, "to": ["b"], "dry_run": True},
-               (422, "api.not-text", None)) for data in (gzip.compress(b"once.example\n"), b"PK\x03\x04", b"%PDF-1.7\n")),
+               (422, "api.not-text", None)) for data in (gzip.compress(b"once.example\n")[:20], b"PK\x03\x04", b"%PDF-1.7\n")),
             ("look_up", {}, (400, "api.member-missing", "values")),
             ("look_up", {"values": ["a"] * 1001}, (400, "api.member-invalid", "values")),
             ("look_up", {"values": ["a\0b"]}, (400, "api.member-invalid", "values")),

@@ -118,6 +118,8 @@ def share_prose_and_file(page, place, police):
     page.all("input[type=file]")[0].send_keys(
         os.path.abspath(events[0]) if events else place.path("report.json", bundle([indicator("file.evil.example", name=HOSTILE)])))
     page.sees("Remove the file")
+    if events:
+        page.click("Also send events that are not published in MISP")
     page.click(police.name, ".recipients")
     before = len(police.feed())
     send(page)

@@ -14,7 +14,7 @@ const PARTS_MAX = 256; // FILE_OBJECT_PARTS_MAX
 // --- attaching ---
 
 /** @param {File} file */
-function base64url(file) {
+export function base64url(file) {
   const reader = new FileReader();
   reader.readAsDataURL(new Blob([file]));
   return new Promise((resolve, reject) => {

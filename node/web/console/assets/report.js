@@ -166,10 +166,9 @@ function dossier_make(report, words, agency, label) {
 }
 
 // What keeps the report from being sent, or deserves a second look.
-/** @param {Written} report @param {Values} words @param {Shared | null} answer @param {string} label @param {string} chosen */
-function notices(report, words, answer, label, chosen) {
-  const parts = report.things.length + report.values.length,
-    refused = answer?.rows.some((row) => row.state === "refused" && row.type);
+/** @param {Written} report @param {Values} words @param {string} label @param {string} chosen */
+function notices(report, words, label, chosen) {
+  const parts = report.things.length + report.values.length;
   const guarded = report.things.filter(({ known }) => known && labels.indexOf(known.tlp) > labels.indexOf(label)),
     named = new Set([...report.things, ...report.values, ...relationships(report).kept].map((each) => each.id)),
     dropped = report.earlier?.objects.filter((each) => !named.has(each.id)).length ?? 0;
@@ -177,7 +176,6 @@ function notices(report, words, answer, label, chosen) {
     !words.title && t("report.needs.title"),
     parts === 0 && t("report.needs.part"),
     words.title && parts > 0 && !fields_make(report, words).context && t("report.large", { count: PARTS_MOST }),
-    refused && t("report.whole"),
     ...guarded.map(({ title: name, known }) => t("report.stricter", { name: plain(name, 80), label: sure(known).tlp })),
     report.earlier && labels.indexOf(chosen) > labels.indexOf(report.earlier.tlp) && t("report.raised"),
     dropped > 0 && t("report.dropped", { count: dropped }),
@@ -272,13 +270,11 @@ export function report_part(earlier, { main, signal, user }, changed) {
       const rows = answer?.rows ?? [],
         label = strictest([chosen, ...rows.filter((row) => row.tlp && row.state !== "left").map((row) => row.tlp)]),
         unadded = editor.unadded() && el("p", { class: "notice" }, t("report.unadded", { name: plain(editor.unadded(), 80) }));
-      put(warned, wanted() && notices(report, words, answer, label, chosen), unadded || null);
+      put(warned, wanted() && notices(report, words, label, chosen), unadded || null);
       previewed.hidden = !wanted();
       put(drawn, wanted() && preview(dossier_make(report, words, user.agency, label), main.clientWidth - 124));
-      // A report goes whole or not at all, and the button follows this count.
-      const made = own(),
-        broken = rows.some((row) => row.state === "refused" && (row.type || made.has(row.id)));
-      if (answer && wanted() && (!asked.context || broken)) answer.accepted = 0;
+      // Without its context the values would go alone, and the button follows these counts.
+      if (answer && wanted() && !asked.context) Object.assign(answer, { accepted: 0, known: 0, withdrawn: 0 });
     },
   };
 }

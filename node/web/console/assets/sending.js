@@ -5,7 +5,7 @@ import { check, choice, field } from "./forms.js";
 import { source_field, warning_of } from "./own_source.js";
 import { patch } from "./patch.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
-import { el, empty, foreign, problem, put, sure, tlp } from "./show.js";
+import { el, empty, foreign, plain, problem, put, sure, tlp } from "./show.js";
 import { ruled, t } from "./words.js";
 
 const PAUSE_MS = 300; // after the last change, before the node is asked
@@ -112,9 +112,9 @@ export async function sending(plan) {
       if (tlp > 0) answers.push(await told("reach planned", body, signal));
     }
     if (signal.aborted) return;
-    const rows = answers.length > 0 ? planned_rows(answers, sure(answer).accepted > 0) : [];
+    const rows = answers.length > 0 ? planned_rows(answers, acts(sure(answer))) : [];
     const strangers = (answer?.recipients ?? []).filter((each) => each.nodes === 0 && !each.away);
-    const facts = JSON.stringify([answers, Boolean(answer?.accepted), strangers]);
+    const facts = JSON.stringify([answers, answer && acts(answer), strangers]);
     if (facts !== drawn)
       redraw(
         preview,
@@ -124,7 +124,7 @@ export async function sending(plan) {
       );
     drawn = facts;
     patch(status, outcome(answer, fields, rows));
-    approved = fields?.to && sure(answer).accepted > 0 ? fields : null;
+    approved = fields?.to && acts(sure(answer)) ? fields : null;
     send.disabled = !approved;
   }
 
@@ -169,6 +169,21 @@ export async function sending(plan) {
   return { node, changed };
 }
 
+// What is known may still be sent: it answers a request, or is filed under a case.
+/** @param {Shared} answer */
+const acts = (answer) => !answer.torn && answer.accepted + answer.known + answer.withdrawn > 0;
+
+// What an agency has already, and would lose.
+/** @param {Api["Forecast"]} each */
+const losses = (each) =>
+  /** @type {const} */ (["replaced", "recalled"])
+    .filter((fate) => each[fate] > 0)
+    .map((fate) => {
+      const names = each[`${fate}_named`] ?? [],
+        text = t("sending." + fate, { count: each[fate], agency: plain(each.agency, 80) });
+      return el("p", { class: "notice" }, text, " ", foreign(names.join(", "), 400), each[fate] > names.length && " …");
+    });
+
 /** @param {Shared | null} answer @param {Values | null} fields @param {import("./reach.js").Row[]} rows */
 function outcome(answer, fields, rows) {
   if (!answer) return null;
@@ -182,6 +197,8 @@ function outcome(answer, fields, rows) {
   const reasons = [...new Set(answer.rows.filter((row) => row.state === "refused" && row.rule !== "input").map(ruled))];
   return [
     el("p", {}, el("strong", {}, counts(answer, "sending.will"))),
+    answer.torn ? el("p", { class: "problem" }, t("report.whole")) : null,
+    answer.forecast?.flatMap(losses),
     warning_of(answer) ? el("p", { class: "problem" }, t("sending.warning"), ": ", foreign(warning_of(answer))) : null,
     left_out.length > 0 ? el("p", { class: "problem" }, t("sending.left.out"), " ", foreign(left_out.join(", "))) : null,
     refused.length > 0

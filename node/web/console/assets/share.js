@@ -2,6 +2,7 @@
 // report, to which report.js adds context. With the field `answer`, the objects answer that request for information; `id`
 // continues that report; `case` files what was sent, and `records` has the ids of that case's records to begin with.
 import { lacking, may, reasoned, request, told } from "./act.js";
+import { base64url } from "./attached.js";
 import { area, button, check, choice, dialog, field, toast, values_of } from "./forms.js";
 import { corrections } from "./layout.js";
 import { never_block_note } from "./lookup.js";
@@ -30,28 +31,13 @@ const ENCODINGS = `windows-1250 windows-1251 windows-1252 windows-1253 windows-1
 
 // --- files ---
 
-// A file that is not UTF-8 and has no byte order mark also gives its bytes, which only the node converts.
+// Only the node reads a file. The page asks for its encoding if it is not UTF-8, has no byte order mark, and is no document.
 /** @param {File} file */
-async function text_of(file) {
-  const start = new Uint8Array(await file.slice(0, 2).arrayBuffer());
-  const packed = start[0] === 0x1f && start[1] === 0x8b;
-  const reader = (packed ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file.stream()).getReader();
-  const pieces = [];
-  for (let size = 0, piece; !(piece = await reader.read()).done; pieces.push(piece.value))
-    if ((size += piece.value.length) > FILE_BYTES_MAX) throw new Error(t("share.file.large"));
-  const bytes = new Uint8Array(await new Blob(pieces).arrayBuffer());
-  const coding =
-    bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
-  let text,
-    raw = null;
-  try {
-    text = new TextDecoder(coding, { fatal: true }).decode(bytes);
-  } catch {
-    text = new TextDecoder(coding).decode(bytes);
-    raw = bytes;
-  }
-  if (text.includes("\0") || text.startsWith("%PDF")) throw new Error(t("share.file.binary"));
-  return { text, raw };
+async function content_of(file) {
+  if (file.size > FILE_BYTES_MAX) throw new Error(t("share.file.large"));
+  const bytes = new Uint8Array(await file.arrayBuffer()),
+    marked = bytes[0] + bytes[1] === 0xff + 0xfe || /\.(xlsx|docx|pdf)$/i.test(file.name);
+  return { content: await base64url(file), coded: !marked && new TextDecoder().decode(bytes).includes("\ufffd") };
 }
 
 // The field for the text. A file takes its place, because a text area is slow with megabytes.
@@ -63,14 +49,14 @@ function source(label, first, changed) {
     names = [["", t("share.encoding.none")], ...ENCODINGS.map((each) => [each, each])],
     encoding = choice(t("share.encoding"), "encoding", names, "", t("share.encoding.note")),
     encoded = el("div", { onchange: changed });
-  let content = /** @type {Awaited<ReturnType<typeof text_of>> | null} */ (null),
+  let content = /** @type {Awaited<ReturnType<typeof content_of>> | null} */ (null),
     name = "";
   const take = async (/** @type {File | null} */ file) => {
-    content = file ? await text_of(file) : null;
+    content = file ? await content_of(file) : null;
     name = file?.name ?? "";
     pasted.hidden = Boolean(file);
     part_of(encoding, "select").value = "";
-    put(encoded, content?.raw ? encoding : null);
+    put(encoded, content?.coded ? encoding : null);
     put(named, file ? [el("strong", {}, foreign(file.name, 80)), button(t("share.file.drop"), () => take(null), "link")] : null);
     changed();
   };
@@ -86,8 +72,8 @@ function source(label, first, changed) {
     part_of(pasted, "textarea").value = text;
     return take(null);
   };
-  const text = () => content?.text ?? part_of(pasted, "textarea").value,
-    sent = () => (content?.raw ? { text: content.raw, encoding: part_of(encoding, "select").value } : { text: text() });
+  const text = () => content?.content ?? part_of(pasted, "textarea").value,
+    sent = () => (content ? { content: content.content, encoding: part_of(encoding, "select").value } : { text: text() });
   return { node, take, replace, name: () => name, text, sent };
 }
 
@@ -116,9 +102,9 @@ const link = (text, onclick) => Object.assign(el("button", { type: "button", cla
 
 /**
  * @param {SharedRow[]} rows
- * @param {{toggle?: (number: number, taken: boolean) => void, most?: number, persons?: Persons}} view `toggle` leaves an object
- * out or takes it back in; without it the list is final. `most` rows are shown; it grows when the user asks for more, so pass the
- * same view each time.
+ * @param {{toggle?: (number: number, taken: boolean) => void, most?: number, persons?: Persons, torn?: boolean}} view
+ * `toggle` leaves an object out or takes it back in; without it the list is final. Of a `torn` report, a line that cannot be read
+ * can be left out too. `most` rows are shown; it grows when the user asks for more, so pass the same view each time.
  */
 function review(rows, view = {}) {
   const { toggle, most = ROWS_SHOWN } = view;
@@ -137,6 +123,7 @@ function review(rows, view = {}) {
     if (sure(same)[0].number !== row.number) return null;
     return el("small", {}, sure(same).length > 1 && [t("share.same", { count: sure(same).length - 1 }), " "], text);
   };
+  const optional = (/** @type {SharedRow} */ row) => row.type || view.torn || row.state === "left";
   const name = (/** @type {SharedRow} */ row) => {
     const record = view.persons?.get(row.id);
     const value = [
@@ -148,7 +135,7 @@ function review(rows, view = {}) {
     const text = record ? [el("strong", {}, foreign(title_of(record), 120)), role_badges(record)] : value;
     const onchange = (/** @type {FieldEvent} */ event) => toggle?.(row.number, event.target.checked);
     return [
-      toggle && row.type ? check(text, { checked: row.state !== "left", onchange }) : text,
+      toggle && optional(row) ? check(text, { checked: row.state !== "left", onchange }) : text,
       record && facts(particulars_of(record, (each) => foreign(each, 200))),
       row.list ? el("small", {}, badge(t("share.never"), "warn"), " ", foreign(row.list, 60)) : null,
       row.state === "refused" && refusal(row),
@@ -250,6 +237,7 @@ function result(page, answer, note) {
     page.main,
     head(counts(answer, "sending.done"), el("div", { class: "buttons" }, next)),
     note ? el("p", {}, note) : null,
+    answer.withdrawn > 0 ? el("p", {}, t("share.withdrawn.done", { count: answer.withdrawn })) : null,
     first ? publication_reach(first.id, page.signal) : null,
     section(t("share.review"), review(answer.rows.filter((row) => row.state !== "left"))),
   );
@@ -278,6 +266,7 @@ function reading(label, first, report, changed) {
   const lists = new Map();
   const reviewed = el("div", { class: "column" });
   let prose = /** @type {boolean | null} */ (null); // null: not decided for this text
+  let drafts = false;
   const anew = (/** @type {boolean | null} */ as_prose) => {
     left.clear();
     prose = as_prose;
@@ -286,6 +275,7 @@ function reading(label, first, report, changed) {
   const columns = corrections(() => anew(false));
   const input = source(label, first, () => {
     columns.clear();
+    drafts = false;
     anew(null);
   });
   /** @param {number} number @param {boolean} taken */
@@ -293,7 +283,7 @@ function reading(label, first, report, changed) {
     left[taken ? "delete" : "add"](number);
     changed();
   };
-  const view = { toggle, persons: /** @type {Persons} */ (new Map()) };
+  const view = { toggle, torn: false, persons: /** @type {Persons} */ (new Map()) };
   const choose = (/** @type {Shared} */ answer) => {
     const { node, list } = offered(answer),
       note = el("p", {}, t("offers.replace"));
@@ -304,11 +294,12 @@ function reading(label, first, report, changed) {
   const checked = async (answer, running) => {
     const all = answer?.rows ?? [],
       rows = report.wanted() ? report.pasted(all) : all;
-    const plain_text = answer && answer.format !== "stix" && answer.format !== "misp",
+    // A table is corrected, and never searched as prose. Nor is a file, unless the user asks for that.
+    const is_table = answer?.victims || (answer?.table?.named && answer.table.columns.length > 1),
+      running_text = answer && answer.format !== "stix" && answer.format !== "misp" && !is_table && (prose || !answer.prose),
       unread = rows.filter((row) => row.rule === "input").length;
-    // A table whose columns are unclear is corrected, rather than searched as prose.
-    const unclear = answer?.table?.refused && answer.table.named && answer.table.columns.length > 1;
-    if (plain_text && prose === null && 2 * unread > rows.length && !unclear) return (prose = true);
+    if (running_text && prose === null && !input.name() && 2 * unread > rows.length) return (prose = true);
+    view.torn = Boolean(answer?.torn);
     if (report.wanted() && report.take(all)) return true;
     // The number of the report that a title has made may have passed to a part of the context, which nobody has left out.
     if (all.some((row) => row.state === "left" && !rows.includes(row) && left.delete(row.number))) return true;
@@ -317,10 +308,15 @@ function reading(label, first, report, changed) {
     if (answer || !columns.touched()) columns.show(answer?.table);
     const refused = report.wanted() ? all.filter((row) => row.state === "refused" && !rows.includes(row)) : [],
       onchange = (/** @type {FieldEvent} */ event) => anew(event.target.checked);
+    const vouch = (/** @type {FieldEvent} */ event) => {
+      drafts = event.target.checked;
+      changed();
+    };
     const parts = answer &&
       input.text().trim() && [
-        plain_text && (prose !== null || unread > 0) && check(t("share.prose"), { checked: prose, onchange }),
-        answer.withdrawn > 0 && el("p", { class: "problem" }, t("share.withdrawn", { count: answer.withdrawn })),
+        running_text && (prose !== null || unread > 0) && check(t("share.prose"), { checked: prose, onchange }),
+        (drafts || answer.drafts > 0) && check(t("share.drafts"), { checked: drafts, onchange: vouch }),
+        answer.withdrawn > 0 && el("p", { class: "notice" }, t("share.withdrawn", { count: answer.withdrawn })),
         text_notes(
           answer,
           answer.offers?.some((each) => FOLLOWED.includes(each.kind)) && link(t("offers.choose"), () => choose(answer)),
@@ -340,6 +336,7 @@ function reading(label, first, report, changed) {
     name: input.name(),
     ...columns.fields(),
     prose: prose ? "yes" : "",
+    drafts: drafts ? "yes" : "",
     leave: [...left].join(","),
   });
   return { input, nodes: [input.node, columns.node], reviewed, checked, fields, persons: view.persons };
@@ -375,8 +372,8 @@ export async function show(page) {
     return false;
   };
   const sent = async (/** @type {Shared} */ answer) => {
-    const refused = report.wanted() && answer.rows.find((row) => row.state === "refused" && row.type);
-    if (refused) throw new Error(t("report.partly") + " " + refused.reason);
+    const refused = answer.torn && answer.rows.find((row) => row.state === "refused" && row.rule !== "report.whole");
+    if (refused) throw new Error(`${t("report.whole")} ${plain(name_of(refused), 120)}: ${ruled(refused)}`);
     page.draft(null);
     if (report.wanted() && !asked) location.hash = address("dossier", { id: report.id });
     else result(page, answer, asked && (await answer_tell(asked.id, asked.asker, answer)));

@@ -45,6 +45,11 @@ interface Untaken {
 /** A dry run of api/share, or what it has sent. */
 interface Shared extends Offers, Pick<Api["Published"], "format" | "accepted" | "known" | "refused" | "withdrawn" | "warning"> {
   rows: SharedRow[];
+  forecast?: Api["Forecast"][];
+  torn: boolean;
+  drafts: number;
+  prose: boolean;
+  victims: boolean;
   kinds?: { tlp: string; type: string; marks: string }[];
   recipients: { name: string; nodes: number; away?: string }[];
   table?: TableRead;

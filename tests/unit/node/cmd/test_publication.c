@@ -2,7 +2,7 @@
 #include "crypto/agency.h"
 #include "gossip/codec/pack.h"
 #include "node/control/answer.h"
-#include "node/cmd/publish/publication.h"
+#include "node/client/publish_batches.h"
 
 #include <pthread.h>
 #include <setjmp.h>
@@ -103,39 +103,37 @@ static void *engine_play(void *context) {
 struct stage {
     struct play play;
     pthread_t thread;
-    struct client client;
-    struct invocation invocation;
-    struct publication *publication;
+    struct link link;
+    struct publish_batches batches;
     uint64_t refusals, last_index;
     char last_id[64], last_rule[32];
 };
 
-static void on_refused(void *context, const struct intake_place *place, struct bytes id, struct bytes rule, struct bytes reason) {
+static void on_told(void *context, const struct told_item *told, const struct items_row *row, const struct intake_place *place) {
     struct stage *stage = context;
-    assert_true(bytes_equal_text(reason, "no"));
+    struct item item;
+    assert_true(bytes_equal_text(told->reason, "no"));
+    assert_int_equal(item_decode(&item, row->encoded), OK);
+    if (told->err == ERR_EXISTS) return;
     stage->refusals++;
     stage->last_index = place->index;
-    snprintf(stage->last_id, sizeof stage->last_id, "%.*s", (int)id.size, (const char *)id.data);
-    snprintf(stage->last_rule, sizeof stage->last_rule, "%.*s", (int)rule.size, (const char *)rule.data);
+    snprintf(stage->last_id, sizeof stage->last_id, "%.*s", (int)item.id.size, (const char *)item.id.data);
+    snprintf(stage->last_rule, sizeof stage->last_rule, "%.*s", (int)told->rule.size, (const char *)told->rule.data);
 }
 
 static void stage_open(struct stage *stage, enum manner manner) {
-    static const struct command command = {.name = "publish"};
     int fds[2];
-    *stage = (struct stage){.invocation = {.command = &command, .dir = "DIR"}};
+    *stage = (struct stage){.batches = {.link = &stage->link, .told = on_told, .context = stage}};
     assert_int_equal(socketpair(AF_UNIX, SOCK_STREAM, 0, fds), 0);
     stage->play = (struct play){.fd = fds[1], .manner = manner};
-    stage->client.invocation = &stage->invocation;
-    channel_init(&stage->client.link.channel, fds[0]);
+    channel_init(&stage->link.channel, fds[0]);
     assert_int_equal(pthread_create(&stage->thread, NULL, engine_play, &stage->play), 0);
-    stage->publication = publication_new(&stage->client, on_refused, stage);
-    assert_non_null(stage->publication);
 }
 
 static void stage_close(struct stage *stage) {
-    client_close(&stage->client);
+    channel_close(&stage->link.channel);
     assert_int_equal(pthread_join(stage->thread, NULL), 0);
-    publication_free(stage->publication);
+    publish_batches_free(&stage->batches);
 }
 
 /* Adds objects 1 to `count`, each with a text of `text_bytes`; stops at the first error. */
@@ -152,7 +150,7 @@ static enum err objects_add(struct stage *stage, uint64_t count, size_t text_byt
                              .id = bytes_of(id, (size_t)size),
                              .tlp = TLP_GREEN,
                              .text = bytes_of(text, text_bytes)};
-        err = publication_add(stage->publication, &item, &place);
+        err = publish_batches_add(&stage->batches, 0, &item, &place, bytes_of(NULL, 0), bytes_of(NULL, 0));
     }
     free(text);
     return err;
@@ -161,19 +159,20 @@ static enum err objects_add(struct stage *stage, uint64_t count, size_t text_byt
 static void test_batches_and_refusals(void **state) {
     (void)state;
     struct stage stage;
-    struct publication_counts counts;
     stage_open(&stage, MANNER_HONEST);
     assert_int_equal(objects_add(&stage, 100000, 100), OK);
-    assert_int_equal(publication_commit(stage.publication, &counts), OUTCOME_SUCCESS);
+    assert_true(publish_batches_commit(&stage.batches));
+    const struct publish_counts counts = stage.batches.counts;
     stage_close(&stage);
     assert_int_equal(stage.play.items, 100000);
-    assert_true(stage.play.batches >= 100000 / PUBLICATION_BATCH_ITEMS_MAX);
-    assert_true(stage.play.batch_items_most <= PUBLICATION_BATCH_ITEMS_MAX);
-    assert_true(stage.play.bytes / stage.play.batches > PUBLICATION_BATCH_BYTES / 2);
+    assert_true(stage.play.batches >= 100000 / PUBLISH_BATCH_ITEMS_MAX);
+    assert_true(stage.play.batch_items_most <= PUBLISH_BATCH_ITEMS_MAX);
+    assert_true(stage.play.bytes / stage.play.batches > PUBLISH_BATCH_BYTES / 2);
     assert_int_equal(counts.refused, stage.play.refused);
     assert_int_equal(counts.known, stage.play.known);
     assert_int_equal(counts.accepted + counts.refused + counts.known, 100000);
     assert_int_equal(counts.cursor, 77);
+    assert_int_equal(stage.batches.reached.line, 100000);
     /* A refusal carries place and id of the very object, whichever batch it was in. */
     assert_int_equal(stage.refusals, stage.play.refused);
     char expected[64];
@@ -186,11 +185,11 @@ static void test_batches_and_refusals(void **state) {
 static void test_large_objects(void **state) {
     (void)state;
     struct stage stage;
-    struct publication_counts counts;
     stage_open(&stage, MANNER_HONEST);
     assert_int_equal(objects_add(&stage, 20, 400 * 1024), OK);
     assert_int_equal(objects_add(&stage, 20, 990 * 1024), OK);
-    assert_int_equal(publication_commit(stage.publication, &counts), OUTCOME_SUCCESS);
+    assert_true(publish_batches_commit(&stage.batches));
+    const struct publish_counts counts = stage.batches.counts;
     stage_close(&stage);
     assert_int_equal(stage.play.items, 40);
     assert_int_equal(counts.accepted, 40 - stage.play.refused - stage.play.known);
@@ -199,32 +198,33 @@ static void test_large_objects(void **state) {
 static void test_nothing_at_all(void **state) {
     (void)state;
     struct stage stage;
-    struct publication_counts counts;
     stage_open(&stage, MANNER_HONEST);
-    assert_int_equal(publication_commit(stage.publication, &counts), OUTCOME_SUCCESS);
+    assert_true(publish_batches_commit(&stage.batches));
+    const struct publish_counts counts = stage.batches.counts;
     stage_close(&stage);
     assert_int_equal(stage.play.batches, 0);
     assert_int_equal(counts.accepted, 0);
 }
 
-/* An engine that refuses, talks nonsense or goes away ends the publication with the right exit code, at once or at the commit. */
+/* An engine that refuses, talks nonsense or goes away ends the publication with its cause, at once or at the commit. */
 static void test_failures(void **state) {
     (void)state;
     static const struct {
         enum manner manner;
-        enum outcome outcome;
-    } cases[] = {{MANNER_ERROR, OUTCOME_REFUSED},
-                 {MANNER_GARBAGE, OUTCOME_INTERNAL},
-                 {MANNER_HANG_UP, OUTCOME_NOT_RUNNING},
-                 {MANNER_BAD_INDEX, OUTCOME_INTERNAL}};
+        enum err lost, refusal;
+    } cases[] = {{MANNER_ERROR, OK, ERR_FULL},
+                 {MANNER_GARBAGE, ERR_FORMAT, OK},
+                 {MANNER_HANG_UP, ERR_CLOSED, OK},
+                 {MANNER_BAD_INDEX, ERR_FORMAT, OK}};
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         for (uint64_t count = 3; count <= 100000; count *= 30) {
             struct stage stage;
-            struct publication_counts counts;
             stage_open(&stage, cases[i].manner);
             enum err err = objects_add(&stage, count, 100);
             assert_true(err == OK || err == ERR_CLOSED);
-            assert_int_equal(publication_commit(stage.publication, &counts), cases[i].outcome);
+            assert_false(publish_batches_commit(&stage.batches));
+            assert_int_equal(stage.batches.lost, cases[i].lost);
+            if (cases[i].lost == OK) assert_int_equal(stage.batches.end.err, cases[i].refusal);
             stage_close(&stage);
         }
     }
@@ -269,7 +269,6 @@ static void object_make(struct buf *body, const char *text, const char *via) {
 static void test_last_words(void **state) {
     (void)state;
     struct stage stage;
-    struct publication_counts counts;
     struct channel engine;
     struct buf body = {0};
     stage_open(&stage, MANNER_HONEST);
@@ -281,7 +280,9 @@ static void test_last_words(void **state) {
     assert_int_equal(shutdown(engine.fd, SHUT_RD), 0);
     buf_free(&body);
     assert_int_equal(objects_add(&stage, 1, 600 * 1024), ERR_CLOSED);
-    assert_int_equal(publication_commit(stage.publication, &counts), OUTCOME_REFUSED);
+    assert_false(publish_batches_commit(&stage.batches));
+    assert_int_equal(stage.batches.end.err, ERR_FULL);
+    assert_string_equal(stage.batches.end.why, "the disk is full");
     channel_close(&engine);
     stage_close(&stage);
 }

@@ -77,7 +77,8 @@ static const struct {
     {BY_WEB,
      ",figures,watch,held,keep,markings,layouts,user salt,user login,user welcome,user passphrase,sso offer,sso begin,sso finish,"},
     {BY_SSO, ",sso found,sso next,sso token,"},
-    {BY_FETCH, ",fetch done,publish,publish items,publish commit,edition,edition end,notify begin,notify send,notify end,"},
+    {BY_FETCH,
+     ",fetch done,publish,publish items,publish commit,publication draft,edition,edition end,notify begin,notify send,notify end,"},
     {BY_TOKEN, ",publish,publish items,publish commit,verdict,scores,blocklist,page,take,taken,subscription "
                "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
@@ -97,7 +98,7 @@ static const char not_for_logins[] =
     ",groups,keep,kept,markings,layouts,held,hook attach,hook tell,user self,user logout,user salt,user login,user welcome,"
     "user passphrase,factor offer,factor enrol,factor show,own passphrase,misp search,"
     "sso offer,sso begin,sso finish,sso found,sso next,sso token,fetch done,parcel next,privacy find,privacy preview,"
-    "key begin,key end,privacy erase,";
+    "key begin,key resume,key end,privacy erase,";
 
 static bool listed(const char *names, const char *name) {
     char text[64];

@@ -1,5 +1,5 @@
 /* The prescan finds every text that can carry a label or a reference, wherever the input is split. */
-#include "node/cmd/publish/prescan_source.h"
+#include "node/client/first_pass.h"
 #include "node/formats/intake.h"
 #include "node/formats/stix/references.h"
 
@@ -45,8 +45,8 @@ static struct prescan halved(const char *text, size_t before) {
     uint8_t *all = malloc(size);
     memset(all, 'x', size);
     for (size_t i = 0; text[i]; i++) all[before + i] = (uint8_t)text[i];
-    const struct source source = {.fd = -1, .data = bytes_of(all, size)};
-    assert_int_equal(prescan_source(&prescan, &source, size), OK);
+    const struct bytes input = bytes_of(all, size);
+    assert_int_equal(first_pass_prescan(&prescan, intake_input_of(&input), size, size), OK);
     free(all);
     return prescan;
 }

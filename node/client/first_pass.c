@@ -1,4 +1,4 @@
-#include "node/cmd/publish/prescan_source.h"
+#include "node/client/first_pass.h"
 
 #include <errno.h>
 #include <pthread.h>
@@ -10,7 +10,7 @@
 /* One thread's byte range in the quick scan of the input for labels and references. The thread reports those that begin in its
    range. */
 struct part {
-    const struct source *source;
+    struct intake_input input;
     uint64_t from, end; /* offsets in the input; an `end` of UINT64_MAX means to its end */
     struct prescan prescan;
     enum err err;
@@ -25,7 +25,7 @@ static void *part_look(void *context) {
     bool more = window != NULL;
     part->err = window ? OK : ERR_MEMORY;
     while (more) {
-        ssize_t got = source_read_at(part->source, part->from + have, window + have, WINDOW_BYTES - have);
+        ssize_t got = part->input.read_at(part->input.context, part->from + have, window + have, WINDOW_BYTES - have);
         bool last = got >= 0 && (size_t)got < WINDOW_BYTES - have;
         if (got < 0) {
             part->err = ERR_IO;
@@ -51,9 +51,9 @@ static void *part_look(void *context) {
     return NULL;
 }
 
-enum err prescan_source(struct prescan *prescan, const struct source *source, uint64_t halved_min) {
-    uint64_t size = source_size(source), middle = size / 2;
-    struct part first = {.source = source, .end = UINT64_MAX}, second = {.source = source, .end = UINT64_MAX};
+enum err first_pass_prescan(struct prescan *prescan, struct intake_input input, uint64_t size, uint64_t halved_min) {
+    const uint64_t middle = size / 2;
+    struct part first = {.input = input, .end = UINT64_MAX}, second = {.input = input, .end = UINT64_MAX};
     if (size >= halved_min) {
         /* Let the second half begin before the middle, so that no match at the boundary is missed: the scan needs the PRESCAN_BACK
            bytes before a match, and the first half's scan may stop that many bytes short of its end. */
@@ -68,4 +68,32 @@ enum err prescan_source(struct prescan *prescan, const struct source *source, ui
     const struct part *failed = first.err != OK ? &first : &second;
     errno = failed->error;
     return failed->err;
+}
+
+enum err first_pass_whole(struct derived *derived, struct intake_input input) {
+    uint8_t *window = malloc(WINDOW_BYTES);
+    enum err err = window ? OK : ERR_MEMORY;
+    ssize_t got = 0;
+    for (uint64_t at = 0; err == OK && (got = input.read_at(input.context, at, window, WINDOW_BYTES)) > 0; at += (uint64_t)got)
+        err = derived_feed(derived, bytes_of(window, (size_t)got));
+    free(window);
+    enum err end = derived_finish(derived);
+    return got < 0 ? ERR_IO : err == OK ? end : err;
+}
+
+enum err first_pass(struct derived *derived, struct survey *survey, struct intake_options *options, struct intake_input input,
+                    uint64_t size, bool may_put_off) {
+    uint8_t *window = malloc(WINDOW_BYTES);
+    ssize_t got = window ? input.read_at(input.context, 0, window, WINDOW_BYTES) : 0;
+    enum err err = !window ? ERR_MEMORY : got < 0 ? ERR_IO : survey ? intake_survey(survey, options, input) : OK;
+    if (err == OK) err = derived_begin(derived, options, bytes_of(window, (size_t)got));
+    if (err == OK && derived_wants_prescan(derived))
+        err = first_pass_prescan(&derived->prescan, input, size, FIRST_PASS_HALVED_MIN);
+    if (err == OK && derived_wants_full_pass(derived) && !(may_put_off && derived_put_off(derived)))
+        err = first_pass_whole(derived, input);
+    if (err == OK && derived->put_off) derived_containers_look(derived, input);
+    const int error = errno;
+    free(window);
+    errno = error;
+    return derived->full ? ERR_LIMIT : err == ERR_IO || err == ERR_MEMORY ? err : OK;
 }

@@ -1,0 +1,372 @@
+#include "node/client/publish_send.h"
+
+#include "node/client/first_pass.h"
+#include "node/client/publish_events.h"
+#include "node/control/requests_publications.h"
+#include "node/formats/json/document.h"
+#include "node/formats/markings/answers.h"
+#include "node/formats/markings/answers_file.h"
+#include "node/formats/stix/references.h"
+#include "node/formats/text/advice.h"
+
+#include <errno.h>
+#include <inttypes.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/param.h>
+
+#define CHUNK_BYTES (256 * 1024)
+#define SHOWN_BYTES 100 /* of a marking, and of its source */
+#define DRAFTS                                                                                                                     \
+    ADVISED("attributes of events that are not published in MISP; what such a draft takes back applies", ". --drafts sends them")
+
+void publish_send_free(struct publish_send *send) {
+    publish_batches_free(&send->batches);
+    derived_free(&send->derived);
+    survey_free(&send->survey);
+    cover_free(&send->cover);
+    stixcheck_free(send->check);
+    buf_free(&send->audience);
+    buf_free(&send->early);
+    buf_free(&send->references);
+    buf_free(&send->answers);
+    buf_free(&send->events.gone);
+}
+
+/* --- verdicts --- */
+
+static void tell(struct publish_send *send, struct publish_verdict verdict) {
+    /* A value can be guessed from its id, so a report names only what its readers get. */
+    if (verdict.state > PUBLISH_KNOWN) cover_drop(&send->cover, verdict.id);
+    send->door->told(send, &verdict);
+}
+
+static void refusal_tell(struct publish_send *send, const struct intake_place *place, struct bytes id, const char *rule,
+                         const char *reason) {
+    tell(send, (struct publish_verdict){PUBLISH_REFUSED, place, id, bytes_of_text(rule), bytes_of_text(reason), false});
+}
+
+static enum publish_state state_of(const struct told_item *told) {
+    if (told->err != ERR_EXISTS) return told->err == OK ? PUBLISH_GOES : PUBLISH_REFUSED;
+    if (bytes_equal_text(told->rule, CONTROL_RULE_RECALLED)) return PUBLISH_RECALLED;
+    if (bytes_equal_text(told->rule, CONTROL_RULE_REPLACED)) return PUBLISH_REPLACED;
+    return bytes_equal_text(told->rule, CONTROL_RULE_DRAFT) ? PUBLISH_LEFT_OUT : PUBLISH_KNOWN;
+}
+
+static void early_keep(struct buf *early, const struct items_row *row, const struct intake_place *place) {
+    buf_put_raw(early, place, sizeof *place);
+    buf_put_u32(early, (uint32_t)row->encoded.size);
+    buf_put(early, row->encoded);
+    buf_put_u32(early, (uint32_t)row->answers.size);
+    buf_put(early, row->answers);
+}
+
+static void on_told(void *context, const struct told_item *told, const struct items_row *row, const struct intake_place *place) {
+    struct publish_send *send = context;
+    struct publish_verdict verdict = {.state = state_of(told), .place = place, .rule = told->rule, .reason = told->reason};
+    struct item item;
+    if (bytes_equal_text(told->rule, CONTROL_RULE_EARLY)) {
+        early_keep(&send->early, row, place);
+        return;
+    }
+    if (item_decode(&item, row->encoded) == OK) verdict.id = item.id;
+    if (verdict.state == PUBLISH_LEFT_OUT) left_out_add(&send->account.left, DRAFTS, 1);
+    send->recalled += verdict.state == PUBLISH_RECALLED;
+    const char *sound = verdict.state == PUBLISH_REFUSED ? account_reason_of(told->rule) : NULL;
+    verdict.sound = sound != NULL;
+    if (!account_refusal(&send->account, sound, send->edition)) {
+        verdict.state = PUBLISH_LEFT_OUT;
+        send->uncounted++;
+    }
+    tell(send, verdict);
+}
+
+/* --- objects --- */
+
+/* Does the input itself speak against it? Otherwise send->references has what it refers to. */
+static bool refused_here(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+    char reason[DERIVED_REASON_BYTES];
+    buf_clear(&send->references);
+    const char *rule = derived_refuses(&send->derived, item, place, &send->references, reason);
+    if (!rule && place->from.size > 0) {
+        pack_write_array(&send->references, 1);
+        reference_write(&send->references, &(struct reference){place->from, false});
+    }
+    if (!rule) return false;
+    send->refused_here++;
+    refusal_tell(send, place, item->id, rule, reason);
+    return true;
+}
+
+static enum err item_add(struct publish_send *send, const struct item *item, const struct intake_place *place,
+                         struct bytes answers) {
+    if (refused_here(send, item, place)) return OK;
+    const unsigned flags = (send->derived.put_off ? CONTROL_ITEM_EARLY : 0) | (send->further ? CONTROL_ITEM_FIRST : 0) |
+                           (place->generated ? CONTROL_ITEM_GENERATED : 0) | (place->converted ? CONTROL_ITEM_CONVERTED : 0) |
+                           (send->door->again && send->door->again(send, item->id) ? CONTROL_ITEM_AGAIN : 0);
+    enum err err = buf_result(&send->references);
+    if (err == OK) err = publish_batches_add(&send->batches, flags, item, place, bytes_of_buf(&send->references), answers);
+    if (err == OK) send->further = false;
+    if (err == OK || err == ERR_CLOSED || err == ERR_MEMORY) return err;
+    send->unread++;
+    refusal_tell(send, place, item->id, "", items_body_why(err));
+    return OK;
+}
+
+/* Reads the whole input, if that was put off, and sends the items again that the engine could not judge without it. */
+static bool early_send(struct publish_send *send) {
+    struct buf early = send->early;
+    struct cursor rows = cursor_of(bytes_of_buf(&early));
+    struct intake_place place;
+    struct item item;
+    enum err err = buf_result(&early);
+    send->early = (struct buf){0};
+    if (send->derived.put_off) (void)first_pass_whole(&send->derived, send->input);
+    while (err == OK && rows.left > 0) {
+        memcpy(&place, cursor_take(&rows, sizeof place).data, sizeof place);
+        err = item_decode(&item, cursor_take(&rows, cursor_u32(&rows)));
+        if (err == OK) err = item_add(send, &item, &place, cursor_take(&rows, cursor_u32(&rows)));
+    }
+    buf_free(&early);
+    if (err != OK && !publish_send_failed(send)) send->batches.end = (struct link_end){.err = err};
+    return err == OK;
+}
+
+static bool early_waits(const struct publish_send *send) { return send->early.size > 0 || send->early.failed; }
+
+bool publish_send_drain(struct publish_send *send) {
+    while (publish_batches_drain(&send->batches) && early_waits(send)) (void)early_send(send);
+    return !publish_send_failed(send);
+}
+
+/* Invalid STIX goes unchanged and is counted, unless the door is strict. What was made here, or is stored, is not checked. */
+static bool valid_enough(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+    char reason[STIXCHECK_REASON_BYTES];
+    if (place->generated || place->converted || place->line == 0) return true;
+    if (!send->check) send->check = stixcheck_new();
+    if (!send->check || stixcheck_valid(send->check, item, place->shape, reason)) return true;
+    if (send->strict) {
+        send->unread++;
+        refusal_tell(send, place, item->id, "stix.invalid", reason);
+    } else if (send->invalid++ == 0) {
+        snprintf(send->invalid_example, sizeof send->invalid_example, "%.*s (%s)", (int)item->id.size, (const char *)item->id.data,
+                 reason);
+    }
+    return !send->strict;
+}
+
+static enum err item_take(struct publish_send *send, const struct item *item, const struct intake_place *place) {
+    const uint64_t valid_for_ms = send->options.valid_for_ms;
+    if (!valid_enough(send, item, place)) return OK;
+    if (send->covers) cover_add(&send->cover, item);
+    if (send->unsent) return OK;
+    if (send->answers.failed) return ERR_MEMORY;
+    if (!publish_events_draft(send) || (early_waits(send) && !early_send(send))) return ERR_CLOSED;
+    /* A value of a list has its end from the start. The text of any other indicator stays as its author wrote it. */
+    if (valid_for_ms == 0 || item->valid_until_ms != 0 || item->revoked || !bytes_equal_text(item->type, "indicator"))
+        return item_add(send, item, place, bytes_of_buf(&send->answers));
+    struct item ending = *item;
+    ending.valid_until_ms = send->options.now_ms + valid_for_ms;
+    return item_add(send, &ending, place, bytes_of_buf(&send->answers));
+}
+
+/* --- what the readers of formats say --- */
+
+static enum err on_accept(void *context, const struct item *item, const struct intake_place *place) {
+    struct publish_send *send = context;
+    struct intake_place here = *place;
+    const enum publish_choice choice = send->door->offer ? send->door->offer(send, item, &here) : PUBLISH_TAKE;
+    const enum err err = choice == PUBLISH_TAKE ? item_take(send, item, &here) : choice == PUBLISH_STOP ? ERR_CLOSED : OK;
+    buf_clear(&send->answers);
+    return err;
+}
+
+static void entry_refuse(struct publish_send *send, const struct intake_place *place, struct bytes id, const char *rule,
+                         const char *reason) {
+    struct intake_place here = *place;
+    if (send->door->heeds && !send->door->heeds(send, &here)) return;
+    if (!account_refusal(&send->account, place->sound, send->edition)) return;
+    send->unread++;
+    send->door->told(send, &(struct publish_verdict){PUBLISH_REFUSED, &here, id, bytes_of_text(rule), bytes_of_text(reason),
+                                                     place->sound != NULL});
+}
+
+void publish_send_refuse(struct publish_send *send, const struct intake_place *place, const char *reason) {
+    entry_refuse(send, place, bytes_of(NULL, 0), "", reason);
+}
+
+static void on_refuse(void *context, const struct intake_place *place, const char *id, const char *reason) {
+    entry_refuse(context, place, id ? bytes_of_text(id) : bytes_of(NULL, 0), "", reason);
+}
+
+static void on_unsure(void *context, const struct intake_place *place, struct bytes id, const struct intake_unsure *unsure,
+                      size_t count) {
+    struct publish_send *send = context;
+    char reason[2 * INTAKE_REASON_BYTES];
+    buf_clear(&send->answers);
+    if (send->door->unsure) {
+        send->unread++;
+        send->door->unsure(send, place, id, unsure, count);
+        return;
+    }
+    snprintf(reason, sizeof reason,
+             "the marking \"%.*s\" is not understood: the node's operator can say in " ANSWERS_FILE
+             " what it means when it comes from \"%.*s\"",
+             (int)MIN(unsure->name.size, SHOWN_BYTES), (const char *)unsure->name.data, (int)MIN(unsure->source.size, SHOWN_BYTES),
+             unsure->source.size > 0 ? (const char *)unsure->source.data : "");
+    entry_refuse(send, place, id, PUBLISH_RULE_MARKING, reason);
+}
+
+static void on_answered(void *context, const struct answer *answer, struct bytes source) {
+    struct publish_send *send = context;
+    buf_put_format(&send->answers, "%s%.*s = %.*s", send->answers.size > 0 ? "\n" : "", (int)answer->name.size,
+                   (const char *)answer->name.data, (int)answer->meaning.size, (const char *)answer->meaning.data);
+    if (send->door->answered) send->door->answered(send, answer, source);
+}
+
+static void on_leave_out(void *context, const struct intake_place *place, const char *reason, uint64_t count) {
+    (void)place;
+    left_out_add(&((struct publish_send *)context)->account.left, reason, count);
+}
+
+static bool on_containers(void *context) { return derived_containers(&((const struct publish_send *)context)->derived); }
+
+/* --- the steps --- */
+
+static enum err audience_take(void *out, const struct frame *frame) {
+    buf_put(out, frame->body);
+    return frame->type == FRAME_ANSWER_AUDIENCE ? buf_result(out) : ERR_FORMAT;
+}
+
+static bool verb_ask(struct publish_send *send, const char *verb, link_part *part, void *context) {
+    const struct link_question question = {ASK(PUBLICATION, ask_verb, asked_text(verb)), .part = part, .context = context};
+    return publish_batches_ask(&send->batches, &question, NULL, 0);
+}
+
+bool publish_send_open(struct publish_send *send, const struct ask_publish *ask) {
+    struct intake_options *options = &send->options;
+    const struct link_question question = {.type = send->dry ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH,
+                                           .schema = ask_publish_schema(),
+                                           .record = ask,
+                                           .part = audience_take,
+                                           .context = &send->audience};
+    send->batches = (struct publish_batches){.link = send->link, .told = on_told, .context = send};
+    send->covers |= send->words.title.size > 0;
+    options->context = send;
+    options->accept = on_accept;
+    options->refuse = on_refuse;
+    options->unsure = options->answers ? on_unsure : NULL;
+    options->answered = on_answered;
+    options->leave_out = on_leave_out;
+    options->containers = on_containers;
+    publish_events_open(send);
+    return publish_batches_ask(&send->batches, &question, NULL, 0) &&
+           (!publish_send_whole(send) || verb_ask(send, "whole", NULL, NULL));
+}
+
+enum err publish_send_look(struct publish_send *send, struct intake_input input, uint64_t size) {
+    send->input = input;
+    /* A whole may have further objects, when its input is closed. */
+    const enum err err =
+        first_pass(&send->derived, send->stream ? NULL : &send->survey, &send->options, input, size, !publish_send_whole(send));
+    send->cut |= err != OK;
+    send->further = send->begun;
+    send->begun = true;
+    return err;
+}
+
+enum err publish_send_read(struct publish_send *send) {
+    uint8_t *chunk = malloc(CHUNK_BYTES);
+    struct intake *intake = intake_new(&send->options);
+    enum err err = chunk && intake ? OK : ERR_MEMORY;
+    int error = 0;
+    if (intake) intake_continue(intake, send->section);
+    for (uint64_t at = 0; err == OK;) {
+        const ssize_t got = send->input.read_at(send->input.context, at, chunk, CHUNK_BYTES);
+        error = errno;
+        err = got < 0 ? ERR_IO : got > 0 ? intake_feed(intake, bytes_of(chunk, (size_t)got)) : intake_finish(intake);
+        if (got <= 0) break;
+        at += (uint64_t)got;
+        if (send->door->progress) send->door->progress(send, (size_t)got);
+    }
+    if (intake) send->format = intake_format(intake);
+    intake_free(intake);
+    free(chunk);
+    send->cut |= err != OK;
+    send->events.draft = CONTROL_DRAFT_NONE;
+    /* The engine's answers may still make a second pass over the input necessary. */
+    if (send->derived.put_off) (void)publish_send_drain(send);
+    errno = error;
+    return err == ERR_IO || err == ERR_MEMORY ? err : OK;
+}
+
+bool publish_send_sound(struct publish_send *send) {
+    return publish_send_drain(send) && !send->cut &&
+           send->batches.counts.refused + send->refused_here + send->unread + send->recalled == 0;
+}
+
+static enum err id_take(void *out, const struct frame *frame) {
+    const struct bytes id = document_string(frame->body, "id");
+    snprintf(out, PUBLISH_ID_BYTES, "%.*s", (int)MIN(id.size, PUBLISH_ID_BYTES - 1), (const char *)id.data);
+    return OK;
+}
+
+/* The report comes last, so that it names only what the node has taken. */
+static void whole_end(struct publish_send *send) {
+    if (publish_send_sound(send) && send->words.title.size > 0) {
+        send->covers = false;
+        struct cover parts = send->cover; /* a refusal of the report drops nothing from it */
+        send->cover = (struct cover){0};
+        const enum err err = cover_deliver(&parts, &send->options, &send->words);
+        send->cover = parts;
+        if (err != OK && err != ERR_CLOSED) send->batches.end = (struct link_end){.err = err};
+        send->cut |= err != OK;
+    }
+    send->torn = !publish_send_sound(send);
+    if (send->torn) (void)verb_ask(send, "torn", NULL, NULL);
+}
+
+bool publish_send_end(struct publish_send *send) {
+    if (publish_send_whole(send)) whole_end(send);
+    send->committed = publish_send_drain(send) && publish_batches_commit(&send->batches);
+    send->counts = send->batches.counts;
+    send->counts.refused += send->refused_here - MIN(send->uncounted, send->counts.refused);
+    if (!send->committed || send->torn) return send->committed;
+    /* All is on disk by now, so the publication succeeds also if its id cannot be had. */
+    if (send->named && !send->dry && !verb_ask(send, "last", id_take, send->id)) send->batches.end = (struct link_end){0};
+    return publish_events_settle(send);
+}
+
+bool publish_send_rehearsal(struct publish_send *send, struct buf *documents) {
+    const struct link_question question = {
+        ASK(PUBLICATION, ask_verb_number, asked_text("rehearsal"), send->refused_here + send->unread), .part = link_document,
+        .context = documents};
+    return publish_batches_ask(&send->batches, &question, NULL, 0);
+}
+
+/* --- remarks --- */
+
+void publish_send_remarks(const struct publish_send *send, publish_remark *remark, void *context) {
+    const struct publish_losses *losses = &send->losses;
+    char text[sizeof send->invalid_example + 256];
+    if (losses->parts > 0) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64 " attributes that were published of these events are not in this file, and stay: the events' times did "
+                 "not change, so it may be a part of them.%s",
+                 losses->parts, FOR_SHELL(" --recall-missing recalls them.", ""));
+        remark(context, text);
+    }
+    if (losses->barred > 0) {
+        snprintf(text, sizeof text,
+                 "%" PRIu64 " attributes that these events have lost are not recalled: they went to an agency that is not among "
+                 "this token's recipients.",
+                 losses->barred);
+        remark(context, text);
+    }
+    if (send->invalid > 0) {
+        snprintf(text, sizeof text, "%" PRIu64 " objects are not valid STIX and are published unchanged, such as %s.%s",
+                 send->invalid, send->invalid_example, FOR_SHELL(" --strict refuses them.", ""));
+        remark(context, text);
+    }
+}
