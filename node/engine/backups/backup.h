@@ -25,11 +25,11 @@ struct backup_file {
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
 /* Copies the files that exist, MISP_EVENTS_FOLDER, LAYOUTS_FOLDER and DIR_TRUST; with `restoring`, only the files marked
-   `restored`, and not DIR_TRUST. `seal` may be null. `name` reports the file that failed. */
+   `restored`, and not DIR_TRUST. `seal` is given when a backup is made, which leaves out open root keys; otherwise it is null. `name` reports the file that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const struct backup_seal *seal,
                            const char **name) MUST_USE;
 
-/* The backup folder (backups.h) gets all of the above but the root keys, and these extras: the memory of MISP feeds, and the values
+/* The backup folder (backups.h) gets all of the above, and these extras: the memory of MISP feeds, and the values
    seen in logs. Both functions visit names in `dir`, which need not exist, until `visit` returns false. */
 enum backup_part { BACKUP_PART_NEEDED, BACKUP_PART_FILE, BACKUP_PART_FOLDER };
 typedef bool backup_part_visit(void *context, const char *name, enum backup_part part);

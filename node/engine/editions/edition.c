@@ -283,7 +283,7 @@ static bool waiting_leaves(void *context, const struct item *item, const struct 
 /* Objects of earlier editions may still wait for the log. */
 static enum err waiting_end(struct engine *engine, struct edition *edition) {
     uint64_t dropped;
-    if (outbox_of(engine)->first == outbox_of(engine)->next) return OK;
+    if (outbox_of(engine)->first == outbox_of(engine)->next && outbox_of(engine)->held.items == 0) return OK;
     struct store_batch *batch = edition->lint ? NULL : store_batch_new(engine->store);
     const enum err err = outbox_take_back(engine, batch, waiting_leaves, &(struct leaving){engine, edition, batch}, &dropped);
     edition->wait.end = ending_of(engine)->next;

@@ -319,9 +319,13 @@ const struct scene scenes[] = {
      "-it was refused",
      "quarantine"},
 
-    /* --- listed: groups, agreements, permissions and requests --- */
+    /* --- groups, whose additions and admins are undone; listed: agreements, permissions and requests --- */
     {"group create", {0}, {"t: group create forged"}, "a: group list", "forged", "group"},
-    {"group add", {"a: group create ring"}, {"t: group add ring b"}, "b: group list", "ring", "group"},
+    {"group add",
+     {"a: group create ring"},
+     {"t: group add ring b"},
+     "b: group list --json",
+     "\"name\":\"ring\",\"standing\":\"member\""},
     {"group remove",
      {"a: group create pair", "a: group add pair c", "c: group join pair"},
      {"t: group remove pair c"},
@@ -332,8 +336,7 @@ const struct scene scenes[] = {
      {"a: group create board", "a: group add board b"},
      {"t: group admins board a b"},
      "b: group show board --json",
-     "\"admins\":[\"a\",\"b\"]",
-     "group"},
+     "\"admins\":[\"a\",\"b\"]"},
     {"group link", {0}, {"t: group link ring --case Forged"}, "b: group show ring --json", "Forged", "group"},
     {"group join",
      {"b: group create offer", "b: group add offer a"},
