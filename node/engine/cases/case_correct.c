@@ -55,7 +55,7 @@ static void notes_remove(void *context, const struct mending *mending) {
     for (uint64_t after = 0; outdating->err == OK && (entry = case_entry_after(outdating->engine, after));) {
         const struct case_row row = entry->row;
         after = entry->number;
-        if (row.kind >= NOTE_CHANGE && row.kind <= NOTE_END) continue;
+        if (row.kind >= NOTE_CHANGE && row.kind <= NOTE_SOURCE) continue;
         if (row.kind < CASE_ROW_NOTE || row.body.size == 0 || memcmp(row.case_id, outdating->case_id, CASE_ID_BYTES) != 0) continue;
         if (memmem(row.body.data, row.body.size, mending->wrong.data, mending->wrong.size))
             outdating->err = case_row_remove(outdating->engine, outdating->batch, row.case_id, row.kind, row.key);

@@ -1,6 +1,7 @@
 #define _GNU_SOURCE /* makes the C library declare memmem */
 #include "node/engine/cases/case_subject.h"
 
+#include "node/engine/cases/case_notes.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
@@ -83,6 +84,7 @@ enum err case_subject_each(struct engine *engine, const struct ask_erase *asked,
         row = entry->row;
         after = entry->number;
         if (row.body.size == 0 || (row.kind != CASE_ROW_RECORD && row.kind < CASE_ROW_NOTE)) continue;
+        if (row.kind == NOTE_SOURCE) continue; /* without it, a copy would outlive the erased object */
         if (asked->bound.before_ms != 0 && row.changed_ms > asked->bound.before_ms) continue;
         if (row_mentions(&row, &asked->values)) err = visit(context, row);
     }

@@ -138,3 +138,10 @@ bool versions_superseded(struct engine *engine, const struct object_view *view) 
     const struct stored_version *current = stored_current(stored, view->author);
     return current && current->version.modified_ms > view->item.modified_ms;
 }
+
+enum tlp versions_label(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES]) {
+    store_read_aside(engine->store, true);
+    const struct stored_version *current = stored_current(stored_rivals(engine, item->id), author);
+    store_read_aside(engine->store, false);
+    return current ? tlp_stricter(item->tlp, current->version.tlp) : item->tlp;
+}

@@ -3,6 +3,7 @@
 #ifndef NODE_VERSIONS_H
 #define NODE_VERSIONS_H
 
+#include "crypto/agency.h"
 #include "gossip/records/item.h"
 #include "node/store/store.h"
 #include "node/engine/runtime/module.h"
@@ -34,4 +35,6 @@ unsigned versions_of(struct engine *engine, uint64_t cursor, const struct item *
 
 /* Is another version of this object its current one (stored.h)? Other pages may be read. */
 bool versions_superseded(struct engine *engine, const struct object_view *view);
+/* The item's label, or that of its object's current version if that is stricter. Views stay. */
+enum tlp versions_label(struct engine *engine, const struct item *item, const uint8_t author[static AGENCY_ID_BYTES]);
 #endif

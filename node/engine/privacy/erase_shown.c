@@ -6,6 +6,7 @@
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/ledger/ledger_scan.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/recall/holds/holds.h"
 #include "node/engine/runtime/runtime.h"
@@ -73,6 +74,7 @@ static bool thing_read(const struct previewing *previewing, const struct erasure
     struct own_record record;
     if (!thing->row) {
         *secrecy = secrecy_of_item(engine, thing->item, thing->author, NULL);
+        secrecy->tlp = tlp_stricter(secrecy->tlp, versions_label(engine, thing->item, thing->author));
         return ledger_original(out, thing->item);
     }
     if (case_row_has_item(thing->row)) {

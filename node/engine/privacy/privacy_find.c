@@ -6,6 +6,7 @@
 #include "node/engine/ledger/ledger_details.h"
 #include "node/engine/nodes/questions.h"
 #include "node/engine/nodes/subject_look.h"
+#include "node/engine/objects/versions.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -35,7 +36,9 @@ static void held_take(struct privacy_search *search, const struct frame *frame) 
     struct told_held told;
     struct item item;
     if (!told_held_read(&told, frame->body) || item_decode(&item, told.encoded) != OK) return;
-    if (!sees(search, secrecy_of_item(search->engine, &item, told.agency_id, NULL))) return;
+    struct secrecy secrecy = secrecy_of_item(search->engine, &item, told.agency_id, NULL);
+    secrecy.tlp = tlp_stricter(secrecy.tlp, versions_label(search->engine, &item, told.agency_id));
+    if (!sees(search, secrecy)) return;
     if (findings->at[0])
         findings_elsewhere(findings, &told, frame->type == FRAME_ANSWER_KEPT);
     else

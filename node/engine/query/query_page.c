@@ -86,7 +86,7 @@ static bool item_take(struct engine *engine, struct client *client, struct decid
     struct page_state *page = &query_client_of(client)->page;
     const struct item *item = &view->item;
     unsigned versions = 0;
-    if (!types_take(page, item->type) || !ids_take(page, item->id) || !sight_allows(&deciding->sight, view)) return true;
+    if (!types_take(page, item->type) || !ids_take(page, item->id) || !sight_gives_version(&deciding->sight, view)) return true;
     if (page->versions != 0) {
         versions =
             versions_of(engine, view->cursor, item, page->labels, &page->scope) & (page->versions | ~(unsigned)PAGE_RECORD_COPIED);
