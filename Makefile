@@ -252,6 +252,7 @@ $(B)/tests/world/test_stolen_requests: $(call objects,$(wildcard tests/world/sto
 $(B)/tests/world/test_control: $(B)/tests/unit/support/schema_fixture.o
 $(B)/tests/world/test_unreadable: $(call objects,$(wildcard tests/world/unreadable/*.c))
 $(B)/tests/world/test_exits: $(call objects,$(wildcard tests/world/exits/*.c))
+$(B)/tests/world/test_markers: $(call objects,$(wildcard tests/world/markers/*.c))
 $(B)/tests/world/test_remedies: $(call objects,$(wildcard tests/world/remedies/*.c))
 $(B)/tests/world/test_histories: $(call objects,$(wildcard tests/world/histories/*.c))
 $(WORLD_TESTS) $(B)/tests/world/year/year: %: %.o $(WORLD_PARTS) $(B)/tests/sim/real.o $(ARCHIVES)

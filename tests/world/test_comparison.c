@@ -1,17 +1,16 @@
 /* Two worlds that differ only in data above a principal's label or outside its groups give that principal the same answer to every
    request. The questions are made from the table of requests and the tables of their fields, so a new request is tested as soon as
    it has a row. deploy/manual/CONSOLE.md lists the exceptions; askers.h says which parts of an answer are not compared. */
-#include "node/control/fetch_wire.h"
 #include "node/control/items_body.h"
 #include "node/control/requests.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/requests.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/helpers/uncompared.h"
+#include "tests/world/helpers/usual.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
 #include "node/base/moment.h"
-#include "node/engine/recall/withdrawals/tombstones.h"
 #include "node/engine/runtime/runtime.h"
 
 #include <setjmp.h>
@@ -264,93 +263,31 @@ static const char *const words[] = {"",
                                     secret_request};
 static const uint64_t numbers[] = {1, 2, 8, 130, 168};
 
-static bool named(const struct schema_field *field, const char *name) { return field->name && strcmp(field->name, name) == 0; }
-
 /* True if the field is a cursor. The same cursor points at different objects in the two simulations. */
 static bool position(const struct schema_field *field) {
-    return named(field, "after") || named(field, "before") || named(field, "at.cursor") || named(field, "at.gone") ||
-           named(field, "upto");
-}
-
-static void text_set(uint8_t *member, const struct schema_field *field, const char *word, struct buf *list) {
-    const struct bytes text = bytes_of_text(word);
-    struct schema_list one = {text.size > 0, {0}};
-    if (!field->many) {
-        memcpy(member, &text, sizeof text);
-        return;
-    }
-    buf_clear(list);
-    if (field->kind == SCHEMA_RECORD)
-        observable_write(list, &(struct observable){strstr(word, "--") ? 0 : OBSERVABLE_DOMAIN, text});
-    else
-        pack_write_str(list, text);
-    one.values = one.count ? bytes_of_buf(list) : bytes_of(NULL, 0);
-    memcpy(member, &one, sizeof one);
-}
-
-static bool takes_text(const struct schema_field *field) {
-    if (field->kind == SCHEMA_RECORD) return field->many && field->of == observable_schema;
-    return field->rows == 0 && (field->kind == SCHEMA_STR || field->kind == SCHEMA_NAME || field->kind == SCHEMA_BIN);
-}
-
-static void number_set(uint8_t *member, const struct schema_field *field, uint64_t number) {
-    if (field->size == 1) *member = (uint8_t)number;
-    if (field->size == 2) memcpy(member, &(uint16_t){(uint16_t)number}, 2);
-    if (field->size == 4) memcpy(member, &(uint32_t){(uint32_t)number}, 4);
-    if (field->size == 8) memcpy(member, &number, 8);
-}
-
-/* Sets a field to the value that asks for as much as the principal may have. `list` holds the values of a list. */
-static void usual_set(uint8_t *member, const struct schema_field *field, const struct principal *principal, struct buf *list) {
-    if (named(field, "exit")) {
-        number_set(member, field, principal->role == BY_TOKEN ? POLICY_LIVE : 31 - (unsigned)__builtin_clz(principal->exits));
-    } else if (named(field, "labels") || named(field, "limit")) {
-        number_set(member, field, named(field, "limit") ? 1000 : FETCH_LABELS_ALL);
-    } else if (named(field, "cause") || named(field, "dry_run") || named(field, "count") || named(field, "by_ms") ||
-               named(field, "inquiry.kind") || named(field, "inquiry.urgency")) {
-        number_set(member, field, 1);
-    } else if (named(field, "to") || named(field, "asked") || named(field, "recipients") || named(field, "reason")) {
-        text_set(member, field, "b", list);
-    } else if (named(field, "at.gone")) {
-        /* the latest deletion's number, which a consumer learns from its first reply */
-        number_set(member, field, tombstones_of(world_here->nodes[A].engine)->last);
-    } else if (named(field, "scope")) {
-        ((struct scope *)(void *)member)->any = true;
-    } else if (named(field, "cursors")) {
-        for (uint64_t cursor = 1; cursor <= 1000; cursor++) pack_write_uint(list, cursor);
-        memcpy(member, &(struct schema_list){1000, bytes_of_buf(list)}, sizeof(struct schema_list));
-    } else if (field->kind == SCHEMA_UINT && !field->many && field->rows == 0) {
-        number_set(member, field, field->limits[0]);
-    }
+    return field_named(field, "after") || field_named(field, "before") || field_named(field, "at.cursor") ||
+           field_named(field, "at.gone") || field_named(field, "upto");
 }
 
 /* Builds a request's default body, with one field changed as `variant` selects. False: the result is not a valid body. */
 static bool body_make(struct buf *body, const struct request *request, const struct principal *principal, size_t varied,
                       size_t variant) {
-    static _Alignas(max_align_t) uint8_t record[32768]; /* as in node/engine/runtime/request.c */
+    static struct usual usual;
     const struct schema *table = request->table();
     const struct schema_field *field = &table->fields[varied];
-    struct buf lists[64] = {{0}};
-    assert_true(table->bytes <= sizeof record && table->count <= COUNT(lists));
-    memset(record, 0, sizeof record);
-    for (size_t i = 0; i < table->count; i++) usual_set(record + table->fields[i].at, &table->fields[i], principal, &lists[i]);
-    if (request->verb && table->fields->kind == SCHEMA_STR)
-        text_set(record + table->fields->at, table->fields, request->verb, lists);
-    if (request->verb && table->fields->kind == SCHEMA_UINT)
-        number_set(record + table->fields->at, table->fields, strtoull(request->verb, NULL, 10));
+    uint8_t *record = usual_record(&usual, request, principal, world_here->nodes[A].engine);
     if (strcmp(request->name, "case record") == 0) ((struct ask_noted *)(void *)record)->name = bytes_of_text("open-case");
     bool good = varied == table->count && variant == 0;
     if (varied < table->count && !(varied == 0 && request->verb)) {
         const bool number = field->kind == SCHEMA_UINT && !field->many && field->rows == 0 && !position(field);
-        good = takes_text(field) || (number && variant < COUNT(numbers)) || (field->kind == SCHEMA_BOOL && variant == 0);
+        good = field_takes_text(field) || (number && variant < COUNT(numbers)) || (field->kind == SCHEMA_BOOL && variant == 0);
         /* These ids differ between the two worlds, so they go only where they are meant. */
-        if (words[variant] == open_request || words[variant] == secret_request) good = good && named(field, "id");
-        if (good && takes_text(field)) text_set(record + field->at, field, words[variant], &lists[varied]);
-        if (good && !takes_text(field)) number_set(record + field->at, field, numbers[variant]);
+        if (words[variant] == open_request || words[variant] == secret_request) good = good && field_named(field, "id");
+        if (good && field_takes_text(field)) field_text_set(record + field->at, field, words[variant], &usual.lists[varied]);
+        if (good && !field_takes_text(field)) field_number_set(record + field->at, field, numbers[variant]);
     }
     buf_clear(body);
     good = good && schema_write(body, table, record) == OK;
-    for (size_t i = 0; i < table->count; i++) buf_free(&lists[i]);
     return good;
 }
 
@@ -461,7 +398,7 @@ static void everything_ask(const struct story *story, struct buf *out) {
             answered += request_ask(asker, request, out);
         }
         if (askers_permitted > 0 && answered == 0 && !refused_here(request))
-            fail_msg("'%s' was always refused: give usual_set or `words` what it needs", request->name);
+            fail_msg("'%s' was always refused: give helpers/usual.c or `words` what it needs", request->name);
     }
     for (size_t i = 0; i < count; i++) asker_close(&askers[i]);
     buf_put_u8(out, 0);

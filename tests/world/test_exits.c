@@ -1,7 +1,8 @@
 /* Every ending holds at every exit, or the table below says why not. tests/world/exits/exits.h describes the scene.
    deploy/manual/SECURITY.md has the same table; COMITY_GOLDEN_UPDATE=1 writes it there. EXITS_ENDING=NAME runs one column.
 
-   A new exit gets a probe (exits/probes.c), and a place in the row whose deciding function it shares, or a row of its own. A new
+   test_markers.c covers what requests answer, such as matters, news, topics and objections, and needs no probe for them. Any other
+   new exit gets a probe (exits/probes.c), and a place in the row whose deciding function it shares, or a row of its own. A new
    ending gets a name in exits.h, a function in exits/endings.c, and a cell in each row. */
 #include "node/base/dir.h"
 #include "node/engine/objects/standing.h"
@@ -48,8 +49,6 @@ static const char WHOLE[] = "A backup is the whole store, with all that is restr
 static const char PERMITTED[] = "The quarantine decides only what this agency blocks. A person may still pass the object on, with "
                                 "its author's permission.";
 static const char PARTNERS_ONLY[] = "The quarantine holds only partners' indicators.";
-static const char CONFIRMED[] =
-    "Hit/no-hit needs a partner whom a person here has confirmed, and no roster undoes that. Suspend the partner.";
 static const char HELD[] =
     "The letter lists all that the node still holds about a person. What a stolen node wrote is hidden, but not erased.";
 static const char PAST[] = "The ledger says what was disclosed, whatever has been decided since.";
@@ -60,7 +59,6 @@ static const char STATEMENT[] =
     "its agency changes it.";
 static const char ONE_VERSION[] =
     "`comity notify` makes no new versions. To change the label, recall the notification and send it again.";
-static const char ONE_LABEL[] = "No command changes the label of a topic. Recall it, and start another.";
 static const char NO_OBJECT[] =
     "A fetch sends the list's address and credentials, and no stored data. No node takes over the lists of another.";
 
@@ -101,25 +99,20 @@ static const struct row rows[] = {
     {"a partner's indicator", {{"a new backup", backup_holds}},
      CELLS(GONE, GONE, GONE, STAYS(WHOLE), STAYS(WHOLE), STAYS(WHOLE), STAYS(WHOLE), STAYS(WHOLE))},
     {"a record of a listed case", {{"hit/no-hit", record_hits}},
-     CELLS(GONE, GONE, GONE, GONE, STAYS(CONFIRMED), NONE(PARTNERS_ONLY), GONE, GONE)},
+     CELLS(GONE, GONE, GONE, GONE, GONE, NONE(PARTNERS_ONLY), GONE, GONE)},
     {"a record of a case", {{"copies to the agency's other nodes", sibling_holds}},
      CELLS(GONE, GONE, GONE, STAYS(OWN_NODES), NONE(OWN_NODES), NONE(PARTNERS_ONLY), NONE(OWN_NODES), STAYS(OWN_NODES))},
     {"a member's profile", {{"statements", profile_shown}},
      CELLS(GONE, NONE(STATEMENT), NONE(STATEMENT), NONE(STATEMENT), GONE, NONE(PARTNERS_ONLY), NONE(STATEMENT), GONE)},
-    {"a partner's alert and comment", {{"matters", matter_shown}, {"news", news_shown}},
-     CELLS(GONE, GONE, GONE, GONE, STAYS(READABLE), NONE(PARTNERS_ONLY), GONE, GONE)},
     {"a partner's finding", {{"`notify rows`, `notify export`", finding_shown}},
      CELLS(GONE, GONE, GONE, NONE(ONE_VERSION), STAYS(READABLE), NONE(PARTNERS_ONLY), NONE(LOGIN), GONE)},
-    {"a partner's finding", {{"findings in the console", finding_in_console}, {"a constituent's token", finding_at_constituent}},
+    {"a partner's finding", {{"findings in the console", finding_in_console}},
      CELLS(GONE, GONE, GONE, NONE(ONE_VERSION), STAYS(READABLE), NONE(PARTNERS_ONLY), GONE, GONE)},
+    {"a partner's finding", {{"a constituent's token", finding_at_constituent}},
+     CELLS(GONE, GONE, GONE, NONE(ONE_VERSION), GONE, NONE(PARTNERS_ONLY), GONE, GONE)},
     {"a partner's finding", {{"other tokens, live clients, hooks, parcels and exports", finding_at_tools}},
      CELLS(NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER, NEVER)},
-    {"a member's topic", {{"`topic list`", topic_listed}, {"`topic show`", topic_shown}},
-     CELLS(GONE, GONE, GONE, NONE(ONE_LABEL), STAYS(READABLE), NONE(PARTNERS_ONLY), GONE, GONE)},
     {"a member's comment that its object's author has passed on", {{"`comment list`", passed_comment_shown}},
-     CELLS(GONE, GONE, GONE, GONE, STAYS(READABLE), NONE(PARTNERS_ONLY), GONE, GONE)},
-    {"a partner's objection",
-     {{"`objection list`", objection_shown}, {"the same in the API", objection_at_api}, {"its matter", objection_waits}},
      CELLS(GONE, GONE, GONE, GONE, STAYS(READABLE), NONE(PARTNERS_ONLY), GONE, GONE)},
     {"a list's credentials", {{"outgoing fetches", list_fetched}},
      CELLS(NONE(NO_OBJECT), NONE(NO_OBJECT), NONE(NO_OBJECT), NONE(NO_OBJECT), NONE(NO_OBJECT), NONE(NO_OBJECT),

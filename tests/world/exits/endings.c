@@ -23,15 +23,10 @@
 static const char *object_file(const struct scene *scene, const char *id, const char *value) {
     char created[MOMENT_TEXT_BYTES], members[200], text[600];
     moment_text(created, scene->world->start_ms - HOUR);
-    if (value)
-        snprintf(members, sizeof members,
-                 "\"type\":\"indicator\",\"valid_from\":\"%s\",\"pattern_type\":\"stix\","
-                 "\"pattern\":\"[domain-name:value = '%s']\"",
-                 created, value);
-    else
-        snprintf(
-            members, sizeof members,
-            "\"type\":\"x-comity-alert\",\"alert_kind\":\"warning\",\"about\":\"alerted.example\",\"description\":\"Tonight\"");
+    snprintf(members, sizeof members,
+             "\"type\":\"indicator\",\"valid_from\":\"%s\",\"pattern_type\":\"stix\","
+             "\"pattern\":\"[domain-name:value = '%s']\"",
+             created, value);
     snprintf(text, sizeof text, "{%s,\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"%s\",\"modified\":\"%s\"}", members, id,
              created, world_date(scene->world, 0));
     return world_file(scene->world, "object.json", text);
@@ -41,11 +36,9 @@ static void objects_publish(const struct scene *scene, const char *partners_opti
     struct world *world = scene->world;
     char kept[64] = "";
     if (scene->ending == EXPIRY) snprintf(kept, sizeof kept, "--retain-until %s", world_date(world, KEPT_MS));
-    if (partners_options) {
+    if (partners_options)
         world_must(world, scene->partners_writer, "publish %s %s %s", object_file(scene, PARTNERS_ID, PARTNERS), partners_options,
                    kept);
-        world_must(world, scene->partners_writer, "publish %s %s %s", object_file(scene, ALERT_ID, NULL), partners_options, kept);
-    }
     if (our_options) world_must(world, scene->our_writer, "publish %s %s %s", object_file(scene, OURS_ID, OURS), our_options, kept);
     world_run(world, SETTLE);
 }
@@ -113,8 +106,6 @@ void scene_open(struct scene *scene, enum ending ending) {
     world_must(world, B, "permission ask " PARTNERS_ID " --to d,e");
     world_run(world, SETTLE);
     world_must(world, C, "permission grant " PARTNERS_ID);
-    world_must(world, C, "comment add " OURS_ID " --text 'Seen here too'");
-    world_must(world, C, "objection add " OURS_ID " --text 'Harmless to us'");
     world_must(world, scene->partners_writer, "group profile net --email " PROFILE " --networks 198.51.100.0/24");
     world_must(world, B, "fetch add " LIST " https://lists.example/ --tlp green --to self --no-wait");
     finding_send(scene);
@@ -137,7 +128,6 @@ void scene_close(struct scene *scene) {
 
 static void recall(struct scene *scene) {
     world_must(scene->world, C, "recall " PARTNERS_ID " --reason mistaken");
-    world_must(scene->world, C, "recall " ALERT_ID " --reason mistaken");
     world_must(scene->world, C, "publication recall %s --reason mistaken", scene->notification);
     world_must(scene->world, B, "recall " OURS_ID " --reason mistaken");
     world_must(scene->world, B, "case remove wren " RECORD_ID);
@@ -145,7 +135,7 @@ static void recall(struct scene *scene) {
 }
 
 static void erase(struct scene *scene) {
-    static const char *const values[] = {PARTNERS, OURS, "alerted.example", RECORD, AFFECTED};
+    static const char *const values[] = {PARTNERS, OURS, RECORD, AFFECTED};
     for (size_t i = 0; i < sizeof values / sizeof *values; i++)
         world_must(scene->world, B, "ledger erase %s --reason 'order 5'", values[i]);
 }

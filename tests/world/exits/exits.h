@@ -12,10 +12,9 @@
 /* The subjects. */
 #define PARTNERS    "partners-find.example" /* an indicator of c for b */
 #define PARTNERS_ID "indicator--4e8a1c62-95d3-4b07-8f2e-000000000001"
-#define OURS        "our-find.example" /* an indicator of b for all, before d, e and f were members. c comments and objects */
+#define OURS        "our-find.example" /* an indicator of b for all, before d, e and f were members */
 #define OURS_ID     "indicator--4e8a1c62-95d3-4b07-8f2e-000000000002"
-#define ALERT_ID    "x-comity-alert--4e8a1c62-95d3-4b07-8f2e-000000000003" /* of c for b */
-#define RECORD      "case-record.example"                                  /* in b's case "wren", which is listed for f */
+#define RECORD      "case-record.example" /* in b's case "wren", which is listed for f */
 #define RECORD_ID   "indicator--4e8a1c62-95d3-4b07-8f2e-000000000004"
 #define PROFILE     "duty@c.example" /* in c's profile */
 #define AFFECTED    "203.0.113.9"    /* in a finding of c for b */
@@ -50,12 +49,12 @@ void scene_close(struct scene *scene);
 typedef bool probe(struct scene *scene);
 probe copy_sent, passed_on, local_shows, search_shows, feed_shows, stix_shows, csv_shows, blocklist_shows, taxii_shows, live_shows,
     console_shows, hook_shows, api_shows, inner_node_blocks, metrics_show, backup_holds, evidence_shows, ledger_export_shows,
-    ledger_lists, letter_shows, record_hits, profile_shown, sibling_holds, matter_shown, news_shown, list_fetched, finding_shown,
-    finding_in_console, finding_at_constituent, finding_at_tools, objection_shown, objection_at_api, objection_waits;
+    ledger_lists, letter_shows, record_hits, profile_shown, sibling_holds, list_fetched, finding_shown, finding_in_console,
+    finding_at_constituent, finding_at_tools;
 
 /* --- discussion.c --- */
 void discussion_make(struct scene *scene, uint64_t kept_ms);
 void discussion_end(struct scene *scene);
-probe topic_listed, topic_shown, passed_comment_shown;
+probe passed_comment_shown;
 
 #endif

@@ -132,8 +132,7 @@ static bool stream_shows(struct scene *scene, enum principal_role role, enum pol
 
 static bool request_shows(const struct scene *scene, struct asker *asker, const char *request, const char *text) {
     asker_prove(asker);
-    const bool unpaged = strcmp(request, "news list") == 0 || strcmp(request, "objection list") == 0;
-    (void)asker_do(asker, request, unpaged ? "{}" : "{\"limit\":100}");
+    (void)asker_do(asker, request, "{\"limit\":100}");
     return answer_has(scene, asker, asker_said(), text);
 }
 
@@ -143,12 +142,6 @@ bool live_shows(struct scene *scene) { return stream_shows(scene, BY_CLIENT, POL
 bool hook_shows(struct scene *scene) { return stream_shows(scene, BY_HOOK, POLICY_HOOK, PARTNERS); }
 bool console_shows(struct scene *scene) { return request_shows(scene, &scene->user, "look newest", PARTNERS); }
 bool api_shows(struct scene *scene) { return request_shows(scene, &scene->api, "look newest", PARTNERS); }
-bool matter_shown(struct scene *scene) { return request_shows(scene, &scene->user, "matter list", "Tonight"); }
-bool news_shown(struct scene *scene) { return request_shows(scene, &scene->user, "news list", "Seen here too"); }
-
-bool objection_shown(struct scene *scene) { return request_shows(scene, &scene->user, "objection list", "Harmless to us"); }
-bool objection_at_api(struct scene *scene) { return request_shows(scene, &scene->api, "objection list", "Harmless to us"); }
-bool objection_waits(struct scene *scene) { return request_shows(scene, &scene->user, "matter list", "objection-"); }
 
 bool finding_shown(struct scene *scene) { return members_says(scene->world, B, "notify export", AFFECTED); }
 bool finding_in_console(struct scene *scene) { return request_shows(scene, &scene->user, "notify rows", AFFECTED); }
