@@ -42,11 +42,12 @@ enum access_file {
     ACCESS_SUSPENDED = 136, /* grants of access that are suspended (node/engine/siblings/suspensions.c) */
     /* not a file: the record of which of the agency's nodes has reviewed the grants that a stolen node made */
     ACCESS_STOLEN = 137,
-    ACCESS_FACTOR = 138,   /* the secrets of users' one-time codes (node/engine/accounts/factors.h) */
-    ACCESS_ANSWERER = 139, /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
-    ACCESS_STANDING = 150, /* not a file: a partner's standing (node/engine/siblings/standings.h) */
-    ACCESS_FOLLOW = 160,   /* not a file: the decision to follow a group (node/engine/policy/follows.h) */
-    ACCESS_ROUTES = 161,   /* not a file: a part of a routing table (node/engine/siblings/route_grants.h) */
+    ACCESS_FACTOR = 138,      /* the secrets of users' one-time codes (node/engine/accounts/factors.h) */
+    ACCESS_ANSWERER = 139,    /* not a file: the node that answers hit/no-hit questions (node/engine/hits/answerer.h) */
+    ACCESS_NEVER_BLOCK = 145, /* an entry of the never-block list (node/engine/siblings/shared_neverblock.h) */
+    ACCESS_STANDING = 150,    /* not a file: a partner's standing (node/engine/siblings/standings.h) */
+    ACCESS_FOLLOW = 160,      /* not a file: the decision to follow a group (node/engine/policy/follows.h) */
+    ACCESS_ROUTES = 161,      /* not a file: a part of a routing table (node/engine/siblings/route_grants.h) */
     ACCESS_PLAIN_END
 };
 

@@ -40,9 +40,12 @@ VERB(ASK_FETCH, "done", "fetch done", TABLE(ask_fetch_done), BY_FETCH, 0, fetche
 #define FETCHER_TIMEOUT_MS_MAX  (6 * 3600 * UINT64_C(1000))
 #define FETCHER_EVERY_MS_MAX    (366 * 24 * 3600 * UINT64_C(1000))
 
-/* FETCHER_REPORT: a file about affected hosts, which goes to `comity notify` and is never published. */
-enum fetcher_kind { FETCHER_FILE, FETCHER_MISP_FEED, FETCHER_TAXII, FETCHER_MISP_SERVER, FETCHER_REPORT };
-static inline bool fetcher_kind_is_file(enum fetcher_kind kind) { return kind == FETCHER_FILE || kind == FETCHER_REPORT; }
+/* FETCHER_REPORT: a file about affected hosts, which goes to `comity notify` and is never published.
+   FETCHER_NEVER_BLOCK: a file of what must not be blocked (node/engine/blocking/neverblock_edition.h). */
+enum fetcher_kind { FETCHER_FILE, FETCHER_MISP_FEED, FETCHER_TAXII, FETCHER_MISP_SERVER, FETCHER_REPORT, FETCHER_NEVER_BLOCK };
+static inline bool fetcher_kind_is_file(enum fetcher_kind kind) {
+    return kind == FETCHER_FILE || kind == FETCHER_REPORT || kind == FETCHER_NEVER_BLOCK;
+}
 
 /* What to get, and how to read it. Empty texts: none. */
 struct fetcher_wish {

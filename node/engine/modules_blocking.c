@@ -3,14 +3,20 @@
 
 #include "node/engine/accounts/sso_logins.h"
 #include "node/engine/blocking/blocklists.h"
+#include "node/engine/blocking/lifted.h"
+#include "node/engine/blocking/neverblock_edition.h"
 #include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/own_word.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/ingest/tallies.h"
 #include "node/engine/inquiries/inquiries.h"
+#include "node/engine/objections/own_objections.h"
+#include "node/engine/objects/list_note.h"
 #include "node/engine/observed/retro.h"
 #include "node/engine/passing/corrections.h"
 #include "node/engine/passing/passing.h"
+#include "node/engine/siblings/shared_neverblock.h"
 #include "node/engine/passing/reshare.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/policy/group_names.h"
@@ -43,7 +49,20 @@ const struct module modules_blocking[] = {
      .work = overrules_work,
      .withdrawn = overrules_withdrawn,
      .hidden = overrules_withdrawn},
+    {.name = "shared never-block entries", STATE(shared_neverblock), .work = shared_neverblock_work},
+    {.name = "never-block edition", STATE(neverblock_edition), .free = neverblock_edition_drop},
+    {.name = "own objections", STATE(own_objections), .work = own_objections_work},
+    {.name = "own word",
+     STATE(own_word),
+     .load = own_word_load,
+     .free = own_word_free,
+     .work = own_word_work,
+     .arrived = own_word_arrived,
+     .withdrawn = own_word_withdrawn,
+     .hidden = own_word_withdrawn},
+    {.name = "partners' lists", STATE(partner_lists), .load = partner_lists_load, .free = partner_lists_free},
     {.name = "stale reports", STATE(stale), .work = stale_work},
+    {.name = "lifted blocks", STATE(lifted), .load = lifted_load, .free = lifted_free, .work = lifted_work},
     {.name = "blocklists", STATE(blocklists), .free = blocklists_free, .work = blocklists_work, .stored = blocklists_stored},
     {.name = "tallies",
      LATE_STATE(tallies),

@@ -230,3 +230,26 @@ enum err collect(struct buf *compact, const struct collect_source *source, struc
     buf_free(&writer.out);
     return err == OK ? buf_result(compact) : err;
 }
+
+enum err collect_join(struct lists **out, struct bytes compact, const char *dir) {
+    const struct textlist_options options = {.file = COLLECT_SHARED, .list = COLLECT_SHARED, .own = true};
+    struct textlist_result result;
+    struct lists_writer shared = {0};
+    struct buf all = {0}, file = {0};
+    buf_put(&all, compact);
+    if (dir_read(&file, dir, COLLECT_SHARED, COLLECT_OWN_BYTES_MAX) == OK)
+        textlist_write(&shared, bytes_of_buf(&file), &options, &result);
+    if (lists_write_end(&shared) == OK) lists_append(&all, bytes_of_buf(&shared.out));
+    const size_t size = all.size;
+    buf_clear(&file);
+    if (dir_read(&file, dir, COLLECT_FETCHED, LISTS_BYTES_MAX) == OK) lists_append(&all, bytes_of_buf(&file));
+    enum err err = all.failed ? ERR_MEMORY : lists_read(out, bytes_of_buf(&all));
+    if (err != OK && !all.failed && all.size > size) { /* a damaged download takes no other protection with it */
+        all.data[size - 1] = 0;
+        err = lists_read(out, bytes_of(all.data, size));
+    }
+    buf_free(&all);
+    buf_free(&file);
+    buf_free(&shared.out);
+    return err;
+}

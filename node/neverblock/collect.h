@@ -15,6 +15,9 @@
 #define COLLECT_MADE          "never-block.made"
 #define COLLECT_SKIPPED       "never-block.skipped" /* the first fault of the lists in force; absent if they have none */
 #define COLLECT_OWN           "never-block.txt"     /* the operator's own entries (deploy/examples/never-block.txt.example) */
+#define COLLECT_SHARED        "never-block.shared"  /* the entries from the agency's other nodes, as text; the engine writes it */
+#define COLLECT_FETCHED       "never-block.fetched" /* the fetched lists, in compact form; the engine writes it */
+#define COLLECT_OFFERED       "never-block.offered" /* what a fetch process has just downloaded, in compact form */
 #define COLLECT_OWN_BYTES_MAX (16 * 1024 * 1024)
 #define COLLECT_POPULAR       "popular-names.txt" /* if this file exists, it replaces the built-in list of popular names */
 #define COLLECT_POPULAR_NAMES 1000
@@ -38,4 +41,7 @@ struct collect_problems {
 /* Gathers all never-block lists and appends them to `compact`, in the form that the engine reads.
    Fails with ERR_MEMORY or ERR_TOO_BIG. */
 enum err collect(struct buf *compact, const struct collect_source *source, struct collect_problems *problems) MUST_USE;
+/* The lists in force: those in `compact`, then COLLECT_SHARED and COLLECT_FETCHED. Fails like lists_read. */
+enum err collect_join(struct lists **out, struct bytes compact, const char *dir) MUST_USE;
+
 #endif

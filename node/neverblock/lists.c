@@ -374,7 +374,7 @@ struct entry {
 
 typedef bool entry_function(struct lists *lists, const struct entry *entry, void *context);
 
-static bool entry_read(struct lists *lists, struct cursor *in, struct entry *out) {
+static bool entry_read(const struct lists *lists, struct cursor *in, struct entry *out) {
     out->match = (enum lists_match)cursor_u8(in);
     out->value.kind = (enum observable_kind)cursor_u8(in);
     out->place.size = cursor_u8(in);
@@ -421,6 +421,22 @@ static enum err walk(struct lists *lists, size_t *list_count, entry_function *ea
         ++*list_count;
     }
     return cursor_done(&in) ? OK : ERR_FORMAT;
+}
+
+void lists_each(const struct lists *lists, lists_visitor *visit, void *context) {
+    struct cursor in = cursor_of(bytes_of_buf(&lists->copy));
+    struct lists_about about;
+    struct entry entry;
+    (void)cursor_u32(&in);
+    for (size_t list = 0; cursor_u8(&in) == 1 && about_read(&in, &about); list++)
+        for (uint32_t i = 0; i < about.entries && entry_read(lists, &in, &entry); i++)
+            visit(context, &lists->about[list], entry.match, entry.value);
+}
+
+void lists_append(struct buf *compact, struct bytes more) {
+    if (compact->size == 0 || more.size <= sizeof(uint32_t)) return;
+    compact->size--;
+    buf_put_raw(compact, more.data + sizeof(uint32_t), more.size - sizeof(uint32_t));
 }
 
 struct counts {

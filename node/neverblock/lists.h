@@ -97,6 +97,11 @@ enum err lists_write_end(struct lists_writer *writer) MUST_USE;
    ERR_MEMORY. */
 enum err lists_read(struct lists **out, struct bytes compact) MUST_USE;
 struct bytes lists_compact(const struct lists *lists); /* the bytes that the lists were read from */
+/* Calls `visit` for each entry, list by list. */
+typedef void lists_visitor(void *context, const struct lists_about *list, enum lists_match match, struct observable value);
+void lists_each(const struct lists *lists, lists_visitor *visit, void *context);
+/* Puts the encoded lists `more` after those in `compact`. */
+void lists_append(struct buf *compact, struct bytes more);
 void lists_free(struct lists *lists);
 
 #endif

@@ -1,6 +1,8 @@
 #include "node/neverblock/textlist_edit.h"
 
 #include "node/base/fields.h"
+#include "node/base/texts.h"
+#include "node/formats/values/observable.h"
 #include "node/neverblock/textlist.h"
 
 #include <string.h>
@@ -119,4 +121,31 @@ enum err textlist_remove(struct buf *text, struct bytes value, const char **reas
     struct edit edit = {0};
     const enum err err = edit_run(&edit, bytes_of_buf(text), value, reason);
     return edit_end(&edit, text, err == OK && edit.entries == 0 ? ERR_NOT_FOUND : err);
+}
+
+enum err textlist_each(struct bytes text, textlist_visitor *each, void *context) {
+    struct arena arena = {0};
+    struct buf spelled = {0};
+    if (bytes_begins(text, "\xef\xbb\xbf")) text = bytes_of(text.data + 3, text.size - 3);
+    while (text.size > 0 && !spelled.failed) {
+        struct bytes note = fields_split(&text, '\n'), values = fields_split(&note, '#'), freed;
+        if (textlist_exception(values, &freed)) continue;
+        for (bool first = true; values.size > 0 && !spelled.failed; first = false) {
+            const struct bytes field = fields_split(&values, ','), value = textlist_field(field, first && values.size > 0);
+            struct entry entry;
+            const char *reason;
+            arena_reset(&arena);
+            buf_clear(&spelled);
+            const enum err err = value.size > 0 ? entry_read(&entry, value, &arena, &reason) : ERR_SYNTAX;
+            spelled.failed |= err == ERR_MEMORY;
+            if (err != OK || (entry.tree && entry.value.kind != OBSERVABLE_DOMAIN)) continue;
+            buf_put_text(&spelled, entry.tree ? "*." : "");
+            observable_text(&spelled, entry.value);
+            if (!spelled.failed) each(context, bytes_of_buf(&spelled), bytes_trimmed(note));
+        }
+    }
+    const enum err err = buf_result(&spelled);
+    arena_free(&arena);
+    buf_free(&spelled);
+    return err;
 }

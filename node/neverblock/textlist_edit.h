@@ -14,4 +14,8 @@ enum err textlist_add(struct buf *text, struct bytes value, const char *list, co
 /* ERR_NOT_FOUND: the text has no entry for exactly this value. */
 enum err textlist_remove(struct buf *text, struct bytes value, const char **reason) MUST_USE;
 
+/* Calls `each` for the entries that protect, in their normal spelling and with the comment of their line. */
+typedef void textlist_visitor(void *context, struct bytes entry, struct bytes note);
+enum err textlist_each(struct bytes text, textlist_visitor *each, void *context) MUST_USE;
+
 #endif

@@ -64,8 +64,6 @@ const struct refusal_row refusals_of_sharing[] = {
     {"objection.alone", "it gives the right value, and a correction is made by itself: accept it by its id", NULL},
     {"objection.by-hand", "it is about a whole report, or its value cannot be taken over: correct or recall the object yourself",
      NULL},
-    {"objection.nothing-blocked", "this is no indicator with a value, so there is nothing to stop blocking; nothing was sent",
-     NULL},
     {"proposal.not-acceptable", "the object is no indicator with a single value: correct it yourself", NULL},
     {"outbox.waiting", "earlier publications still wait in the outbox: try again in a moment", NULL},
     {"proposal.other-node", "this node does not know the recipients: accept it at the node that published it", NULL},

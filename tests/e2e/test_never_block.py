@@ -5,6 +5,7 @@ import os
 import subprocess
 
 from lib import OK, REFUSED, check, check_equal, main, must, must_hold, story
+from versions import Version
 from web import enable, listens, token
 
 BAD = ["bad.example.org", "evil.github.com", "45.83.1.9"]
@@ -67,6 +68,22 @@ def spared(place):
     names = {row["name"]: row for row in b("status", "--json").value["never_block"]}
     check({"house", "popular-names", "public-suffixes", "linked-partners"} <= set(names), "status tells of each list", names)
     check(names["public-suffixes"]["date"] > "2020", "with its date", names)
+
+
+@story
+def shared(place):
+    """An entry protects at the agency's other node, which can also remove it. Both engines write the files from their sandbox."""
+    first = Version(place, "first")
+    second = Version(place, "second", sibling_of=first)
+    place.start(first, second, link=False)
+    first("publish", "-", "--to", "self", "--tlp", "green", input=b"supplier.example")
+    blocking = lambda: ["supplier.example" in node("export", "list", "--quiet").text for node in (first, second)]
+    must(lambda: blocking() == [True, True], 30, "both block a value")
+    check_equal(first("never-block", "add", "supplier.example").code, OK, "one protects it")
+    must(lambda: blocking() == [False, False], 30, "neither blocks it", second.log_tail)
+    check_equal(second("never-block", "remove", "supplier.example").code, OK, "the other removes the entry")
+    must(lambda: blocking() == [True, True], 30, "both block it again", first.log_tail)
+    check("supplier.example" not in first("never-block", "show").text, "and the first one's file has lost the line")
 
 
 main()

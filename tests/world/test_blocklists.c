@@ -139,7 +139,7 @@ static void only_changes(void **state) {
     blocker_follow(&blocker, &token);
     const uint64_t position = blocker.told.position;
     said_publish(world, B, (struct said){3, "hidden.example", .how = "--tlp amber --to a"});
-    said_publish(world, A, (struct said){4, "first.example", SAID_BENIGN, .how = "--tlp amber --to b"});
+    said_publish(world, B, (struct said){4, "first.example", SAID_BENIGN, .how = "--tlp amber --to a"});
     blocker_follow(&blocker, &token);
     assert_true(!blocker.told.reset && blocker.told.count == 0 && blocker.told.position == position);
 

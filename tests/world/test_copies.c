@@ -32,22 +32,24 @@ static void recall(struct world *world, size_t node, const char *id) {
     world_run(world, SETTLE);
 }
 
-static void an_unblocking_follows_what_it_disputes(void **state) {
+static void a_dispute_follows_its_subject(void **state) {
     (void)state;
     struct world *world = world_open(2, 1);
     publish(world, A, ID(1), "gate.example", "green");
     publish(world, A, ID(2), "mended.example", "green");
     world_must(world, B, "objection add " ID(2) " --text Ours --unblock");
-    world_must(world, B, "objection add " ID(1) " --text Ours --unblock");
+    world_must(world, B, "objection add " ID(1) " --text OurGate");
     world_run(world, SETTLE);
-    assert_says(world, B, "export stix --from b --tlp-max green", "gate.example");
+    assert_says(world, B, "export stix --from b --tlp-max green", "OurGate");
     assert_silent(world, B, "export stix --from b --type indicator", "Plover");
 
     publish(world, A, ID(1), "gate.example", "amber");
     assert_silent(world, B, "export stix --tlp-max green", "gate.example");
+    assert_silent(world, B, "export stix --tlp-max green", "OurGate");
+    assert_false(world_holds(world, A, "OurGate"));
     assert_says(world, B, "search gate.example --explain --json", "own-benign");
     publish(world, A, ID(2), "right.example", "green");
-    assert_silent(world, B, "export stix --from b", "mended.example");
+    assert_says(world, B, "export list", "right.example");
 
     world_stop(world, B);
     world_start(world, B);
@@ -162,7 +164,7 @@ static void a_file_is_as_private_as_its_content(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(an_unblocking_follows_what_it_disputes),
+    const struct CMUnitTest tests[] = {world_test(a_dispute_follows_its_subject),
                                        world_test(a_copy_in_a_case_ends_with_its_last_source),
                                        world_test(an_earlier_text_has_its_records_label), world_test(unsent_rows_keep_their_label),
                                        world_test(a_file_is_as_private_as_its_content)};

@@ -158,6 +158,8 @@ static void test_faded_values(void **state) {
     (void)state;
     struct world *world = world_open(1, 5);
     struct buf list = {0};
+    assert_int_equal(dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text("version: 1\nstale_after: {}\n"), 0600), OK);
+    world_must(world, A, "reload");
     for (int i = 1; i <= 600; i++) buf_put_format(&list, "185.221.%d.%d\n", i / 200, 1 + i % 200);
     buf_put_text(&list, "ember.example\n");
     buf_put_u8(&list, 0);

@@ -63,10 +63,10 @@ static const struct state {
     {"disputed.example", "reported", .deed = AGAIN, .by = C, .second = {.id = 2, .more = SAID_BENIGN}},
     {"upheld.example", "reported", .deed = AGAIN, .by = B, .second.more = SAID_REVOKED, .also_c = true},
     {"still.example", "reported", .deed = RECALL, .also_c = true},
-    /* This agency decides, for those who may see its word. */
+    /* This agency decides, also for those who may not see its word. */
     {"cleared.example", "own-benign", .deed = AGAIN, .by = A, .second = {.id = 3, .more = SAID_BENIGN}, .also_c = true},
     {"dropped.example", "own-revoked", .deed = AGAIN, .by = A, .second = {.id = 4, .more = SAID_REVOKED}},
-    {"quietly.example", "own-benign", "reported", .deed = AGAIN, .by = A,
+    {"quietly.example", "own-benign", .deed = AGAIN, .by = A,
      .second = {.id = 5, .more = SAID_BENIGN, .how = "--tlp amber --to b"}},
 };
 

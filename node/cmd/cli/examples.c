@@ -89,7 +89,7 @@ static const struct example examples[] = {
     {"See who has received and seen the alerts", "alert status"},
     {"Tell the author that an indicator has a typing error",
      "comment dispute botnet.example --value botnet-c2.example --text 'Our sample calls this name'"},
-    {"Object to an indicator, and stop blocking it here", "objection add portal.example --text 'This is our portal' --unblock"},
+    {"Object to an indicator, and stop blocking it here", "objection add portal.example --text 'This is our portal'"},
     {"See who objects to what", "objection list"},
     {"Leave a comment for your colleagues", "comment add botnet.example --internal --text 'See ticket 17'"},
     {"Read the comments on an object", "comment list botnet.example"},

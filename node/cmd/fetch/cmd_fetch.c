@@ -26,6 +26,8 @@ static struct bytes row_of(struct bytes document) {
 
 static bool is_report(struct bytes row) { return bytes_equal_text(document_string(row, "format"), "report"); }
 
+static bool is_never_block(struct bytes row) { return bytes_equal_text(document_string(row, "format"), "never-block"); }
+
 static void span_put(struct buf *out, struct bytes row, const char *key) {
     char span[HUMAN_BYTES];
     human_span(span, 1000 * document_number(row, key));
@@ -74,6 +76,9 @@ static enum err list_words(struct buf *out, struct bytes document) {
                    document_number(row, "unchanged_s") / DAY_S);
     if (is_report(row))
         print_line(out, "rows", "%" PRIu64 " are with their members, and %" PRIu64 " unreadable", document_number(row, "objects"),
+                   document_number(row, "refused"));
+    else if (is_never_block(row))
+        print_line(out, "entries", "%" PRIu64 ", and %" PRIu64 " refused", document_number(row, "objects"),
                    document_number(row, "refused"));
     else
         print_line(out, "objects", "%" PRIu64 ", and %" PRIu64 " refused; %" PRIu64 " ended", document_number(row, "objects"),
@@ -180,8 +185,9 @@ static enum outcome list_remove(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_document(&client, QUESTION(FETCH, ask_named, asked_text("remove"), asked_text(invocation->arguments[1])),
                                   &document);
-    if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "keep") && !is_report(row_of(bytes_of_buf(&document))))
-        outcome = values_end(&client, row_of(bytes_of_buf(&document)));
+    const struct bytes row = row_of(bytes_of_buf(&document));
+    if (outcome == OUTCOME_SUCCESS && !command_has(invocation, "keep") && !is_report(row) && !is_never_block(row))
+        outcome = values_end(&client, row);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), removed_words);
     client_close(&client);
     buf_free(&document);
@@ -223,6 +229,7 @@ static const struct command_option options[] = {
     {"retain-until", "TIME", "no agency keeps the data after this time", "add"},
     {"personal", NULL, "the list has personal data; purpose, legal basis and retention are required", "add"},
     {"strict", NULL, "refuse STIX objects that violate the standard", "add"},
+    {"never-block", NULL, "it lists what must not be blocked, as lines of text or as a MISP warninglist", "add"},
     {"notify", NULL, "it is a report about affected hosts: give each member of the group its rows, and block nothing", "add"},
     {"type", "TYPE", "with --notify: what is wrong, for rows that do not say it", "add"},
     {"zone", "ZONE", "with --notify: the zone of times that name none", "add"},
@@ -239,7 +246,7 @@ static const struct command_option options[] = {
     {"timeout", "SPAN", "the longest that a download may take; 10m by default", "add"},
     {"replace", NULL, "a list of this name was added before, and gets these settings instead", "add"},
     {"no-wait", NULL, "return before the list has been fetched", "add, now, allow"},
-    {"recall-missing", NULL, "accept the next edition even if little or nothing is left in it", "now"},
+    {"recall-missing", NULL, "accept the next edition even if little is left in it, or it lifts many blocks", "now"},
     {"keep", NULL, "leave the values of the last edition in force", "remove"},
     {0},
 };
@@ -254,7 +261,8 @@ const struct command cmd_fetch = {
         "that leave the list end. If a fetch fails, or brings an edition that is empty, broken or far smaller, the values stay\n"
         "as they are. `show` tells what the last edition took, ended and left out. A redirect to another host is followed once\n"
         "`allow` has named it. `add`, `now` and `allow` wait for the fetch, and exit 3 if it failed. `remove` ends the values.\n"
-        "With --notify and --to group:NAME, the file goes to `comity notify` instead. The rows of one day are one notification.",
+        "With --notify and --to group:NAME, the file goes to `comity notify` instead. The rows of one day are one notification.\n"
+        "With --never-block, the file's names and addresses join the never-block list of this node.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

@@ -1,7 +1,7 @@
 /* The fetch process does one job of the engine (node/engine/tools/fetcher.h), in two halves. A child with the network, the
    credentials and no connection to the node gathers the input in memory. Then this process gives up the network and the files, and
    runs `comity publish` on that input, over a connection on which the engine accepts only the next edition of this list.
-   A report about affected hosts goes to `comity notify` in the same way. */
+   A report about affected hosts goes to `comity notify` in the same way, and a never-block list into a file for the engine. */
 #define _GNU_SOURCE /* memfd_create */
 #include "node/base/texts.h"
 #include "node/base/dir.h"
@@ -16,6 +16,9 @@
 #include "node/formats/json/jsonpick.h"
 #include "node/formats/json/jsontree.h"
 #include "node/formats/table/layouts.h"
+#include "node/neverblock/collect.h"
+#include "node/neverblock/misplist.h"
+#include "node/neverblock/textlist.h"
 #include "node/process/proc.h"
 #include "node/process/program_mark.h"
 #include "node/process/sandbox_program.h"
@@ -314,6 +317,38 @@ static void input_publish(struct fetching *fetching) {
     }
 }
 
+/* --- a never-block list --- */
+
+static enum err never_block_read(struct lists_writer *writer, struct bytes input, struct ask_fetch_done *done) {
+    struct misplist_result misp = {0};
+    struct textlist_result text = {0};
+    const bool json = bytes_begins(bytes_trimmed(input), "{");
+    const enum err err = json ? misplist_write(writer, input, "the list", "list", true, &misp) : OK;
+    if (!json) textlist_write(writer, input, &(struct textlist_options){.file = "the list", .list = "list"}, &text);
+    done->objects = misp.taken + text.taken;
+    done->refused = misp.refused + text.refused;
+    log_escape(done->refusal, sizeof done->refusal, bytes_of_text(json ? misp.problem : text.problem));
+    return err == OK && done->refused > done->objects ? ERR_SYNTAX : err == OK ? lists_write_end(writer) : err;
+}
+
+static void never_block_offer(struct fetching *fetching) {
+    struct ask_fetch_done *done = &fetching->done;
+    struct lists_writer writer = {0};
+    char path[DIR_PATH_MAX];
+    const bool named = dir_path(path, fetching->job.dir, COLLECT_OFFERED) == OK;
+    const int fd = named ? open(path, O_WRONLY | O_CREAT | O_TRUNC | O_CLOEXEC, 0600) : -1;
+    FILE *file = fd >= 0 ? fdopen(fd, "w") : NULL;
+    if (!file) (void)FAIL(fetching, COLLECT_OFFERED " cannot be written: %s", strerror(errno));
+    if (!file || !sandbox_enter_publishing(fetching)) return;
+    done->read = true;
+    const enum err err = never_block_read(&writer, mapped(fetching->input), done);
+    done->published = err == OK && fwrite(writer.out.data, writer.out.size, 1, file) == 1 && fflush(file) == 0;
+    if (!done->published)
+        (void)FAIL(fetching, "it is not taken as a never-block list: %.300s",
+                   err == ERR_SYNTAX ? done->refusal : err_text(err == OK ? ERR_IO : err));
+    buf_free(&writer.out);
+}
+
 /* --- the process --- */
 
 static bool start(struct fetching *fetching) {
@@ -328,7 +363,7 @@ int fetch_main(int parent_fd) {
     static struct fetching fetching;
     struct link_end end;
     if (proc_child_start(&fetching.child, ROLE_FETCH, parent_fd) != OK || !start(&fetching)) return PROC_EXIT_FAILED;
-    if (input_gather(&fetching)) input_publish(&fetching);
+    if (input_gather(&fetching)) (fetching.job.wish.kind == FETCHER_NEVER_BLOCK ? never_block_offer : input_publish)(&fetching);
     const enum err err = link_ask(&fetching.link, QUESTION_OF(FETCH, ask_fetch_done, &fetching.done), &end);
     /* The sandbox leaves the leak checker no way to run. */
     _exit(err == OK ? 0 : PROC_EXIT_FAILED);

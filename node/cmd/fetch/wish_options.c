@@ -138,6 +138,17 @@ static enum outcome report_read(const struct invocation *invocation, struct fetc
     return words->failed ? command_usage(invocation, "an option is too long") : marking_options(invocation, &marks);
 }
 
+/* Nothing is published, so only the options of the download apply. */
+static enum outcome never_block_read(const struct invocation *invocation, struct fetcher_wish *wish) {
+    static const char *const foreign[] = {"notify", "to",     "format",  "column",    "layout",
+                                          "rows",   "member", "max-age", "valid-for", "encoding"};
+    wish->kind = FETCHER_NEVER_BLOCK;
+    for (size_t i = 0; i < sizeof foreign / sizeof *foreign; i++)
+        if (command_has(invocation, foreign[i]))
+            return command_usage(invocation, "--%s does not apply with --never-block", foreign[i]);
+    return OUTCOME_SUCCESS;
+}
+
 /* What `comity publish` is to be told. */
 static enum outcome reading_read(const struct invocation *invocation, const struct origin_url *address, struct fetcher_wish *wish,
                                  struct buf *words) {
@@ -204,7 +215,9 @@ enum outcome wish_options(const struct invocation *invocation, const char *to, s
     if (outcome == OUTCOME_SUCCESS && wish->valid_for_ms > 0 && wish->valid_for_ms < 3 * wish->every_ms)
         outcome = command_usage(invocation, "--valid-for: give at least three times --every, or values end between two fetches");
     if (outcome == OUTCOME_SUCCESS)
-        outcome = notifies ? report_read(invocation, wish, &texts->words) : reading_read(invocation, &address, wish, &texts->words);
+        outcome = command_has(invocation, "never-block") ? never_block_read(invocation, wish)
+                  : notifies                             ? report_read(invocation, wish, &texts->words)
+                                                         : reading_read(invocation, &address, wish, &texts->words);
     if (outcome == OUTCOME_SUCCESS) outcome = selection_read(invocation, wish, texts);
     if (outcome == OUTCOME_SUCCESS) outcome = files_read(invocation, wish);
     if (outcome == OUTCOME_SUCCESS) outcome = proxy_read(invocation, wish);

@@ -175,7 +175,7 @@ const struct command cmd_neverblock = {
     .summary = "manage the allowlist: names and addresses that no firewall, resolver or sensor gets",
     .details =
         "These lists stop a partner from making this agency block its own mail, a public resolver or an update server.\n"
-        "`add` and `remove` change DIR/never-block.txt at this node, with effect at once. '*.name' covers all names below it.\n"
+        "`add` and `remove` change DIR/never-block.txt, with effect at all own nodes. '*.name' covers all names below it.\n"
         "`show` prints the entries of that file, or checks VALUEs. `list` counts the entries of all lists.\n"
         "That file can also exempt a value from all lists (\"block anyway: VALUE\"); `add` deletes that line.\n"
         "`never_block` in DIR/policy.yaml enables MISP warninglists.\n"

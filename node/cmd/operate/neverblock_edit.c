@@ -6,7 +6,6 @@
 #include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/cmd/cli/settings_source.h"
-#include "node/cmd/cli/setup.h"
 #include "node/cmd/operate/neverblock_make.h"
 #include "node/formats/json/document_map.h"
 #include "node/neverblock/collect.h"
@@ -42,10 +41,13 @@ static enum outcome file_read(const struct invocation *invocation, struct buf *t
     return OUTCOME_SUCCESS;
 }
 
-static enum outcome value_edit(const struct invocation *invocation, struct buf *text, const char *value) {
+/* `shared`: the entries from the agency's other nodes. The engine tells them what has left either text. */
+static enum outcome value_edit(const struct invocation *invocation, struct buf *text, struct buf *shared, const char *value) {
     const char *note = command_has(invocation, "note") ? command_value(invocation, "note") : "", *reason = "";
     const enum err err = is_adding(invocation) ? textlist_add(text, bytes_of_text(value), COLLECT_OWN, note, &reason)
                                                : textlist_remove(text, bytes_of_text(value), &reason);
+    if (!is_adding(invocation) && textlist_remove(shared, bytes_of_text(value), &reason) == OK && err == ERR_NOT_FOUND)
+        return OUTCOME_SUCCESS;
     if (err == OK || err == ERR_EXISTS) return OUTCOME_SUCCESS;
     if (err == ERR_SYNTAX) return command_usage(invocation, "%s: %s; nothing was changed", value, reason);
     if (err != ERR_NOT_FOUND) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(err));
@@ -58,13 +60,17 @@ static enum outcome value_edit(const struct invocation *invocation, struct buf *
 }
 
 static enum outcome file_edit(const struct invocation *invocation) {
-    struct buf text = {0};
+    struct buf text = {0}, shared = {0};
     enum outcome outcome = file_read(invocation, &text);
+    const size_t shared_size = dir_read(&shared, invocation->dir, COLLECT_SHARED, COLLECT_OWN_BYTES_MAX) == OK ? shared.size : 0;
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
-        outcome = value_edit(invocation, &text, invocation->arguments[i]);
+        outcome = value_edit(invocation, &text, &shared, invocation->arguments[i]);
     enum err err = text.size > COLLECT_OWN_BYTES_MAX ? ERR_TOO_BIG : OK;
     if (outcome == OUTCOME_SUCCESS && err == OK) err = dir_write(invocation->dir, COLLECT_OWN, bytes_of_buf(&text), 0600);
+    if (outcome == OUTCOME_SUCCESS && err == OK && shared.size < shared_size)
+        err = dir_write(invocation->dir, COLLECT_SHARED, bytes_of_buf(&shared), 0600);
     buf_free(&text);
+    buf_free(&shared);
     if (outcome != OUTCOME_SUCCESS || err == OK) return outcome;
     return command_fail(invocation, command_outcome(err), "%s/" COLLECT_OWN ": %s; nothing was changed", invocation->dir,
                         err_text(err));
@@ -119,15 +125,6 @@ static void result_put(struct buf *out, const struct invocation *invocation, con
     arena_free(&arena);
 }
 
-static bool has_siblings(const struct invocation *invocation) {
-    struct card_file own = {0};
-    size_t nodes = 0;
-    if (setup_own_card(invocation, &own) == OUTCOME_SUCCESS)
-        for (size_t i = 0; i < own.card.agency.node_count; i++) nodes += !own.card.agency.nodes[i].revoked;
-    card_file_free(&own);
-    return nodes > 1;
-}
-
 enum outcome neverblock_edit(const struct invocation *invocation) {
     struct lists *lists = NULL;
     struct buf out = {0};
@@ -144,8 +141,6 @@ enum outcome neverblock_edit(const struct invocation *invocation) {
     access_let_go(&lock);
     for (size_t i = 1; outcome == OUTCOME_SUCCESS && i < invocation->argument_count; i++)
         result_put(&out, invocation, lists, invocation->arguments[i]);
-    if (outcome == OUTCOME_SUCCESS && !invocation->json && has_siblings(invocation))
-        buf_put_text(&out, "Each node has its own list: run this command at your agency's other nodes too.\n");
     command_print_buf(&out);
     buf_free(&out);
     lists_free(lists);
@@ -164,6 +159,11 @@ enum outcome neverblock_show(const struct invocation *invocation) {
     if (outcome != OUTCOME_SUCCESS) return outcome;
     const enum err err = dir_read_path(&text, path, COLLECT_OWN_BYTES_MAX);
     if (err != OK && err != ERR_NOT_FOUND) outcome = command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
+    if (dir_read(&out, invocation->dir, COLLECT_SHARED, COLLECT_OWN_BYTES_MAX) == OK) {
+        buf_put_u8(&text, '\n');
+        buf_put(&text, bytes_of_buf(&out));
+    }
+    buf_clear(&out);
     for (struct bytes rest = bytes_of_buf(&text); outcome == OUTCOME_SUCCESS && rest.size > 0;) {
         const struct bytes line = bytes_trimmed(fields_split(&rest, '\n'));
         struct bytes note = line, entry = bytes_trimmed(fields_split(&note, '#')), freed;
@@ -183,5 +183,6 @@ enum outcome neverblock_show(const struct invocation *invocation) {
     buf_free(&out);
     buf_free(&text);
     if (outcome != OUTCOME_SUCCESS || count > 0) return outcome;
-    return command_fail(invocation, outcome, "note: this node has no entries of its own; `comity never-block add VALUE` adds one");
+    return command_fail(invocation, outcome,
+                        "note: this agency has no entries of its own; `comity never-block add VALUE` adds one");
 }

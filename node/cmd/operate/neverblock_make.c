@@ -32,7 +32,7 @@ static enum outcome make(const struct invocation *invocation, const struct colle
     enum err err = collect(&compact, source, &problems);
     if (err == OK) err = buf_result(&problems.faults);
     const bool refused = problems.faults.size > 0 && (aim == NEVERBLOCK_TRY || aim == NEVERBLOCK_RELOAD);
-    if (err == OK && !refused && out) err = lists_read(out, bytes_of_buf(&compact));
+    if (err == OK && !refused && out) err = collect_join(out, bytes_of_buf(&compact), invocation->dir);
     if (err == OK && !refused && (aim == NEVERBLOCK_RELOAD || aim == NEVERBLOCK_START))
         err = keep(invocation->dir, bytes_of_buf(&compact), bytes_of_buf(&problems.faults));
     if (aim != NEVERBLOCK_TRY) problems_say(invocation, bytes_of_buf(&problems.notes));

@@ -39,7 +39,7 @@ static void faded_show(struct buf *out, struct bytes document) {
     char count[HUMAN_BYTES];
     human_count(count, values);
     if (values > 0)
-        buf_put_format(out, "%-12s %s%s of them %s faded to a score of 0: `stale_after` in policy.yaml stops blocking old values\n",
+        buf_put_format(out, "%-12s %s%s of them %s faded to a score of 0: `stale_after` in policy.yaml can end old blocks sooner\n",
                        "", whole ? "" : "at least ", count, values == 1 ? "has" : "have");
     if (!whole && document_string(document, "faded_state").size > 0)
         buf_put_format(out, "%-12s not all scores are checked yet: `comity status --details` takes the time\n", "");

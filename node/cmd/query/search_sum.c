@@ -124,7 +124,7 @@ static uint64_t objections_put(const struct search_sum *sum, struct buf *out) {
     struct objecting objecting = {out, 0};
     (void)document_each(bytes_of_buf(&sum->objections), "objections", objection_put, &objecting);
     if (out && objecting.count > 0)
-        buf_put_format(out, "  an objection changes no verdict; `comity objection list` shows %s\n",
+        buf_put_format(out, "  another agency's objection changes no verdict here; `comity objection list` shows %s\n",
                        objecting.count > OBJECTIONS_SHOWN ? "these and the others" : "its words");
     return objecting.count;
 }

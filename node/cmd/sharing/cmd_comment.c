@@ -35,8 +35,8 @@ static enum err sent_words(struct buf *out, struct bytes document) {
     const struct bytes unblocked = document_string(document, "unblocked");
     recipient_words(out, document);
     if (unblocked.size > 0)
-        buf_put_format(out, "This agency now calls the value benign. To block it again: comity recall %.*s\n", (int)unblocked.size,
-                       (const char *)unblocked.data);
+        buf_put_format(out, "This agency no longer blocks it. To take the objection back: comity recall %.*s\n",
+                       (int)unblocked.size, (const char *)unblocked.data);
     return buf_result(out);
 }
 
@@ -63,8 +63,7 @@ enum outcome comment_write_run(const struct invocation *invocation, bool dispute
                                     .own_source = asked_text(command_value(invocation, "own-source")),
                                     .disputes = disputes,
                                     .inside = command_has(invocation, "internal"),
-                                    .readers = command_has(invocation, "readers"),
-                                    .unblock = command_has(invocation, "unblock")};
+                                    .readers = command_has(invocation, "readers")};
     struct buf document = {0};
     if (!plans && (ask.text.size == 0 || !pack_utf8_valid(ask.text)))
         return command_usage(invocation, "give the comment with --text TEXT, in UTF-8");
@@ -160,7 +159,7 @@ static const struct command_option options[] = {
     {"text", "TEXT", "your words", "add, propose, dispute"},
     {"value", "VALUE", "the value to add, or the right one", "propose, dispute"},
     {"readers", NULL, "also for the other readers of a group's object, who learn this agency's name", "add, propose, dispute"},
-    {"unblock", NULL, "also stop blocking the value at this agency", "dispute"},
+    {"unblock", NULL, NULL, "dispute"},
     {"internal", NULL, "keep it within this agency", "add, propose, dispute"},
     {"dry-run", NULL, "only say who would get it", "add, propose, dispute"},
     OWN_SOURCE_OPTION("add, propose, dispute, accept"),
@@ -178,8 +177,9 @@ const struct command cmd_comment = {
         "A comment goes to the object's author alone, who learns from it that this agency has read the object. To reply to a\n"
         "comment, give its id. It has the label and restrictions of its object, and this node recalls it when the object ends.\n"
         "`propose` offers a further value for a report or publication. `dispute` says that an object is wrong, and may give the\n"
-        "right value. Neither blocks anything. `accept` takes the comment's id, and sends the value to all the object's\n"
-        "recipients, who do not learn who proposed it. `list` of a report includes the comments on its parts.\n"
+        "right value; this agency then stops blocking the wrong one. Neither blocks anything. `accept` takes the comment's id,\n"
+        "and sends the value to all the object's recipients, who do not learn who proposed it.\n"
+        "`list` of a report includes the comments on its parts.\n"
         "With --readers the author's node passes the comment on to the members that have the object, unless this agency's policy\n"
         "refuses one member. `list` says whether it did. An author says no with `close`, and `comity recall` takes a comment back.",
     .prints_json = true,

@@ -98,7 +98,7 @@ static enum outcome answer_run(const struct invocation *invocation) {
 
 static const struct command_form forms[] = {
     {"list", "[WHICH]", "", list_run, .marks = FORM_LOOKS, .means = "show"},
-    {"add", "OBJECT-ID", "--text TEXT [--value VALUE] [--unblock] [--readers]", add_run},
+    {"add", "OBJECT-ID", "--text TEXT [--value VALUE] [--readers]", add_run},
     {"accept", "WHICH...", "[--proposals] [--reason TEXT]", answer_run, .marks = FORM_WEIGHTY},
     {"decline", "WHICH...", "--reason TEXT [--proposals]", answer_run},
     {0},
@@ -108,7 +108,7 @@ static const struct command_option options[] = {
     {"text", "TEXT", "what is wrong", "add"},
     {"value", "VALUE", "the right value", "add"},
     {"readers", NULL, "also for the object's other readers in its group, who learn this agency's name", "add"},
-    {"unblock", NULL, "also stop blocking the value at this agency", "add"},
+    {"unblock", NULL, NULL, "add"},
     {"internal", NULL, "tell only your colleagues, and not the author", "add"},
     {"dry-run", NULL, "only say who would get it", "add"},
     {"from", "NAME", "the author, if several agencies have an object with that id", "add"},
@@ -130,7 +130,8 @@ const struct command cmd_objection = {
         "objections. Their author has one matter for each publication. WHICH is the id of an objection, comment, object or own\n"
         "publication, or a value; all but the first two mean each open objection to it. `accept` recalls the object, or corrects\n"
         "it if the objection gives the right value, and publishes proposed values as parts of their publication. The recipients\n"
-        "do not learn who objected. Either answer is news for the objector.",
+        "do not learn who objected. Either answer is news for the objector.\n"
+        "An agency does not block the values of an indicator to which it has objected, until it takes that back.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

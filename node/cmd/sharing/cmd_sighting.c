@@ -104,6 +104,8 @@ const struct command cmd_sighting = {
         "The counts add up to a running total for this node, which is sent to the author. If the object was published with\n"
         "`comity publish --sightings audience`, the author forwards the totals, by agency, to all its recipients. The output\n"
         "shows who receives the report (\"to\"). `comity get` shows that in advance, and also shows the totals.\n"
+        "After --false-positive or a disagreement no node of this agency blocks the indicator's values, whoever reports them.\n"
+        "--take-back at the same node ends that, and so does `--opinion agree` at any.\n"
         "With --accept the readers learn that the object was a false positive, but not who reported it.",
     .prints_json = true,
     .options = options,

@@ -6,6 +6,8 @@
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/lifetime.h"
+#include "node/engine/runtime/carried.h"
+#include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/follows.h"
 #include "node/formats/affected/finding_part.h"
@@ -61,6 +63,13 @@ static bool leads_to_blocking(enum policy_exit exit, const struct item *item) {
     return exit == POLICY_BLOCKING || (exit == POLICY_ONEWAY && bytes_equal_text(item->type, "indicator"));
 }
 
+/* A removed partner's recalls no longer arrive, so its mistakes would block for ever. */
+const char *egress_disowned(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]) {
+    if (follows_unblocks(engine, author)) return "group.expelled";
+    const bool heard = author_is_ours(engine, author) || engine_agency(engine, author) || carried_author_name(engine, author);
+    return heard ? NULL : EGRESS_REMOVED_RULE;
+}
+
 bool egress_policy(struct engine *engine, const struct policy_facts *facts, const struct egress *leaving, const char **rule) {
     struct marks marks;
     struct policy_object object;
@@ -70,8 +79,8 @@ bool egress_policy(struct engine *engine, const struct policy_facts *facts, cons
     if (leaving->scope && !scope_takes(leaving->scope, marks.group)) return refused(rule, "group.member");
     /* Refuse an object that is past its retention time, even though it has not been removed from the store yet. */
     if (lifetime_over_here(engine, leaving->head, leaving->item, facts->context.now_ms)) return refused(rule, "expired");
-    if (leads_to_blocking(facts->reader.exit, leaving->item) && follows_unblocks(engine, leaving->author))
-        return refused(rule, "group.expelled");
+    const char *disowned = leads_to_blocking(facts->reader.exit, leaving->item) ? egress_disowned(engine, leaving->author) : NULL;
+    if (disowned) return refused(rule, disowned);
     object.foreign = memcmp(leaving->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     /* Its label is that of its object, perhaps TLP:CLEAR, and a tool may hand on all that has this label. */
     const bool for_people = facts->reader.exit == POLICY_LOCAL || facts->reader.exit == POLICY_CONSOLE;

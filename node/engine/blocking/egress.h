@@ -1,8 +1,8 @@
 /* egress: decides whether a stored object may leave the engine through a given output (an "exit", such as TAXII or a blocklist).
    Every output that shows stored objects calls this module, which asks the policy. An object may not leave if it is past its
    retention, belongs to a group that is out of scope, or has an author that its group has excluded. Exports that block also omit
-   an expelled agency's objects and everything that waits in the quarantine (node/engine/blocking/quarantine.h). A one-way link
-   omits the indicators among them. */
+   the objects of an expelled or removed agency, and everything that waits in the quarantine (node/engine/blocking/quarantine.h). A
+   one-way link omits the indicators among them. */
 #ifndef NODE_EGRESS_H
 #define NODE_EGRESS_H
 
@@ -12,6 +12,8 @@
 #include "node/engine/objects/object.h"
 #include "node/engine/policy/facts.h"
 #include "node/store/store.h"
+
+#define EGRESS_REMOVED_RULE "partner.removed"
 
 struct quarantine_verdict;
 
@@ -25,6 +27,9 @@ struct egress {
     bool findings;              /* as in struct sight */
 };
 struct egress egress_of(const struct object_view *view, const struct scope *scope);
+
+/* The rule by which this author's word blocks nothing any more; null: it does. */
+const char *egress_disowned(const struct engine *engine, const uint8_t author[static AGENCY_ID_BYTES]);
 
 /* Calls policy_decide, but reuses the previous decision if the object is like the previous one in all fields that the policy
    reads. */

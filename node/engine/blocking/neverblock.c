@@ -65,24 +65,32 @@ uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, cons
 
 /* --- the lists --- */
 
-static uint64_t stamp_of(const char *path) {
+static uint64_t stamp_of(const struct engine *engine, const char *name) {
+    char path[DIR_PATH_MAX];
     struct stat about;
-    if (stat(path, &about) != 0) return 0;
+    if (dir_path(path, engine->settings.dir, name) != OK || stat(path, &about) != 0) return 0;
     uint64_t stamp = (uint64_t)about.st_mtim.tv_sec * 1000000000u + (uint64_t)about.st_mtim.tv_nsec;
     return (stamp ^ (uint64_t)about.st_ino << 40 ^ (uint64_t)about.st_size) | 1;
 }
 
-static enum err shipped_read(struct lists **out) {
+static enum err shipped_read(struct lists **out, const struct engine *engine) {
     struct lists_writer writer = {0};
     shipped_write(&writer, true);
     enum err err = lists_write_end(&writer);
-    if (err == OK) err = lists_read(out, bytes_of_buf(&writer.out));
+    if (err == OK) err = collect_join(out, bytes_of_buf(&writer.out), engine->settings.dir);
     buf_free(&writer.out);
     return err;
 }
 
-/* Reads never-block lists in their compact, compiled form from the file `name` in the node's directory. */
-static enum err file_read(struct lists **out, const struct engine *engine, const char *name) {
+static enum err made_read(struct lists **out, const struct engine *engine) {
+    struct buf compact = {0};
+    enum err err = dir_read(&compact, engine->settings.dir, COLLECT_MADE, LISTS_BYTES_MAX);
+    if (err == OK) err = collect_join(out, bytes_of_buf(&compact), engine->settings.dir);
+    buf_free(&compact);
+    return err;
+}
+
+enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name) {
     struct buf compact = {0};
     *out = NULL;
     enum err err = dir_read(&compact, engine->settings.dir, name, LISTS_BYTES_MAX);
@@ -143,14 +151,15 @@ static void lists_changed(struct engine *engine, const struct lists *before) {
         neverblock_of(engine)->anew = true;
 }
 
-/* Reloads the compiled never-block lists from DIR/never-block.made if that file has changed. */
+/* Reloads the compiled never-block lists if one of their files has changed. */
 static enum err refresh(struct engine *engine) {
     struct neverblock *neverblock = neverblock_of(engine);
-    char path[DIR_PATH_MAX];
     struct lists *fresh = NULL;
-    uint64_t stamp = dir_path(path, engine->settings.dir, COLLECT_MADE) == OK ? stamp_of(path) : 0;
-    if (neverblock->lists && (stamp == 0 || stamp == neverblock->stamp)) return OK;
-    enum err err = stamp != 0 ? file_read(&fresh, engine, COLLECT_MADE) : ERR_NOT_FOUND;
+    const uint64_t made = stamp_of(engine, COLLECT_MADE);
+    const uint64_t stamp = made + 3 * stamp_of(engine, COLLECT_SHARED) + 5 * stamp_of(engine, COLLECT_FETCHED);
+    if (neverblock->lists && (stamp == neverblock->stamp || (made == 0 && neverblock->made))) return OK;
+    enum err err = made_read(&fresh, engine);
+    neverblock->made = made != 0;
     neverblock->stamp = stamp;
     buf_clear(&neverblock->skipped);
     if (dir_read(&neverblock->skipped, engine->settings.dir, COLLECT_SKIPPED, COLLECT_SKIPPED_BYTES) != OK)
@@ -159,8 +168,8 @@ static enum err refresh(struct engine *engine) {
         engine_notice(engine, "DIR/" COLLECT_MADE " cannot be used (%s); %s: `comity never-block reload` rebuilds it",
                       err_text(err),
                       neverblock->lists ? "the list stays as it was" : "only the lists that come with the program are in force");
-    if (err != OK && neverblock->lists) return OK;
-    if (err != OK) err = shipped_read(&fresh);
+    if (err != OK && err != ERR_NOT_FOUND && neverblock->lists) return OK;
+    if (err != OK) err = shipped_read(&fresh, engine);
     if (err != OK) return err;
     struct lists *before = neverblock->lists;
     neverblock->lists = fresh;
@@ -247,7 +256,7 @@ static void open_kept(struct engine *engine) {
         (found && partners_read(&neverblock->partners, bytes_of_buf(&kept)) != OK))
         engine_notice(engine, "the partner addresses stored for the never-block list are damaged: the current addresses are used");
     buf_free(&kept);
-    enum err err = file_read(&told, engine, NEVERBLOCK_TOLD);
+    enum err err = neverblock_file_read(&told, engine, NEVERBLOCK_TOLD);
     if (err != OK || !bytes_equal(lists_compact(told), lists_compact(neverblock->lists))) lists_changed(engine, told);
     lists_free(told);
     neverblock->opened = true;

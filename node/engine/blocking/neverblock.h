@@ -1,8 +1,9 @@
 /* neverblock: the engine's never-block list. Only the engine decides whether a value may appear in a file that blocks
    (POLICY_BLOCKING). For such exports, verdicts.h removes listed observables from the item before it leaves the engine.
 
-   The lists come from DIR/never-block.made (collect.h). The file is checked before each export begins and once a second, and is
-   read again if it has changed. The addresses of linked partners come from the links (partners.h).
+   The lists come from DIR/never-block.made (collect.h), the agency's other nodes (node/engine/siblings/shared_neverblock.h) and
+   fetches (neverblock_edition.h). Their files are checked before each export begins and once a second. The addresses of linked
+   partners come from the links (partners.h).
 
    Consumers that keep the objects they received (hooks, feeds) are reset when the verdict on a stored value changes(see
    node/engine/recall/withdrawals/visibility.h). DIR/never-block.told is the list that was in force when they received their
@@ -24,8 +25,9 @@ struct matter_visitor;
 
 struct neverblock {
     struct lists *lists; /* the never-block lists in force; null until neverblock_load */
-    /* fingerprint (time, inode, size) of the file that the lists came from; 0: no file, the shipped lists are in use */
+    /* fingerprint (time, inode, size) of the files that the lists came from; 0: no file, the shipped lists are in use */
     uint64_t stamp;
+    bool made;          /* DIR/never-block.made was among them */
     struct buf skipped; /* the first fault that the start skipped when it made the lists; empty: none */
     struct partners partners;
     struct {
@@ -59,6 +61,8 @@ uint32_t neverblock_why(const struct engine *engine, enum policy_exit exit, cons
 
 /* loads the never-block lists; call before the process enters its sandbox */
 enum err neverblock_load(struct engine *engine) MUST_USE;
+/* Reads lists in their compact form from a file in the node's directory. After an error *out is null. */
+enum err neverblock_file_read(struct lists **out, const struct engine *engine, const char *name) MUST_USE;
 void neverblock_free(struct engine *engine);
 /* reloads the never-block lists if their file has changed; call before an export begins */
 void neverblock_fresh(struct engine *engine);

@@ -4,6 +4,7 @@
 #include "gossip/statements/share.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/recall/recalls.h"
 
@@ -162,47 +163,61 @@ static void jump_note(struct engine *engine, struct store_batch *batch, const st
    be dated on or after the surge's first day; the object's day is computed as it was on arrival. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object) {
     if (object->cursor < entry->first || object->cursor > entry->last) return false;
+    if (entry->reason == QUARANTINE_SUSPENDED) return claim_possible(object->item);
+    if (memcmp(object->author, object->head->agency_id, AGENCY_ID_BYTES) != 0) return false;
     if (entry->reason != QUARANTINE_JUMP) return entry->reason == QUARANTINE_ERRORS;
     return volume_day_of(entry->settled, day_of(object->head->arrived_ms), day_of(object->item->modified_ms)) >= entry->day;
 }
 
-/* --- values that a list flags --- */
+/* --- values in doubt --- */
 
 static bool value_is(const struct quarantine_entry *entry, struct observable value) {
-    return entry->reason == QUARANTINE_FLAGGED && entry->kind == value.kind &&
+    return quarantine_by_value(entry->reason) && entry->kind == value.kind &&
            bytes_equal(bytes_of(entry->value, entry->value_bytes), value.value);
 }
 
-/* Returns the source agency's quarantine entry for this value, which a never-block list flags for review. If the value has no entry
-   of its own, returns the common entry for all such values; null: there is none yet. */
-static struct quarantine_entry *flagged_find(struct quarantine_source *source, struct observable value, uint64_t cursor) {
+/* Returns the source agency's entry for this value and reason. If the value has no entry of its own, returns the common entry for
+   all such values; null: there is none yet. */
+static struct quarantine_entry *doubted_find(struct quarantine_source *source, enum quarantine_reason reason,
+                                             struct observable value, uint64_t cursor) {
     struct quarantine_entry *shared = NULL;
     for (size_t i = source->count; i > 0; i--) {
         struct quarantine_entry *entry = &source->entries[i - 1];
+        if (entry->reason != reason) continue;
         if (value_is(entry, value)) return entry;
-        if (entry->reason == QUARANTINE_FLAGGED && entry->kind == 0 && entry->state != QUARANTINE_ALWAYS &&
-            (entry->state == QUARANTINE_WAITS || cursor <= entry->last))
+        if (entry->kind == 0 && entry->state != QUARANTINE_ALWAYS && (entry->state == QUARANTINE_WAITS || cursor <= entry->last))
             shared = entry;
     }
     return shared;
 }
 
-static void flagged_note(struct engine *engine, const struct quarantine_object *object, struct observable value) {
-    struct lists_verdict verdict = neverblock_judge(engine, value);
-    if (verdict.word != LISTS_FLAGGED) return;
-    struct quarantine_source *source = quarantine_source(engine, object->author);
-    if (!source || always(source, QUARANTINE_FLAGGED)) return;
-    struct quarantine_entry *entry = flagged_find(source, value, object->cursor);
+/* The first reason for which a person has to decide on the value; 0: there is none. */
+static enum quarantine_reason doubt_of(struct engine *engine, const struct quarantine_object *object, struct observable value) {
+    static const enum quarantine_reason reasons[] = {QUARANTINE_FLAGGED, QUARANTINE_PROFILE, QUARANTINE_WIDE};
+    if (memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) == 0) return 0;
+    for (size_t i = 0; i < sizeof reasons / sizeof *reasons; i++) {
+        if (!quarantine_doubts(engine, object, value, reasons[i])) continue;
+        const struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
+        if (!source || !always(source, reasons[i])) return reasons[i];
+    }
+    return 0;
+}
+
+static void doubted_note(struct engine *engine, const struct quarantine_object *object, struct observable value) {
+    const enum quarantine_reason reason = doubt_of(engine, object, value);
+    struct quarantine_source *source = reason ? quarantine_source(engine, object->author) : NULL;
+    if (!source) return;
+    struct quarantine_entry *entry = doubted_find(source, reason, value, object->cursor);
     bool own = source->count < QUARANTINE_VALUES_MAX && value.value.size <= QUARANTINE_VALUE_BYTES_MAX;
     if (!entry || (entry->kind == 0 && own)) {
-        entry = quarantine_entry_new(engine, source, QUARANTINE_FLAGGED, object->cursor);
+        entry = quarantine_entry_new(engine, source, reason, object->cursor);
         if (!entry) return;
         if (own) {
             entry->kind = (uint8_t)value.kind;
             entry->value_bytes = (uint8_t)value.value.size;
             memcpy(entry->value, value.value.data, value.value.size);
         }
-        snprintf(entry->list, sizeof entry->list, "%s", verdict.list);
+        if (reason == QUARANTINE_FLAGGED) snprintf(entry->list, sizeof entry->list, "%s", neverblock_judge(engine, value).list);
     }
     quarantine_entry_grow(engine, source, entry, object->cursor, 1);
 }
@@ -211,21 +226,21 @@ void quarantine_flags(struct engine *engine, const struct page_head *head, uint6
     struct share_facts facts;
     struct item original;
     struct quarantine_object object = {.head = head, .author = head->agency_id, .cursor = cursor, .item = item};
-    if (!lists_flags(neverblock_of(engine)->lists)) return;
     if (bytes_equal_text(item->type, SHARE_TYPE)) {
         if (share_read(&facts, &original, item->text) != OK) return;
         object.author = facts.object.entry.agency_id;
         object.item = &original;
     }
-    if (memcmp(object.author, engine->agency_id, AGENCY_ID_BYTES) == 0) return;
-    for (size_t i = 0; i < object.item->observable_count; i++) flagged_note(engine, &object, object.item->observables[i]);
+    for (size_t i = 0; i < object.item->observable_count; i++) doubted_note(engine, &object, object.item->observables[i]);
+    /* Consumers may have an object that was stored before. */
+    if (quarantine_suspended_note(engine, &object) && cursor <= claims_end(engine)) quarantine_of(engine)->fence = true;
 }
 
 void quarantine_flags_begin(struct engine *engine) {
     for (size_t i = 0; i < quarantine_of(engine)->count; i++)
         for (size_t j = 0; j < quarantine_of(engine)->sources[i]->count; j++) {
             struct quarantine_entry *entry = &quarantine_of(engine)->sources[i]->entries[j];
-            if (entry->reason == QUARANTINE_FLAGGED) entry->objects = entry->census.from = 0;
+            if (quarantine_by_value(entry->reason)) entry->objects = entry->census.from = 0;
         }
 }
 
@@ -234,7 +249,7 @@ void quarantine_flags_end(struct engine *engine, struct store_batch *batch) {
         struct quarantine_source *source = quarantine_of(engine)->sources[i];
         for (size_t j = source->count; j > 0; j--) {
             const struct quarantine_entry *entry = &source->entries[j - 1];
-            bool over = entry->reason == QUARANTINE_FLAGGED && entry->objects == 0 && entry->state == QUARANTINE_WAITS;
+            bool over = quarantine_by_value(entry->reason) && entry->objects == 0 && entry->state == QUARANTINE_WAITS;
             if (over) quarantine_drop(source, batch, entry);
         }
     }
@@ -292,8 +307,7 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
     struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
     for (size_t i = source ? source->count : 0; i > 0; i--) {
         struct quarantine_entry *entry = &source->entries[i - 1];
-        bool held =
-            object->author == object->head->agency_id && object->item->observable_count > 0 && quarantine_range_has(entry, object);
+        bool held = object->item->observable_count > 0 && quarantine_range_has(entry, object);
         for (size_t j = 0; !held && entry->kind != 0 && j < object->item->observable_count; j++)
             held = value_is(entry, object->item->observables[j]);
         if (held) entry_shrink(engine, source, batch, entry);
@@ -303,9 +317,8 @@ void quarantine_withdrawn(struct engine *engine, struct store_batch *batch, cons
 /* --- checks when an object is about to leave --- */
 
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object) {
-    struct quarantine_source *source = source_find(quarantine_of(engine), object->head->agency_id);
-    if (!source || memcmp(object->author, object->head->agency_id, AGENCY_ID_BYTES) != 0) return (struct quarantine_verdict){0};
-    for (size_t i = source->count; i > 0; i--) {
+    struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
+    for (size_t i = source ? source->count : 0; i > 0; i--) {
         const struct quarantine_entry *entry = &source->entries[i - 1];
         bool holds = entry->state == QUARANTINE_WAITS || entry->state == QUARANTINE_REFUSED;
         if (holds && quarantine_range_has(entry, object)) return (struct quarantine_verdict){entry->reason, entry};
@@ -313,14 +326,13 @@ struct quarantine_verdict quarantine_range(struct engine *engine, const struct q
     return (struct quarantine_verdict){0};
 }
 
-static struct quarantine_verdict flagged_verdict(struct engine *engine, const struct quarantine_object *object,
+static struct quarantine_verdict doubted_verdict(struct engine *engine, const struct quarantine_object *object,
                                                  struct observable value) {
-    const struct quarantine_verdict none = {0};
-    if (neverblock_judge(engine, value).word != LISTS_FLAGGED) return none;
-    struct quarantine_source *source = source_find(quarantine_of(engine), object->author);
-    if (source && always(source, QUARANTINE_FLAGGED)) return none;
-    const struct quarantine_entry *entry = source ? flagged_find(source, value, object->cursor) : NULL;
-    return entry && entry->state == QUARANTINE_RELEASED ? none : (struct quarantine_verdict){QUARANTINE_FLAGGED, entry};
+    const enum quarantine_reason reason = doubt_of(engine, object, value);
+    struct quarantine_source *source = reason ? source_find(quarantine_of(engine), object->author) : NULL;
+    const struct quarantine_entry *entry = source ? doubted_find(source, reason, value, object->cursor) : NULL;
+    return entry && entry->state == QUARANTINE_RELEASED ? (struct quarantine_verdict){0}
+                                                        : (struct quarantine_verdict){reason, entry};
 }
 
 /* Returns the quarantine entry that applies to this object if too few agencies report its values (min_sources), or null. */
@@ -352,11 +364,9 @@ bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry
     const struct item *item = object->item;
     if (memcmp(object->author, entry->agency_id, AGENCY_ID_BYTES) != 0 || statement_is(item->type)) return false;
     if (entry->reason == QUARANTINE_SOURCES) return sources_hold(engine, entry, object);
-    if (entry->reason != QUARANTINE_FLAGGED)
-        return item->observable_count > 0 && memcmp(object->head->agency_id, entry->agency_id, AGENCY_ID_BYTES) == 0 &&
-               quarantine_range_has(entry, object);
+    if (!quarantine_by_value(entry->reason)) return item->observable_count > 0 && quarantine_range_has(entry, object);
     for (size_t i = 0; i < item->observable_count; i++)
-        if (flagged_verdict(engine, object, item->observables[i]).entry == entry) return true;
+        if (doubted_verdict(engine, object, item->observables[i]).entry == entry) return true;
     return false;
 }
 
@@ -387,13 +397,12 @@ static struct quarantine_verdict sources_verdict(struct engine *engine, const st
 struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct quarantine_object *object) {
     static struct buf values;
     const struct item *item = object->item;
-    bool judged = lists_flags(neverblock_of(engine)->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0,
-         sources = quarantine_min_sources(engine) > 1;
+    const bool sources = quarantine_min_sources(engine) > 1;
     struct quarantine_verdict verdict = quarantine_range(engine, object), none = {0};
-    if (verdict.reason || item->observable_count == 0 || (!judged && !sources)) return verdict;
+    if (verdict.reason || item->observable_count == 0) return verdict;
     buf_clear(&values);
     for (size_t i = 0; i < item->observable_count; i++) {
-        struct quarantine_verdict flagged = judged ? flagged_verdict(engine, object, item->observables[i]) : none;
+        struct quarantine_verdict flagged = doubted_verdict(engine, object, item->observables[i]);
         if (flagged.reason) verdict = flagged;
         if (!flagged.reason && !sources) return none;
         if (!flagged.reason) value_keep(&values, item->observables[i]);
@@ -403,17 +412,16 @@ struct quarantine_verdict quarantine_verdict(struct engine *engine, const struct
 
 size_t quarantine_item(struct engine *engine, const struct quarantine_object *object, struct item *left) {
     const struct item *item = object->item;
-    bool judged = lists_flags(neverblock_of(engine)->lists) && memcmp(object->author, engine->agency_id, AGENCY_ID_BYTES) != 0;
     const struct quarantine_entry *entry = quarantine_min_sources(engine) > 1 ? sources_decided(engine, object) : NULL;
     bool sources = quarantine_min_sources(engine) > 1 &&
                    !(entry && (entry->state == QUARANTINE_RELEASED || entry->state == QUARANTINE_ALWAYS));
     /* this function takes quarantined values out of an object with several values; an object with a single value is held back whole
        or not at all */
-    if (item->observable_count < 2 || (!judged && !sources)) return 0;
+    if (item->observable_count < 2) return 0;
     *left = *item;
     left->observable_count = 0;
     for (size_t i = 0; i < item->observable_count; i++) {
-        bool waits = judged && flagged_verdict(engine, object, item->observables[i]).reason;
+        bool waits = doubted_verdict(engine, object, item->observables[i]).reason;
         if (!waits && sources) waits = !quarantine_confirmed(engine, object->author, item->observables[i]);
         if (!waits) left->observables[left->observable_count++] = item->observables[i];
     }
@@ -489,9 +497,7 @@ static bool volumes_write(struct engine *engine, size_t most) {
 }
 
 /* Resets the consumers: they may have received objects that are now held back, or skipped objects that are now released. */
-static void fence(struct engine *engine) {
-    if (recalls_of(engine)->writing) return;
-    struct store_batch *batch = store_batch_new(engine->store);
+void quarantine_fence(struct engine *engine, struct store_batch *batch) {
     quarantine_of(engine)->fence = false;
     quarantine_of(engine)->fences++;
     quarantine_of(engine)->fence_due_ms = 0;
@@ -502,9 +508,10 @@ static void fence(struct engine *engine) {
 void quarantine_pump(struct engine *engine) {
     struct quarantine *all = quarantine_of(engine);
     uint64_t now_ms = engine_monotonic_ms(engine);
-    if (all->fence || (all->fence_due_ms != 0 && now_ms >= all->fence_due_ms)) fence(engine);
-    quarantine_survey(engine, now_ms);
     quarantine_walk_pump(engine, now_ms);
+    const bool due = all->fence || (all->fence_due_ms != 0 && now_ms >= all->fence_due_ms);
+    if (due && !recalls_of(engine)->writing) quarantine_fence(engine, store_batch_new(engine->store));
+    quarantine_survey(engine, now_ms);
     if (now_ms < all->due_ms) return;
     all->due_ms = volumes_write(engine, TURN_VOLUMES) ? now_ms : now_ms + EVERY_MS;
 }
@@ -518,5 +525,6 @@ void quarantine_free(struct engine *engine) {
         free(all->sources[i]);
     }
     free(all->sources);
+    lists_free(all->profile);
     *all = (struct quarantine){0};
 }

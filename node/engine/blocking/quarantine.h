@@ -2,16 +2,18 @@
    stays readable everywhere (search, feeds, TAXII, csv). Only exports that block or raise alarms (POLICY_BLOCKING) and
    one-way links omit it, until `comity held release` releases it.
 
-   There are four reasons for quarantine (quarantine_row.h):
+   These are the reasons for quarantine (quarantine_row.h):
    - jump: the source publishes far more than it ever did (volume.h). All objects of the jump wait, as one entry.
    - flagged: a list flags the value (node/neverblock/). Only this value waits; other values of the same object block.
+   - profile, wide: likewise for a value of this agency's profile, and for a wide network (quarantine_doubts.c).
+   - suspended: the author is suspended. All indicators of one suspension wait, as one entry.
    - sources: fewer agencies assert the value than the policy's min_sources. The value waits for another agency or for a person.
    - errors: others know that many of the source's reports of one day are false (node/engine/sources/misreports.h). All objects
      since the first false report wait, as one entry.
    This agency's own publications are not held back, because a person here decided on them. An object that was passed on with its
    author's proof does not count as part of a jump, because the agency that passes it on cannot forge it.
 
-   An entry costs the same for one object and for ten million: jump and errors entries are ranges of cursors. Whether an object
+   An entry costs the same for one object and for ten million: an entry has one value, or a range of cursors. Whether an object
    waits is decided when it is about to leave, from its source's entries alone. An entry's count is updated when objects arrive and
    are removed. The entry is deleted with its last object.
 
@@ -41,6 +43,7 @@
 struct client;
 struct engine;
 struct frame;
+struct lists;
 struct object_view;
 
 /* The quarantine's state for one agency that publishes to this node. */
@@ -76,12 +79,13 @@ struct quarantine_walk {
     uint64_t at, end;
     uint64_t due_ms; /* monotonic time of the next step of the quarantine's background scan of stored objects */
     bool lists_known;
-    uint64_t stamp;            /* fingerprint of the never-block lists' file when it was last examined */
-    uint8_t lists[HASH_BYTES]; /* hash of the never-block lists as last examined; all zero: the lists flag no value for review */
+    uint64_t stamp;            /* fingerprint of the never-block lists' file and the profile when last examined */
+    uint8_t lists[HASH_BYTES]; /* hash of both as last examined; all zero: they hold no value back */
 };
 
 struct quarantine {
     struct crowds reporters; /* of values, for min_sources */
+    struct lists *profile;   /* the names and networks of this agency's profile that a partner's word does not block; may be null */
     /* the publishing agencies, in order of first appearance; at most LIMIT_AGENCIES are pinned at a time */
     struct quarantine_source **sources;
     size_t count, capacity, last; /* last: index of the publishing agency whose quarantine state was looked up last */
@@ -122,6 +126,8 @@ enum err quarantine_load(struct engine *engine) MUST_USE;
 /* frees the quarantine's state; also writes its pending changes, so call it before the store is closed */
 void quarantine_free(struct engine *engine);
 void quarantine_pump(struct engine *engine);
+/* Commits the batch, with a reset of the consumers of blocking exports. No removal of objects may be under way. */
+void quarantine_fence(struct engine *engine, struct store_batch *batch);
 
 /* Updates the quarantine for a new item. Called for each item of a page that is being stored with this batch. */
 void quarantine_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *arrived);
@@ -204,24 +210,32 @@ void quarantine_errors_found(struct engine *engine, const struct quarantine_erro
 void quarantine_errors_arrived(struct engine *engine, const struct quarantine_object *object);
 void quarantine_errors_why(const struct engine *engine, char *out, size_t size, const struct quarantine_entry *entry);
 
+/* --- quarantine_doubts.c --- */
+void quarantine_profile_read(struct engine *engine);
+/* Does this reason, one of quarantine_by_value, apply to the value of another author's object? Reads no page. */
+bool quarantine_doubts(struct engine *engine, const struct quarantine_object *object, struct observable value,
+                       enum quarantine_reason reason);
+/* Holds the object back if it arrived while its author was suspended. True: it was not held back for that before. */
+bool quarantine_suspended_note(struct engine *engine, const struct quarantine_object *object);
+
 /* --- quarantine_walk.c --- */
+/* The rules have changed: resets the consumers, and makes the entries for the stored objects in the background. */
+void quarantine_rescan(struct engine *engine);
 enum err quarantine_walk_load(struct engine *engine) MUST_USE;
 void quarantine_walk_pump(struct engine *engine, uint64_t now_ms);
 
 /* --- used only by the files of this folder --- */
-/* Creates quarantine entries for those values of a stored item that a never-block list flags for review. To recount all stored
-   items, call quarantine_flags_begin before the first item and quarantine_flags_end after the last. */
+/* Creates quarantine entries for those values of a stored item that are in doubt, and for a suspended author. To recount all
+   stored items, call quarantine_flags_begin before the first item and quarantine_flags_end after the last. */
 void quarantine_flags(struct engine *engine, const struct page_head *head, uint64_t cursor, const struct item *item);
 void quarantine_flags_begin(struct engine *engine);
 void quarantine_flags_end(struct engine *engine, struct store_batch *batch);
-/* Reports whether the object is held back with a whole range of its agency's objects, for a surge in volume or for false
-   reports. */
+/* Reports whether the object is held back with a whole range of its agency's objects. */
 struct quarantine_verdict quarantine_range(struct engine *engine, const struct quarantine_object *object);
 /* Creates a quarantine entry for this source, in the state of waiting for a decision. Null: out of memory. */
 struct quarantine_entry *quarantine_entry_new(struct engine *engine, struct quarantine_source *source,
                                               enum quarantine_reason reason, uint64_t cursor);
-/* True if the object lies in the range of objects that this quarantine entry holds back. Applies to entries for a surge in an
-   agency's volume or for its false reports. */
+/* True if the object lies in the range of objects that this quarantine entry holds back. False for an entry of values. */
 bool quarantine_range_has(const struct quarantine_entry *entry, const struct quarantine_object *object);
 /* True if this quarantine entry covers the object, whatever the entry's reason. It may read pages: only a walk's view stays. */
 bool quarantine_entry_holds(struct engine *engine, const struct quarantine_entry *entry, const struct quarantine_object *object);

@@ -49,6 +49,14 @@ void quarantine_why(const struct engine *engine, char out[static QUARANTINE_WHY_
         else
             snprintf(out, QUARANTINE_WHY_BYTES, "a list flags its value, which may be popular or harmless");
         break;
+    case QUARANTINE_PROFILE:
+        snprintf(out, QUARANTINE_WHY_BYTES, "blocking %.150s would cut off hosts of this agency's profile",
+                 value[0] ? value : "its value");
+        break;
+    case QUARANTINE_WIDE:
+        snprintf(out, QUARANTINE_WHY_BYTES, "%.150s is wider than /16, or /32 in IPv6", value[0] ? value : "its network");
+        break;
+    case QUARANTINE_SUSPENDED: snprintf(out, QUARANTINE_WHY_BYTES, "it arrived while its author was suspended"); break;
     case QUARANTINE_SOURCES:
         snprintf(out, QUARANTINE_WHY_BYTES, "fewer agencies assert the value than min_sources of the policy requires");
         break;
@@ -121,7 +129,7 @@ static void entry_put(struct engine *engine, struct buf *out, const struct quara
     struct examples examples = {0};
     char why[QUARANTINE_WHY_BYTES], value[QUARANTINE_VALUE_BYTES_MAX + 1];
     const struct quarantine_verdict verdict = {entry->reason, entry};
-    if (entry->state != QUARANTINE_ALWAYS && (entry->reason == QUARANTINE_JUMP || entry->reason == QUARANTINE_ERRORS))
+    if (entry->state != QUARANTINE_ALWAYS && !quarantine_by_value(entry->reason) && entry->reason != QUARANTINE_SOURCES)
         examples_range(engine, entry, &examples);
     if (entry->state != QUARANTINE_ALWAYS && entry->reason == QUARANTINE_SOURCES) examples_ends(engine, entry, &examples);
     if (entry->state != QUARANTINE_ALWAYS && entry->kind != 0) examples_value(engine, entry, &examples);

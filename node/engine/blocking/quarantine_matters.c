@@ -77,11 +77,21 @@ struct quarantine_seen quarantine_seen_by(struct engine *engine, struct quaranti
 /* --- matters --- */
 
 /* Whoever is told of the entry may see an object with its value. */
-static void flagged_say(struct matter *matter, const struct quarantine_entry *entry, const char *author) {
+static void value_say(struct matter *matter, const struct quarantine_entry *entry, const char *author) {
     char value[QUARANTINE_VALUE_BYTES_MAX + 1];
     quarantine_value_text(value, sizeof value, entry);
-    matter_cause(matter, "held.flagged", "the list %s flags %.150s, which %s published: it is quarantined from blocking exports",
-                 entry->list, value[0] ? value : "a value", author);
+    const char *shown = value[0] ? value : "a value";
+    if (entry->reason == QUARANTINE_PROFILE)
+        matter_cause(matter, "held.profile",
+                     "%s published %.150s, which has hosts of this agency's profile: it is quarantined from blocking exports",
+                     author, shown);
+    else if (entry->reason == QUARANTINE_WIDE)
+        matter_cause(matter, "held.wide", "%s published %.150s, a very wide network: it is quarantined from blocking exports",
+                     author, shown);
+    else
+        matter_cause(matter, "held.flagged",
+                     "the list %s flags %.150s, which %s published: it is quarantined from blocking exports", entry->list, shown,
+                     author);
 }
 
 static void entry_tell(struct engine *engine, const struct matter_visitor *visitor, const struct quarantine_entry *entry) {
@@ -106,8 +116,11 @@ static void entry_tell(struct engine *engine, const struct matter_visitor *visit
         quarantine_errors_why(engine, why, sizeof why, entry);
     else
         snprintf(why, sizeof why, "many reports that %s published are known to be false", name);
-    if (entry->reason == QUARANTINE_FLAGGED) {
-        flagged_say(&matter, entry, name);
+    if (quarantine_by_value(entry->reason)) {
+        value_say(&matter, entry, name);
+    } else if (entry->reason == QUARANTINE_SUSPENDED) {
+        matter_cause(&matter, "held.suspended",
+                     "%s published indicators while it was suspended: they are quarantined from blocking exports", name);
     } else {
         matter_cause(&matter,
                      entry->reason == QUARANTINE_JUMP ? (exact ? "held.jump" : "held.jump.least")

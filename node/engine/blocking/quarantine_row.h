@@ -13,13 +13,20 @@
 
 /* Why a quarantine entry holds objects back. These numbers are stored on disk, so they must not change. */
 enum quarantine_reason {
-    QUARANTINE_JUMP = 1,    /* the agency suddenly publishes far more values in a day than it ever did */
-    QUARANTINE_FLAGGED = 2, /* a list flags the value for a person's review, for example because it is a popular name */
-    QUARANTINE_SOURCES = 3, /* reason for quarantine: fewer agencies report the value than the policy requires for blocking it */
-    QUARANTINE_ERRORS = 4,  /* reason for quarantine: other agencies have shown many of this agency's reports to be false */
-    QUARANTINE_REASON_END = 5
+    QUARANTINE_JUMP = 1,      /* the agency suddenly publishes far more values in a day than it ever did */
+    QUARANTINE_FLAGGED = 2,   /* a list flags the value for a person's review, for example because it is a popular name */
+    QUARANTINE_SOURCES = 3,   /* reason for quarantine: fewer agencies report the value than the policy requires for blocking it */
+    QUARANTINE_ERRORS = 4,    /* reason for quarantine: other agencies have shown many of this agency's reports to be false */
+    QUARANTINE_PROFILE = 5,   /* blocking the value would cut off a name or address of this agency's profile */
+    QUARANTINE_WIDE = 6,      /* the value is a network wider than /16, or /32 in IPv6 */
+    QUARANTINE_SUSPENDED = 7, /* the indicators arrived while their author was suspended */
+    QUARANTINE_REASON_END = 8
 };
-/* Returns the name of a reason for quarantine: "jump", "flagged", "sources" or "errors"; null for an unknown number. */
+/* Does an entry with this reason hold single values? The others hold whole objects. */
+static inline bool quarantine_by_value(enum quarantine_reason reason) {
+    return reason == QUARANTINE_FLAGGED || reason == QUARANTINE_PROFILE || reason == QUARANTINE_WIDE;
+}
+/* Returns the name of a reason for quarantine, such as "jump"; null for an unknown number. */
 const char *quarantine_reason_name(enum quarantine_reason reason);
 
 /* A person's decision on a quarantine entry. These numbers are stored on disk, so they must not change. */
@@ -68,8 +75,8 @@ struct quarantine_entry {
     uint32_t settled;
     /* QUARANTINE_JUMP: the agency's number of values on a usual day; QUARANTINE_ERRORS: the number of false reports */
     uint32_t usual;
-    /* If the quarantine entry is for a flagged value (QUARANTINE_FLAGGED), `kind` and `value` give that value; kind 0 means that
-       the entry covers all flagged values that have no entry of their own. If it is for false reports (QUARANTINE_ERRORS), `kind`
+    /* If the quarantine entry is for a value (quarantine_by_value), `kind` and `value` give that value; kind 0 means that
+       the entry covers all such values that have no entry of their own. If it is for false reports (QUARANTINE_ERRORS), `kind`
        is 0 and `value` holds the ids of the agencies that call the reports false. `list` names the never-block list that contains
        the values. */
     uint8_t kind, value_bytes;

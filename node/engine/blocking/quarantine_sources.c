@@ -1,6 +1,7 @@
 /* Implements the policy setting min_sources: counts the agencies that report a value, and each agency's objects that are
    quarantined until another agency reports their values too. None of this runs unless the policy sets min_sources. */
 #include "node/engine/objects/walk.h"
+#include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -34,7 +35,7 @@ static unsigned weight_of(const struct engine *engine, const uint8_t *agency_id)
     const struct policy_settings *policy = &engine->policy;
     if (memcmp(agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0)
         return policy->own.counts_said ? policy->own.counts_as : policy->min_sources;
-    if (follows_unblocks(engine, agency_id)) return 0;
+    if (egress_disowned(engine, agency_id)) return 0;
     const struct policy_agency *agency = policy_settings_agency(policy, engine_agency_name(engine, agency_id));
     return agency && agency->counts_said ? agency->counts_as : 1;
 }

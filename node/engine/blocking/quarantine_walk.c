@@ -1,11 +1,12 @@
 /* Counts previously stored objects in the background, one page at a time:
    - once, the objects that an older version stored. They show the usual volume of each partner, so that a jump is detected from the
      first day.
-   - after the lists' flagged values have changed, the stored objects that must now wait.
+   - after the lists' flagged values or this agency's profile have changed, the stored objects that must now wait.
    A walk that a restart interrupted begins again. Volumes then count some objects twice, which makes the limits a little more
    lenient. */
 #include "crypto/units.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/policy/constituency.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/base/clock.h"
@@ -26,22 +27,32 @@ static void scan_begin(struct engine *engine, bool volumes, bool flags) {
     if (flags) quarantine_flags_begin(engine);
 }
 
-/* Starts a background scan of the stored objects for flagged values, if the never-block lists have changed since the last such
-   scan. */
+void quarantine_rescan(struct engine *engine) {
+    scan_begin(engine, false, true);
+    quarantine_of(engine)->fence |= last_cursor(engine) > 0;
+}
+
+/* Starts a scan for values in doubt, if the never-block lists or the profile have changed since the last one. */
 static void lists_look(struct engine *engine) {
     struct quarantine_walk *walk = &quarantine_of(engine)->walk;
     const struct lists *lists = neverblock_of(engine)->lists;
     struct buf counted = {0};
-    if (walk->lists_known && walk->stamp == neverblock_of(engine)->stamp) return;
+    const uint64_t stamp = neverblock_of(engine)->stamp + constituency_of(engine)->stamp;
+    if (walk->lists_known && walk->stamp == stamp) return;
     walk->lists_known = true;
-    walk->stamp = neverblock_of(engine)->stamp;
+    walk->stamp = stamp;
+    quarantine_profile_read(engine);
+    const struct lists *profile = quarantine_of(engine)->profile;
+    const struct bytes nothing = bytes_of(NULL, 0);
     memset(walk->lists, 0, sizeof walk->lists);
-    if (lists_flags(lists)) hash_of(walk->lists, "comity-held-lists", lists_compact(lists), bytes_of(NULL, 0));
+    if (lists_flags(lists) || profile)
+        hash_of(walk->lists, "comity-held-lists", lists_flags(lists) ? lists_compact(lists) : nothing,
+                profile ? lists_compact(profile) : nothing);
     bool found;
     const enum err err = rows_get(engine->store, ROW_KEY(ROW_QUARANTINE_LISTS), &counted, &found);
     static const uint8_t none[HASH_BYTES];
     struct bytes before = found ? bytes_of_buf(&counted) : bytes_of(none, HASH_BYTES);
-    if (err != OK || !bytes_equal(before, bytes_of(walk->lists, HASH_BYTES))) scan_begin(engine, false, true);
+    if (err != OK || walk->flags || !bytes_equal(before, bytes_of(walk->lists, HASH_BYTES))) quarantine_rescan(engine);
     buf_free(&counted);
 }
 

@@ -2,13 +2,21 @@
 
 #include "crypto/units.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/objects/list_note.h"
+#include "node/engine/runtime/carried.h"
 #include "node/engine/runtime/runtime.h"
+
+static unsigned days_of(const struct engine *engine, enum observable_kind kind) {
+    static const unsigned defaults[OBSERVABLE_KIND_COUNT] = {
+        [OBSERVABLE_IPV4] = 90, [OBSERVABLE_IPV6] = 90, [OBSERVABLE_URL] = 180, [OBSERVABLE_DOMAIN] = 365};
+    return engine->policy.stale.given ? engine->policy.stale.days[kind] : defaults[kind];
+}
 
 /* The fewest days after which some kind of value goes stale; 0: none does. */
 static unsigned days_least(const struct engine *engine) {
     unsigned least = 0;
     for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) {
-        const unsigned days = engine->policy.stale.days[kind];
+        const unsigned days = days_of(engine, (enum observable_kind)kind);
         if (days != 0 && (least == 0 || days < least)) least = days;
     }
     return least;
@@ -18,8 +26,9 @@ static uint64_t today(const struct engine *engine) { return engine_wall_ms(engin
 static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days < today(engine); }
 
 bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind) {
-    const unsigned days = engine->policy.stale.days[kind];
+    const unsigned days = days_of(engine, kind);
     if (days == 0 || !over(engine, view->head.arrived_ms, days)) return false;
+    if (!engine->policy.stale.given && list_note_in_edition(engine, &view->head)) return false;
     return !stale_of(engine)->renewed_ms || over(engine, stale_of(engine)->renewed_ms(engine, view), days);
 }
 
@@ -34,10 +43,19 @@ void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_B
     stale_of(engine)->revived |= !known || over(engine, head.arrived_ms, days);
 }
 
+/* May any stored report be stale today? What a one-way link carries is as old as it was at the outer node. */
+static bool any_possible(const struct engine *engine) {
+    const unsigned days = days_least(engine);
+    struct page_head first;
+    if (days == 0) return false;
+    const enum err err = store_page_head(engine->store, 1, &first);
+    return err != ERR_NOT_FOUND && (err != OK || carried_of(engine)->author_count > 0 || over(engine, first.arrived_ms, days));
+}
+
 void stale_terms_put(struct buf *out, const struct engine *engine) {
-    if (days_least(engine) == 0) return;
+    if (!any_possible(engine)) return;
     buf_put_u64(out, today(engine));
-    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) buf_put_u32(out, engine->policy.stale.days[kind]);
+    for (size_t kind = 0; kind < OBSERVABLE_KIND_COUNT; kind++) buf_put_u32(out, days_of(engine, (enum observable_kind)kind));
 }
 
 void stale_work(struct engine *engine) {

@@ -1,5 +1,6 @@
 /* stale: the policy's `stale_after` ends the blocking of a value by a report that has no end date and was not repeated for a time.
-   A report counts from its arrival at this node, or from its last renewal (node/engine/sources/renewals.h).
+   A report counts from its arrival at this node, or from its last renewal (node/engine/sources/renewals.h). Without that setting,
+   an address blocks for 90 days, a URL for 180 and a name for 365, and what is in a list's current edition for as long as it is.
 
    Reports go stale only at midnight UTC. So those who keep a blocking export start again once a day, and need no clock of their
    own. They also do when a stale report is renewed, at most once in STALE_REVIVED_MS. */
@@ -25,7 +26,7 @@ MODULE_STATE(stale);
 bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind);
 /* An item of this block is being renewed. `before_ms`: its last renewal so far; 0: none. */
 void stale_renewed(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t before_ms);
-/* Appends all that decides which reports are stale today; nothing if the policy lets none go stale. */
+/* Appends all that decides which reports are stale today; nothing if none can be. */
 void stale_terms_put(struct buf *out, const struct engine *engine);
 void stale_work(struct engine *engine);
 

@@ -3,10 +3,12 @@
 #include "node/engine/blocking/egress.h"
 #include "node/engine/blocking/neverblock.h"
 #include "node/engine/blocking/overrules.h"
+#include "node/engine/blocking/own_word.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/blocking/stale.h"
 #include "node/engine/objects/versions.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/policy/lifetime.h"
 #include "node/engine/policy/reading_facts.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/export/export_value.h"
@@ -80,33 +82,11 @@ static bool sees(struct verdict_reader *reader, const struct object_view *view, 
 
 /* --- benign verdicts and revocations --- */
 
-/* PAP limits what may be done with a value, and not blocking it does nothing. So this agency's own benign verdict or revocation
-   counts for a reader whom only its PAP label keeps from seeing it. */
-static bool sees_without_pap(struct verdict_reader *reader, struct object_view *view) {
-    struct marks marks;
-    struct buf others = {0};
+/* This agency's own word against blocking a value holds for all its readers, also for those who may not see the object. */
+static bool sees_cancel(struct verdict_reader *reader, const struct object_view *view) {
     const char *rule;
-    const struct bytes given = view->item.marks;
-    if (!is_own(reader, view) || given.size == 0 || marks_decode(&marks, given) != OK || marks.pap == PAP_NONE) return false;
-    marks.pap = PAP_NONE;
-    bool seen = marks_empty(&marks) || marks_write(&others, &marks) == OK;
-    view->item.marks = bytes_of_buf(&others);
-    seen = seen && sees(reader, view, &rule);
-    view->item.marks = given;
-    buf_free(&others);
-    return seen;
-}
-
-/* Nor is this agency's own word against blocking a value void for a tool that would not get the object. */
-static bool sees_cancel(struct verdict_reader *reader, struct object_view *view) {
-    const struct scope *given = reader->sight.scope;
-    struct scope whole = given ? *given : (struct scope){.any = true};
-    const char *rule;
-    whole.withheld = 0;
-    if (is_own(reader, view)) reader->sight.scope = &whole;
-    const bool seen = sees(reader, view, &rule) || sees_without_pap(reader, view);
-    reader->sight.scope = given;
-    return seen;
+    if (!is_own(reader, view)) return sees(reader, view, &rule);
+    return !lifetime_over_here(reader->engine, &view->head, &view->item, reader->sight.facts.context.now_ms);
 }
 
 static bool cancel_stands(void *context, uint64_t cursor) {
@@ -133,6 +113,8 @@ static enum verdict_reason overruled(struct verdict_reader *reader, const struct
     const uint8_t *us = reader->engine->agency_id;
     const uint64_t modified_ms = report->item.modified_ms;
     const bool own = is_own(reader, report);
+    const uint64_t objected_ms = own_word_ms(reader->engine, report, value);
+    if (objected_ms != 0 && (!own || objected_ms >= modified_ms)) return VERDICT_OWN_BENIGN;
     if (!reader->followed) overrules_take_value(reader->engine, value);
     if (cancelled(reader, value, us, VERDICT_BENIGN, own ? modified_ms : 0)) return VERDICT_OWN_BENIGN;
     if (own) return VERDICT_UNREPORTED;

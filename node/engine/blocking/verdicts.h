@@ -4,13 +4,14 @@
    This file: decides, for a value and a reader, between block, detect only, context only and harmless (node/assess/verdict.h).
    Every part of the node that acts on values asks here.
 
-   Only objects that the reader may see count. Each report is weighed in this order: what its text says, its period of validity,
+   Only reports that the reader may see count. Each report is weighed in this order: what its text says, its period of validity,
    whether it is overruled, special values and never-block lists, the policy for blocking exports and for stale reports, the
    quarantine.
 
    A report is overruled by a benign verdict of its own author that is not older. A partner's report is also overruled by any
    benign verdict of this agency, and by a revocation of this agency from after the start of its validity. A verdict on a network
-   covers its addresses. A benign verdict counts only in its period of validity.
+   covers its addresses. A benign verdict counts only in its period of validity. This agency's objection to an indicator counts as
+   its benign verdict (own_word.h). What this agency says holds for every reader, whatever its label.
 
    All functions here may read pages. The views given to them must point into the caller's memory.
 

@@ -3,7 +3,6 @@
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/hearers.h"
 #include "node/engine/comments/onward.h"
-#include "node/engine/comments/unblocking.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/comments/news_read.h"
 #include "node/engine/memory/siblings.h"
@@ -30,13 +29,11 @@ struct sending {
     bool for_readers; /* that was asked for */
     struct hearers hearers;
     char warning[STRICTER_REASON_BYTES];
-    struct unblocking unblocking;
 };
 
 static void sending_free(struct engine *engine, struct sending *sending) {
     if (!sending) return;
     publisher_drop(engine, &sending->publication);
-    unblocking_drop(engine, &sending->unblocking);
     buf_free(&sending->encoded);
     buf_free(&sending->proposed);
     hearers_free(&sending->hearers);
@@ -217,20 +214,18 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     struct buf document = {0}, room = {0};
     if (warning[0] && !agency_is_own(engine, comment->author)) stricter_warned(&sending->publication.user);
     enum err err = draft_add(engine, client, &sending->publication, bytes_of_buf(&sending->encoded), 0, warning);
-    const bool unblocks = comment->disputes && ((const struct ask_comment *)frame->record)->unblock;
-    if (err == OK && unblocks)
-        err = unblocking_make(engine, client, &sending->said->subject, &sending->publication.user, &sending->unblocking);
     if (err == OK && comment->readers.size > 0) hearers_record(&sending->hearers, engine, client, sending->item.id);
     if (err == OK) err = draft_commit(engine, client, &sending->publication);
-    if (err == OK && unblocks) err = draft_commit(engine, client, &sending->unblocking.publication);
     if (err != OK) return err;
     if (!comment->addressed) /* it is news to colleagues only */
         (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, sending->item.id, 0),
                              engine_wall_ms(engine));
+    const struct item *subject = &sending->said->subject.item;
+    const bool unblocks = comment->disputes && bytes_equal_text(subject->type, "indicator") && subject->observable_count > 0;
     const struct schema_list names = readers_names(engine, sending, &room);
     document_map(&document, READERS_KEYS(sending, names), KEY("id", sending->id), KEY("tlp", tlp_name(sending->terms.tlp)),
-                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""),
-                 KEY_IF(unblocks, KEY("unblocked", sending->unblocking.id)), KEY_IF(warning[0], KEY("warning", warning)));
+                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""), KEY_IF(unblocks, KEY("unblocked", sending->id)),
+                 KEY_IF(warning[0], KEY("warning", warning)));
     buf_free(&room);
     return draft_answer(engine, client, frame->tag, &document);
 }

@@ -1,6 +1,5 @@
 #include "node/engine/comments/following.h"
 
-#include "node/base/moment.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/comments/onward.h"
 #include "node/engine/objects/object.h"
@@ -13,7 +12,6 @@
 #include "node/formats/markings/marking.h"
 #include "node/formats/stix/correction.h"
 #include "node/formats/stix/file_object.h"
-#include "node/formats/values/values_within.h"
 
 #define AGAIN_MS 10000
 
@@ -94,19 +92,17 @@ static enum change terms_join(struct draft_terms *out, const struct said *said) 
 
 /* All nodes of the agency write the same text. */
 static bool version_write(struct buf *out, const struct said *said) {
-    const bool comments = comment_has_type(said->item.type);
-    char id[ITEM_ID_BYTES_MAX + 1] = "", modified[MOMENT_TEXT_BYTES];
+    struct comment inside = said->comment;
+    char id[ITEM_ID_BYTES_MAX + 1] = "";
     struct buf text = {0}, date = {0};
     struct json_out json = json_out_of(&date);
     memcpy(id, said->item.id.data, said->item.id.size);
-    moment_text(modified, said->item.modified_ms + 1);
-    if (comments)
-        comment_write(&text, &said->comment, id, said->item.modified_ms + 1);
-    else
-        buf_put(&text, said->item.text);
-    json_out_string(&json, comments ? said->comment.created : bytes_of_text(modified));
-    const bool good = !text.failed && !date.failed &&
-                      correction_member_set(out, bytes_of_buf(&text), comments ? "created" : "modified", bytes_of_buf(&date));
+    inside.addressed = false;
+    inside.readers = bytes_of(NULL, 0);
+    comment_write(&text, &inside, id, said->item.modified_ms + 1);
+    json_out_string(&json, said->comment.created);
+    const bool good =
+        !text.failed && !date.failed && correction_member_set(out, bytes_of_buf(&text), "created", bytes_of_buf(&date));
     buf_free(&text);
     buf_free(&date);
     return good;
@@ -128,13 +124,14 @@ static bool has_earlier(struct engine *engine, const struct said *said) {
     return false;
 }
 
-/* An earlier version ends only once the stricter one is stored, so that no failure loses the words. */
+/* An earlier version ends only once the stricter one is stored, so that no failure loses the words. A dispute becomes
+   internal, because it keeps its values from being blocked here. */
 static void terms_follow(struct engine *engine, struct store_batch *batch, const struct said *said, const struct remark *row) {
     const struct bytes reason = bytes_of_text("what it is about has a stricter label or a further restriction now");
     struct draft_terms terms;
     const enum change change = terms_join(&terms, said);
-    const bool inside = row->inside || row->kind == REMARK_UNBLOCKING;
-    if (inside && has_earlier(engine, said))
+    const bool inside = row->inside || said->comment.disputes;
+    if (inside && !said->comment.addressed && has_earlier(engine, said))
         ending_add(engine, batch, row->id, said->item.modified_ms - 1, RECALL_BY_AUTHOR, reason);
     if (change == TERMS_SAME) return;
     const bool stays = inside && change == TERMS_STRICTER;
@@ -164,27 +161,7 @@ static bool row_complete(struct remark *row, const struct said *said) {
     return true;
 }
 
-static bool unblocking_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
-    const struct read_mark reads = store_read_mark(engine->store);
-    struct object_view view;
-    if (is_carried(engine, row) || object_view_newest(engine, &view, row->id, row->agency_id) != OK) return false;
-    if (said_item_copy(&said->item, &said->copy, &view) != OK) return false;
-    said->comment = (struct comment){0};
-    const enum err err = comment_subject_find(&said->subject, engine, row->about, row->about_author);
-    if (store_read_since(engine->store, reads) != OK) return false;
-    if (err == ERR_NOT_FOUND) comment_end(engine, batch, said, row);
-    if (err != OK) return false;
-    if (values_within(&said->item, &said->subject.item))
-        terms_follow(engine, batch, said, row);
-    else if (row->met)
-        one_end(engine, batch, (struct object_name){row->agency_id, row->id}, said->item.modified_ms, false);
-    const bool meets = !row->met && values_within(&said->item, &said->subject.item);
-    row->met |= meets;
-    return meets;
-}
-
 bool following_look(struct engine *engine, struct store_batch *batch, struct said *said, struct remark *row) {
-    if (row->kind == REMARK_UNBLOCKING) return unblocking_look(engine, batch, said, row);
     const struct read_mark reads = store_read_mark(engine->store);
     const bool own = agency_is_own(engine, row->agency_id);
     if (said_load(said, engine, row) != OK) return false;

@@ -1,7 +1,7 @@
 /* following: a comment follows its subject. When the subject ends, each node ends the comment itself, for the comment's writer may
    never hear of that: it may have been expelled, or only this agency has erased the subject. When the subject gets a stricter label
-   or a further restriction, an own comment that went out is recalled, and an internal one takes the new terms. So does the
-   indicator of an unblocking, which also ends when its subject no longer has its values. */
+   or a further restriction, an own comment that went out is recalled, and an internal one takes the new terms. An own
+   dispute stays as an internal comment. */
 #ifndef NODE_COMMENT_FOLLOWING_H
 #define NODE_COMMENT_FOLLOWING_H
 

@@ -3,7 +3,6 @@
 #include "crypto/bisect.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/comments/following.h"
-#include "node/engine/comments/unblocking.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/versions.h"
@@ -18,7 +17,7 @@
 #define ALL_EVERY_MS HOUR_MS /* a revoked node's objects end without leaving the store */
 #define TURN_ROWS    64
 
-SCHEMA_WITH(remark, 12, NULL, IS(1), UINT(kind, REMARK_COMMENT, REMARK_UNBLOCKING), STR(id, 1, ITEM_ID_BYTES_MAX),
+SCHEMA_WITH(remark, 12, NULL, IS(1), UINT(kind, REMARK_COMMENT, REMARK_CORRECTION), STR(id, 1, ITEM_ID_BYTES_MAX),
             STR(about, 1, ITEM_ID_BYTES_MAX), FIXED(agency_id), FIXED(about_author), UINT(at_ms), UINT(version_ms), BOOL(inside),
             BOOL(met), UINT(accepted_ms), RECORD(least, secrecy), BOOL(for_readers), UINT(fate, 0, COMMENT_HELD), BOOL(in_topic));
 
@@ -153,17 +152,6 @@ static void correction_note(struct engine *engine, struct store_batch *batch, co
     row_add(engine, batch, head->agency_id, &row);
 }
 
-static void unblocking_note(struct engine *engine, struct store_batch *batch, const struct page_head *head,
-                            const struct item *item) {
-    uint8_t about[ITEM_ID_BYTES_MAX];
-    struct remark row = {.kind = REMARK_UNBLOCKING, .id = item->id, .at_ms = head->arrived_ms};
-    if (!unblocking_read(&row, about, item)) return;
-    row.met = memcmp(head->node_id, engine->node_id, NODE_ID_BYTES) == 0;
-    row.least = least_of(engine, item, head->agency_id);
-    memcpy(row.agency_id, head->agency_id, AGENCY_ID_BYTES);
-    row_add(engine, batch, head->agency_id, &row);
-}
-
 void remarks_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     const struct item *item = object->item;
     struct share_facts facts;
@@ -175,7 +163,6 @@ void remarks_arrived(struct engine *engine, struct store_batch *batch, const str
                   : comment_has_type(item->type))
         comment_note(engine, batch, object->head, author_id, item);
     correction_note(engine, batch, object->head, author_id, item);
-    if (!passed_on && agency_is_own(engine, sender_id)) unblocking_note(engine, batch, object->head, item);
     remarks_touch(engine, item->id, PAUSE_MS);
 }
 

@@ -4,7 +4,7 @@
    (comment_accept.c). When A recalls the report, B's node recalls the comment.
 
    This file: a table of the stored comments, and of partners' corrections, so that neither a page nor the news (news.h) has to
-   search the store. It also finds the comments, and the indicators of unblocking.h, whose subjects have changed (following.h). A
+   search the store. It also finds the comments whose subjects have changed (following.h). A
    row has no words; they are read when it is shown. Meta key "secret/remark/NUMBER". */
 #ifndef NODE_REMARKS_H
 #define NODE_REMARKS_H
@@ -19,7 +19,7 @@
 #define REMARKS_EACH_MAX 4096 /* of one partner; its corrections give way first */
 
 struct remark {
-    enum { REMARK_COMMENT = 1, REMARK_CORRECTION = 2, REMARK_UNBLOCKING = 3 } kind;
+    enum { REMARK_COMMENT = 1, REMARK_CORRECTION = 2 } kind;
     struct bytes id, about; /* of a correction they are the same */
     uint8_t agency_id[AGENCY_ID_BYTES], about_author[AGENCY_ID_BYTES];
     uint64_t at_ms;      /* when it arrived; of a topic's post, when it was written, if that is earlier */

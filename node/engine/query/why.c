@@ -83,10 +83,10 @@ static void put_inputs(struct buf *out, const struct verdict *verdict, const str
 
 /* Turns the policy's "allow" into a refusal, with the reason, if the object is held in the quarantine. */
 static void held_put(struct engine *engine, const struct quarantine_verdict *held, struct verdict *verdict) {
-    static const char *const rules[] = {[QUARANTINE_JUMP] = "held.jump",
-                                        [QUARANTINE_FLAGGED] = "held.flagged",
-                                        [QUARANTINE_SOURCES] = "held.sources",
-                                        [QUARANTINE_ERRORS] = "held.errors"};
+    static const char *const rules[] = {
+        [QUARANTINE_JUMP] = "held.jump",          [QUARANTINE_FLAGGED] = "held.flagged", [QUARANTINE_SOURCES] = "held.sources",
+        [QUARANTINE_ERRORS] = "held.errors",      [QUARANTINE_PROFILE] = "held.profile", [QUARANTINE_WIDE] = "held.wide",
+        [QUARANTINE_SUSPENDED] = "held.suspended"};
     char why[QUARANTINE_WHY_BYTES];
     if (held->reason == 0 || !verdict->allow) return;
     quarantine_why(engine, why, held);
@@ -280,6 +280,7 @@ static void verdict_put(const struct object_view *view, struct verdict *verdict)
 static void egress_put(struct engine *engine, enum policy_exit exit, const struct object_view *view, struct verdict *verdict) {
     static const char *const reasons[][2] = {
         {"group.expelled", "a followed group has removed its author, whose values block nothing"},
+        {EGRESS_REMOVED_RULE, "its author is no partner any more, so its values block nothing"},
         {"comment.internal", "an internal comment is shown to this agency's people, and given to no tool"},
         {"findings", "findings are shown to this agency's people, and given to no tool that does not ask for them"},
         {"expired", "the time for which this node may keep it is over"}};

@@ -5,6 +5,7 @@
 #include "node/engine/blocking/rule_gate.h"
 #include "node/engine/memory/fact_kinds.h"
 #include "node/engine/siblings/common_records.h"
+#include "node/engine/siblings/shared_neverblock.h"
 
 #pragma GCC diagnostic error "-Wswitch-enum"
 
@@ -60,9 +61,18 @@ static bool held_suspend(struct buf *out, struct bytes value) {
     return true;
 }
 
+static bool never_block_suspend(struct buf *out, struct bytes value) {
+    if (value.size == 0) return false;
+    buf_put_u8(out, SHARED_NEVERBLOCK_SUSPENDED);
+    buf_put_raw(out, value.data + 1, value.size - 1);
+    return true;
+}
+
 struct theft_rule theft_rule_of_setting(unsigned kind) {
     switch ((enum access_file)kind) {
     case ACCESS_HELD: return SUSPENDS("quarantine", "comity held list", held_suspend);
+    case ACCESS_NEVER_BLOCK:
+        return (struct theft_rule){THEFT_SUSPENDS, "never-block", "comity never-block show", never_block_suspend, true};
     case ACCESS_SUBSCRIPTION: return REVIEW_EACH("subscription", "comity subscription list");
     case ACCESS_HOLD: return REVIEW_EACH("hold", "comity evidence list");
     case ACCESS_FACTOR: return REVIEW("one-time-codes", "comity user list");

@@ -1,5 +1,5 @@
-/* faded: counts the blocked values whose score has fallen to 0. An indicator without an end date blocks for ever, unless the policy
-   has `stale_after`; `comity status` says how many such values there are. A score costs a search, so the count goes in steps, and
+/* faded: counts the blocked values whose score has fallen to 0. An indicator without an end date blocks until it is stale
+   (blocking/stale.h); `comity status` says how many such values there are. A score costs a search, so the count goes in steps, and
    is kept for a while. */
 #ifndef NODE_FADED_H
 #define NODE_FADED_H

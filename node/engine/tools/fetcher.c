@@ -2,6 +2,7 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
+#include "node/engine/blocking/neverblock_edition.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/runtime/request_answers.h"
@@ -76,6 +77,7 @@ static void job_forget(struct engine *engine) {
         }
     all->running[0] = 0;
     all->client = 0;
+    neverblock_edition_drop(engine);
     *fetcher_of(engine) = (struct fetcher){0};
     engine_wake_at(engine, 0);
 }
@@ -111,14 +113,27 @@ void fetcher_stop(struct engine *engine, const char *name) {
 }
 
 void fetcher_left(struct engine *engine, struct client *client) {
-    if (client->process == ROLE_FETCH && client->number == fetched_lists_of(engine)->client && !engine->stopping)
+    if (client->process == ROLE_FETCH && client->number == fetched_lists_of(engine)->client && !engine->stopping &&
+        !fetcher_of(engine)->judged)
         job_fail(engine, "the fetch process ended without a result");
 }
 
 enum err fetcher_ask_done(struct engine *engine, struct client *client, const struct frame *frame) {
-    if (client->number != fetched_lists_of(engine)->client) return server_refuse(client, ERR_DENIED, "this fetch is over");
+    static struct fetched_list list;
+    static struct ask_fetch_done done;
+    if (client->number != fetched_lists_of(engine)->client || fetcher_of(engine)->judged)
+        return server_refuse(client, ERR_DENIED, "this fetch is over");
     server_counts(client, frame->tag, NULL, 0);
-    job_end(engine, frame->record);
+    done = *(const struct ask_fetch_done *)frame->record;
+    const bool offered = done.published && !done.error[0] &&
+                         fetched_list_find(engine, bytes_of_text(fetched_lists_of(engine)->running), &list) != SIZE_MAX &&
+                         list.wish.kind == FETCHER_NEVER_BLOCK;
+    /* A person who asked while this download was under way means the next one. */
+    if (offered && neverblock_edition_begin(engine, list.name, list.certain && !fetcher_of(engine)->again, done.error))
+        fetcher_of(engine)->judged = &done;
+    else
+        job_end(engine, &done);
+    engine_wake_at(engine, 0);
     return OK;
 }
 
@@ -171,6 +186,11 @@ void fetcher_work(struct engine *engine) {
     const struct fetcher *fetcher = fetcher_of(engine);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (all->rows.count == 0 || engine->unbriefed) return;
+    if (fetcher->judged) {
+        if (neverblock_edition_turn(engine, fetcher->judged->error)) job_end(engine, fetcher->judged);
+        engine_wake_at(engine, 0);
+        return;
+    }
     if (all->running[0] && now_ms >= fetcher->deadline_ms) {
         parent_tell(engine, bytes_of(NULL, 0));
         job_fail(engine, "the fetch process did not finish, and was ended");

@@ -13,9 +13,10 @@ struct matter_visitor;
 struct metrics;
 
 struct fetcher {
-    uint64_t look_ms;     /* monotonic: when to look for a list that is due */
-    uint64_t deadline_ms; /* monotonic: of the job under way */
-    bool again;           /* somebody asked for that list meanwhile */
+    uint64_t look_ms;              /* monotonic: when to look for a list that is due */
+    uint64_t deadline_ms;          /* monotonic: of the job under way */
+    struct ask_fetch_done *judged; /* its result, while its never-block list is being judged; null: none */
+    bool again;                    /* somebody asked for that list meanwhile */
 };
 MODULE_STATE(fetcher);
 

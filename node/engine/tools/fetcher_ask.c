@@ -6,6 +6,7 @@
 #include "node/base/texts.h"
 #include "node/control/matter.h"
 #include "node/control/metrics.h"
+#include "node/engine/blocking/neverblock_edition.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/publish/omitted.h"
@@ -61,7 +62,7 @@ static void omitted_put(const struct engine *engine, struct document_rows *notes
 
 /* An address may hold a key, so only `whole` shows more than its origin. */
 static void row_put(const struct engine *engine, struct document_rows *rows, bool whole, bool quotes) {
-    static const char *const kinds[] = {"file", "misp-feed", "taxii", "misp-server", "report"};
+    static const char *const kinds[] = {"file", "misp-feed", "taxii", "misp-server", "report", "never-block"};
     struct document_rows remarks[3] = {0};
     const char *state = is_running(engine) ? "fetching" : list.failures > 0 ? "failing" : list.checked_ms ? "current" : "new";
     char to[FETCHER_TEXT_BYTES];
@@ -147,7 +148,9 @@ void fetcher_metrics(struct engine *engine, struct metrics *out) {
 
 void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < fetched_lists_of(engine)->rows.count; i++) {
-        if (!fetched_list_at(engine, i, &list) || list.failures < MATTER_FAILURES) continue;
+        if (!fetched_list_at(engine, i, &list)) continue;
+        const bool waits = list.wish.kind == FETCHER_NEVER_BLOCK && list.error_quotes;
+        if (list.failures < (waits ? 1 : MATTER_FAILURES)) continue;
         struct matter matter = {.source = secrecy_of_agency(), .since_ms = list.checked_ms};
         matter_id(&matter, MATTER_PROBLEM, "fetch-%llu", (unsigned long long)fetched_lists_of(engine)->rows.rows[i].number);
         matter_cause(&matter, "fetch.failing", "the list %s could not be fetched %llu times in a row: its values stay as they were",
@@ -169,6 +172,7 @@ static const char *wish_problem(const struct fetcher_wish *wish, struct bytes to
         return "partners get a MISP's events in this agency's name, so say with --org whose events those may be";
     if (wish->kind == FETCHER_REPORT && !bytes_begins(to, "group:"))
         return "--notify needs the group whose routing table chooses the recipients: --to group:NAME";
+    if (wish->kind == FETCHER_NEVER_BLOCK && !origin.secure && !origin.loopback) return "a never-block list needs https://";
     if (wish->every_ms < EVERY_MS_MIN && !origin.loopback) return "another machine is asked at most once a minute: raise --every";
     return wish->words.count > FETCHER_WORDS_MAX ? "it has too many options" : NULL;
 }
@@ -213,6 +217,9 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
                              "a list for self and one for partners are two lists: `comity fetch remove` ends this one");
     if (index != SIZE_MAX && (list.wish.kind == FETCHER_REPORT) != (ask->wish.kind == FETCHER_REPORT))
         return server_refuse(client, ERR_EXISTS, "--replace cannot add or drop --notify: `comity fetch remove` ends this list");
+    if (index != SIZE_MAX && (list.wish.kind == FETCHER_NEVER_BLOCK) != (ask->wish.kind == FETCHER_NEVER_BLOCK))
+        return server_refuse(client, ERR_EXISTS,
+                             "--replace cannot add or drop --never-block: `comity fetch remove` ends this list");
     /* The cache has the last values of events that are missing or unpublished now. */
     const bool cached = index != SIZE_MAX && list.wish.kind == ask->wish.kind && strcmp(list.wish.url, ask->wish.url) == 0;
     uint8_t key[FETCHER_KEY_BYTES];
@@ -272,6 +279,8 @@ enum err fetcher_ask_remove(struct engine *engine, struct client *client, const 
     struct document_rows rows = {0};
     const size_t index = fetched_list_find(engine, ask->name, &list);
     if (index == SIZE_MAX) return unknown(client);
+    const enum err err = list.wish.kind == FETCHER_NEVER_BLOCK ? neverblock_fetched_remove(engine, list.name) : OK;
+    if (err != OK) return err;
     struct store_batch *batch = store_batch_new(engine->store);
     fetcher_stop(engine, list.name);
     cache_remove(engine, list.name);

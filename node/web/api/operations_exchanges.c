@@ -75,7 +75,7 @@ static const struct api_field comment_in_fields[] = {
     TEXT("value", "A value to propose to the author.", "evil.example", OPTIONAL, .most = ITEM_VALUE_BYTES_MAX),
     FLAG("disputes", "The object is wrong, and `value`, if given, is right.", OPTIONAL),
     FLAG("readers", "Of a group's object: it is for the other readers too, who learn this agency's name with it.", OPTIONAL),
-    FLAG("unblock", "With `disputes`: this agency calls the indicator's values benign, and so stops blocking them.", OPTIONAL),
+    FLAG("unblock", "Has no effect: every dispute stops this agency's blocking of the indicator's values.", OPTIONAL),
     OWN_SOURCE(),
     {0},
 };

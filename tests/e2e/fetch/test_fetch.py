@@ -72,6 +72,30 @@ def fresh(place):
 
 
 @story
+def never_block_list(place):
+    """A fetched never-block list protects and stays current, but cannot lift many blocks without a person."""
+    node, served = fresh(place), {"body": b"45.80.1.0/28\nblock anyway: google.com\nn0.example\n"}
+    values = ["45.80.1.7", "45.80.2.7", "google.com", *names(30)]
+    node("publish", "-", "--to", "self", "--tlp", "green", input="\n".join(values).encode())
+    must(lambda: len(blocked(node)) == 32, 20, "all but the popular name are blocked")
+    with server(lambda _: (200, {}, served["body"])) as url:
+        code, row = fetch(node, "add", "fronts", url + "ranges.txt", "--never-block")
+        check_equal((code, row["objects"], row["refused"]), (OK, 2, 1), "the list is taken without its exception", row)
+        check_equal(sorted(blocked(node)), ["45.80.2.7", *names(29, 1)], "and protects")
+        check("fronts" in node("never-block", "check", "45.80.1.9").text, "under its name")
+        for body, words in ((b"45.80.1.0/28\n46.0.0.0/8\n", "large part of the internet"), (b"<html>\n<p>moved\n", "not taken"),
+                            (json.dumps({"name": "x", "version": 1, "type": "hostname", "matching_attributes": ["domain"],
+                                         "list": names(30)}).encode(), "more than 20 blocks")):
+            served["body"] = body
+            code, row = fetch(node, "now", "fronts")
+            check(code == REFUSED and words in row["error"] and len(blocked(node)) == 30, "nothing changes: " + words, row)
+        check("fetch show fronts" in node("matter", "list").text, "a matter asks for a person")
+        check_equal(fetch(node, "now", "fronts", "--recall-missing")[0], OK, "who accepts the edition")
+        check_equal(sorted(blocked(node)), values[:2], "it replaces the earlier one")
+    check_equal((fetch(node, "remove", "fronts")[0], len(blocked(node))), (OK, 32), "a removed list protects nothing")
+
+
+@story
 def speaks_for_itself(place):
     """What would count as the agency's own verdict or deed is left out, however much it is. A budget ends a large list."""
     node, partner = place.mesh("cert.example", "police.example")

@@ -274,6 +274,16 @@ struct world *story_quarantine(void) {
     step(world, A, "never-block reload");
     world_publish(world, B, "popular.example", "green", "a");
     closes(world, A, "held.flagged");
+    world_publish(world, B, "45.64.0.0/11", "green", "a");
+    closes(world, A, "held.wide");
+    step(world, A, "group create ports");
+    step(world, A, "group profile ports --domains harbour.example");
+    world_publish(world, B, "mail.harbour.example", "green", "a");
+    closes(world, A, "held.profile");
+    step(world, A, "trust suspend b");
+    world_publish(world, B, "meanwhile.example", "green", "a");
+    closes(world, A, "held.suspended");
+    step(world, A, "trust resume b");
 
     file_put(world, A, "never-block.txt", "not a value at all\n");
     file_put(world, A, "never-block.skipped", "never-block.txt:1"); /* as `comity run` notes it */

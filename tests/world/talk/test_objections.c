@@ -60,7 +60,7 @@ static void one_matter_two_answers(void **state) {
     assert_int_equal(count_in(world_must(world, A, "objection list %s --json", publication.text), "\"state\":\"open\""), 3);
 
     talk_has(world_must(world, D, "search sound.example"), "b (dispute; its profile claims sound.example)");
-    assert_true(blocks(world, D, "sound.example") && blocks(world, B, "sound.example"));
+    assert_true(blocks(world, D, "sound.example") && !blocks(world, B, "sound.example"));
     world_refused(world, D, "only the author", "objection accept sound.example");
 
     step(world, A, "objection decline typo.example --reason 'Seen in three attacks'");
@@ -74,7 +74,7 @@ static void one_matter_two_answers(void **state) {
     assert_int_equal(matter_count(world), 1);
     world_run(world, MINUTE);
     for (size_t node = B; node <= D; node++) {
-        assert_true(!blocks(world, node, "sound.example") && blocks(world, node, "typo.example"));
+        assert_true(!blocks(world, node, "sound.example") && blocks(world, node, "typo.example") == (node != C));
         assert_int_equal(count_in(world_must(world, node, "news --json"), "\"kind\":\"heeded\""), node != D);
     }
     step(world, A, "sighting apart.example --accept");
@@ -117,17 +117,16 @@ static void the_objector_unblocks_only_itself(void **state) {
     (void)state;
     struct world *world = circle_open(3, 3, "");
     const struct talk_id report = talk_report(world, "--tlp amber --to group:ring");
-    world_refused(world, B, "nothing to stop blocking", "objection add %s --text 'All wrong' --unblock", report.text);
+    assert_null(strstr(world_must(world, B, "objection add %s --text 'All wrong' --json", report.text), "unblocked"));
     const struct talk_id disputed = talk_id_of(world, B, "sound.example");
-    const struct talk_id benign =
-        talk_id_in(world_must(world, B, "objection add %s --text Ours --unblock --readers --json", disputed.text), "unblocked");
+    const struct talk_id objection =
+        talk_id_in(world_must(world, B, "objection add %s --text Ours --readers --json", disputed.text), "unblocked");
     world_run(world, TALK_SETTLE);
-    assert_false(blocks(world, B, "sound.example") || world_holds(world, A, "All wrong"));
+    assert_false(blocks(world, B, "sound.example"));
     assert_true(blocks(world, B, "typo.example") && blocks(world, C, "sound.example"));
     talk_has(world_must(world, B, "search sound.example --explain --json"), "\"verdict_reason\":\"own-benign\"");
     talk_has(world_must(world, C, "search sound.example --explain --json"), "\"objections\":1");
-    assert_false(world_holds(world, A, benign.text) || world_holds(world, C, benign.text));
-    world_must(world, B, "recall %s --reason 'they were right'", benign.text);
+    world_must(world, B, "recall %s --reason 'they were right'", objection.text);
     world_run(world, TALK_SETTLE);
     assert_true(blocks(world, B, "sound.example"));
     world_close(world);

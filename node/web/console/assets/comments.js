@@ -1,7 +1,7 @@
 // comments: what agencies say to each other about an object or a request, and the form to comment, propose or dispute. A page shows
 // it with `await comments([subject], page)`. A comment is plain text: no Markdown and no links.
 import { may, told } from "./act.js";
-import { area, button, check, choice, dialog, field, toast } from "./forms.js";
+import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { answers, answers_to_all, objection, standing, stands } from "./objections.js";
 import { source_fold, warned } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, part_of, plain, problem, put, style, tlp, when } from "./show.js";
@@ -101,14 +101,14 @@ async function write(kind, subjects, page, answered) {
     ["propose", "dispute"].includes(kind) && field(t("comments.value." + kind), value, t("comments.value.note")),
     area(t("comments.text"), { name: "text", required: true, maxlength: TEXT_MAX }),
     whom,
-    kind === "dispute" && check(t("objection.unblock"), { name: "unblock" }),
+    kind === "dispute" && el("p", {}, t("objection.unblocks")),
     source_fold(),
     outcome,
   ].filter(Boolean);
   const submit = (/** @type {Values} */ values) => {
     if (planned !== JSON.stringify(body())) throw new Error(t("comments.wait"));
     const words = { text: values.text.replaceAll("\r\n", "\n"), value: (values.value ?? "").trim() };
-    return told("comment add", { ...body(), ...words, own_source: values.own_source, unblock: Boolean(values.unblock) });
+    return told("comment add", { ...body(), ...words, own_source: values.own_source });
   };
   const done = await dialog(t("comments." + kind), fields, t("comments.send"), submit);
   if (done?.alone_rule) toast(new Error(alone_words(done)));
