@@ -12,6 +12,7 @@
 #include "node/engine/blocking/neverblock.h"
 #include "node/fetcher/event_cache.h"
 #include "node/identity/agency_secret.h"
+#include "node/neverblock/collect.h"
 #include "node/process/sandbox.h"
 #include "node/process/scribe.h"
 
@@ -31,9 +32,13 @@ static const struct scribe_file files[] = {
     {DIR_USERS, 0600},
     {USER_RIGHTS_FILE, 0600},
     {DIR_CLIENTS, 0600},
+    {COLLECT_OWN, 0600},
+    {COLLECT_MADE, 0600},
+    {COLLECT_SHARED, 0600},
     /* The engine's own notes. */
     {CHECKED_FILE, 0600},
     {NEVERBLOCK_TOLD, 0600},
+    {COLLECT_FETCHED, 0600},
     {DIR_HELD_BACK, 0600},
     {BACKUP_LAST_FILE, 0644},
     /* What others leave for the engine. */
@@ -42,6 +47,7 @@ static const struct scribe_file files[] = {
     {DIR_JOINED, SCRIBE_REMOVES_ONLY},
     {DIR_STOLEN, SCRIBE_REMOVES_ONLY},
     {CHANGED_BY_FILE, SCRIBE_REMOVES_ONLY},
+    {COLLECT_OFFERED, SCRIBE_REMOVES_ONLY},
     {EVENT_CACHE_FOLDER "/*.events", SCRIBE_REMOVES_ONLY},
     {MISP_EVENTS_FOLDER "/*", SCRIBE_REMOVES_ONLY},
     {0},

@@ -296,6 +296,9 @@ ROW_KIND(ROW_QUARANTINE_TERMS, "held-sources")
 /* the position in the objects' arrival order (cursor) up to which consumers were told about indicators that call a value benign or
    revoked, and so cancel other reports of that value */
 ROW_KIND(ROW_OVERRULED_AT, "overruled-at")
+ROW_KIND(ROW_OWN_WORD, "own-word") /* a digest of the values that this agency objected to when consumers were last reset */
+ROW_KIND(ROW_LIFTED, "lifted")     /* a flag that the blocks which an upgrade from 0.6.0 has lifted were counted */
+ROW_KIND(ROW_PARTNER_LIST, "partner-list/", PER_NUMBER) /* per keyed hash of a partner's block: it is part of a list's edition */
 ROW_KIND(ROW_PARTNER_ADDRESSES, "neverblock-partners") /* partners' addresses, which no export may block */
 
 /* --- Groups, agreements and exchanges (policy/, groups/, exchange/, passing/) --- */

@@ -199,7 +199,7 @@ static void remark_text(void *out, const char *text) { buf_put_format(out, "note
 static void losses_text(const struct publish_send *send, struct buf *out) {
     const struct publish_losses *losses = &send->losses;
     if (losses->withdrawn > 0)
-        buf_put_format(out, "%" PRIu64 " objects %s that are no longer in their events.\n", losses->withdrawn,
+        buf_put_format(out, "%" PRIu64 " objects %s that have left their events, or are false positives.\n", losses->withdrawn,
                        send->dry ? "would be withdrawn" : "withdrawn");
     if (losses->events_gone > 0)
         buf_put_format(out, "%" PRIu64 " events are not in the feed any more: %s.\n", losses->events_gone,

@@ -17,7 +17,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#define REASON "taken out of its MISP event"
+#define REASON "taken out of its MISP event or table"
 
 struct settling {
     struct engine *engine;
