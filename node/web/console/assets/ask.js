@@ -31,18 +31,6 @@ export async function ask(name, fields = {}, signal = undefined) {
   }
 }
 
-// A field that is a Uint8Array goes as these bytes.
-/** @param {Fields} fields */
-function form_of(fields) {
-  const escaped = (/** @type {number} */ byte) =>
-    byte > 0x2b && byte < 0x7f && byte !== 0x3d ? String.fromCharCode(byte) : "%" + byte.toString(16).padStart(2, "0");
-  return Object.entries(fields)
-    .map(([key, value]) =>
-      value instanceof Uint8Array ? key + "=" + Array.from(value, escaped).join("") : new URLSearchParams({ [key]: String(value) }),
-    )
-    .join("&");
-}
-
 /** @param {string} name @param {Fields} fields @param {AbortSignal} [signal] */
 async function once(name, fields, signal) {
   let response;
@@ -51,7 +39,7 @@ async function once(name, fields, signal) {
     response = await fetch("api/" + name, {
       method: "POST",
       headers: { "Comity-Console": "1", "Content-Type": "application/x-www-form-urlencoded" },
-      body: form_of(fields),
+      body: new URLSearchParams(/** @type {Values} */ (fields)),
       cache: "no-store",
       referrerPolicy: "same-origin", // so that every browser names the origin
       signal,

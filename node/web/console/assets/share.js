@@ -26,8 +26,9 @@ const ANSWERED = 5, // enum inquiry_state
 const TONES = { goes: "good", refused: "bad" };
 
 // The node knows further ones, which programs can name.
-const ENCODINGS = `windows-1250 windows-1251 windows-1252 windows-1253 windows-1254 windows-1255 windows-1256 windows-1257 ISO-8859-2
-  ISO-8859-5 ISO-8859-7 ISO-8859-15 KOI8-R KOI8-U IBM850 IBM852 IBM866 macintosh Shift_JIS EUC-KR GB18030 Big5`.split(/\s+/);
+const ENCODINGS = `windows-1250 windows-1251 windows-1252 windows-1253 windows-1254 windows-1255 windows-1256 windows-1257
+  ISO-8859-2 ISO-8859-5 ISO-8859-7 ISO-8859-15 KOI8-R KOI8-U IBM850 IBM852 IBM866 macintosh Shift_JIS EUC-KR GB18030
+  Big5`.split(/\s+/);
 
 // --- files ---
 
