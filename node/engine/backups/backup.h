@@ -25,7 +25,8 @@ struct backup_file {
 extern const struct backup_file backup_files[BACKUP_FILE_COUNT];
 
 /* Copies the files that exist, MISP_EVENTS_FOLDER, LAYOUTS_FOLDER and DIR_TRUST; with `restoring`, only the files marked
-   `restored`, and not DIR_TRUST. `seal` is given when a backup is made, which leaves out open root keys; otherwise it is null. `name` reports the file that failed. */
+   `restored`, and not DIR_TRUST. `seal` is given when a backup is made, which leaves out open root keys; otherwise it is null.
+   `name` reports the file that failed. */
 enum err backup_files_copy(const char *from, const char *to, bool restoring, const struct backup_seal *seal,
                            const char **name) MUST_USE;
 
