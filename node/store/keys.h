@@ -75,8 +75,7 @@ ROW_KIND(ROW_TOKEN_USE, "secret/token-use/", PER_NUMBER) /* per hash of a token:
 ROW_KIND(ROW_API_KEY, "secret/api-key/", PER_NUMBER, PER_ID(12))
 /* per serial number: an action that waits for a second person's approval */
 ROW_KIND(ROW_PENDING_ACT, "secret/act/", PER_TEXT)
-/* two cursors, between which rules wait that releases up to 0.4.0 exported (node/engine/blocking/rules_held_back.h) */
-ROW_KIND(ROW_RULES_HELD_BACK, "rules-held-back")
+/* Stores of 0.5.0 and 0.6.0 have "rules-held-back", which nothing reads. */
 /* per hash of a matter's id: the record that somebody has acknowledged that open matter */
 ROW_KIND(ROW_MATTER, "secret/matter/", PER_ID(8))
 /* per serial number: an erasure that this agency's other nodes have yet to confirm */

@@ -52,7 +52,7 @@ static void released_keys_stay(void **unused) {
         count++;
     }
     assert_int_equal(fclose(golden), 0);
-    assert_true(count >= 162);
+    assert_true(count >= 161);
 }
 
 static void every_shape_fits_the_store(void **unused) {
