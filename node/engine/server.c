@@ -7,7 +7,6 @@
 #include "node/engine/accounts/factors.h"
 #include "node/engine/restoring/recovery.h"
 #include "node/engine/second_person.h"
-#include "node/engine/api/addressees.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/exchange/whole.h"
 #include "node/engine/runtime/acting.h"
@@ -233,7 +232,6 @@ static bool dispatch(struct engine *engine, struct client *client, struct frame 
     principal_begins(&client->principal, request && (request->flags & REQUEST_CORRECTS));
     enum err err = request ? rights_good(engine, client, request) : OK;
     if (err == OK) err = request_good(engine, client, frame, request);
-    if (err == OK) err = addressees_check(engine, client, frame, request);
     if (err == OK) err = second_person_reason(client, &engine->policy, request);
     if (err == OK) err = second_person_waits(engine, client, frame, request);
     if (err == OK) err = carry_out(engine, client, frame, request, NULL);

@@ -131,9 +131,8 @@ static void on_told(struct publish_send *send, const struct publish_verdict *ver
         text_cut_copy(text, sizeof text, verdict->reason);
         on_note(share, verdict->place, text);
     }
-    const bool warns = bytes_equal_text(verdict->rule, CONTROL_RULE_AUDIENCE) ||
-                       bytes_equal_text(verdict->rule, CONTROL_RULE_UNBLOCKED) ||
-                       bytes_equal_text(verdict->rule, CONTROL_RULE_OLDER);
+    const bool warns =
+        bytes_equal_text(verdict->rule, CONTROL_RULE_UNBLOCKED) || bytes_equal_text(verdict->rule, CONTROL_RULE_OLDER);
     if (verdict->state == PUBLISH_GOES && !warns) return;
     row->rule = verdict->rule.size > 0 || row->type.size > 0 ? kept(share, verdict->rule, 64) : bytes_of_text("input");
     row->reason = kept(share, verdict->reason, 600);

@@ -254,7 +254,8 @@ def lists(place):
     foreign = Web(b, "foreign", token(b, "foreign", "--read", "--write", "--publish-to", "agency.a"))
     check_equal(foreign(foreign.collection("green") + "objects/%s/" % indicator("one.example")["id"], method="DELETE").status, 403,
                 "another's object is not taken back")
-    check_equal(poster(where, method="DELETE").status, 200, "one's own is")
+    check_equal(poster(where, method="DELETE").status, 403, "nor is what a colleague has published")
+    check_equal(a("recall", indicator("one.example")["id"], "--reason", "x").code, OK, "the colleague recalls it")
     must(lambda: values("domain.txt") == ["two.example"], 20, "it leaves the list at the reader", lambda: values("domain.txt"))
     must(lambda: len(web.ids()) == 2, 20, "and the collection", web.ids)
     check_equal(poster(where, method="DELETE").status, 404, "then it is not there")

@@ -212,8 +212,18 @@ def deletions(place):
     web = Web(node, "soc", token(node, "soc", "--read", "--write", "--publish-to", "agency.b", "--rate", "10000"))
     versions = [indicator("often.example", modified="2026-0%d-01T00:00:00.000Z" % month) for month in (2, 3, 4, 5)]
     other = indicator("bystander.example")
+
+    def post(*objects):
+        answer = web(web.collection("green") + "objects/", method="POST", body=json.dumps({"objects": objects}).encode())
+        must(lambda: web(API + "status/%s/" % answer.value["id"]).value["status"] == "complete", 30, "it is published")
+
     for each in versions:
-        node.publish_good([each, other], "TLP:GREEN", [reader])
+        post(each, other)
+    colleagues = indicator("colleagues.example")
+    node.publish_good([colleagues], "TLP:GREEN", [reader])
+    post(colleagues)
+    check_equal(web(web.collection("green") + "objects/%s/" % colleagues["id"], method="DELETE").status, 403,
+                "a colleague's object is not deleted, even after posting it too")
     path = web.collection("green") + "objects/%s/" % other["id"]
     ask = web.collection("green") + "objects/%s/" % versions[0]["id"]
 

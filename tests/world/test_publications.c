@@ -417,6 +417,7 @@ static const char *photograph_publish(struct world *world) {
 /* As TAXII's DELETE asks for one version. 0: the oldest. */
 static void version_delete(struct world *world, const char *id, size_t version) {
     struct buf ids = {0}, cursors = {0};
+    struct link_end end = {0};
     struct asker tool;
     pack_write_str(&ids, bytes_of_text(id));
     pack_write_uint(&cursors, stored_versions(world->nodes[A].engine, bytes_of_text(id)).list[version].cursor);
@@ -426,8 +427,9 @@ static void version_delete(struct world *world, const char *id, size_t version) 
                                    .cursors = {1, bytes_of_buf(&cursors)}};
     asker_of_token(&tool, world, A, "tool");
     (void)asker_text(&tool, FRAME_ASK_RECALL, ask_recall_schema(), &ask);
-    assert_int_equal(tool.err, OK);
+    assert_int_equal(tool.err, ERR_DENIED); /* it has not posted that */
     asker_close(&tool);
+    assert_int_equal(link_once(world_dir(world, A), QUESTION_OF(RECALL, ask_recall, &ask, .part = link_document), &end), OK);
     buf_free(&ids);
     buf_free(&cursors);
     world_run(world, MINUTE);

@@ -1,4 +1,6 @@
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/derived.h"
+#include "node/engine/publish/addressing.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/list_note.h"
 #include "node/engine/objects/object.h"
@@ -152,6 +154,25 @@ static bool ends_object(struct engine *engine, const struct publication *publica
 }
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
+/* True: the item ends its object, or would, and has its verdict. */
+static bool ends_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
+                       bool allowed, struct item_verdict *verdict) {
+    uint64_t upto_ms;
+    if (!ends_object(engine, publication, item, flags, allowed, &upto_ms)) return false;
+    *verdict = ENDS;
+    verdict->ends_ms = upto_ms;
+    if (!addressing_ends(engine, item->id, upto_ms)) refuse(verdict, ERR_DENIED, ADDRESSING_RULE, ADDRESSING_REASON);
+    return true;
+}
+
+/* An ending always goes, if need be without its text. */
+static bool ends_withheld(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
+                          struct item_verdict *verdict) {
+    if (verdict->err != ERR_DENIED || !says_its_end(engine, item)) return false;
+    const bool for_text = strcmp(verdict->rule, DERIVED_HELD) == 0 || strcmp(verdict->rule, ITEMS_RULE_PERSON) == 0;
+    return for_text && ends_judge(engine, publication, item, flags, false, verdict);
+}
+
 static void take_back(struct engine *engine, struct publication *publication, const struct item *item, uint64_t upto_ms) {
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, engine, item);
@@ -225,12 +246,7 @@ static void judge(struct engine *engine, struct publication *publication, struct
                                          : "this token may not publish under this id: give the object an id of its own");
         return;
     }
-    uint64_t upto_ms;
-    if (ends_object(engine, publication, item, flags, decision->allow, &upto_ms)) {
-        *verdict = ENDS;
-        verdict->ends_ms = upto_ms;
-        return;
-    }
+    if (ends_judge(engine, publication, item, flags, decision->allow, verdict)) return;
     const bool ended = outdated_ended(engine, publication, item, flags);
     is_new = is_new || (ended && (flags & CONTROL_ITEM_AGAIN)); /* what is still stored of it is about to go */
     bool known = decision->allow && !is_new && publisher_known(engine, publication, item, flags, is_same_list);
@@ -260,6 +276,11 @@ static void judge(struct engine *engine, struct publication *publication, struct
         *verdict = ITEMS_RECALLED;
     else
         items_look(engine, publication, item, flags, verdict);
+    if (ends_withheld(engine, publication, item, flags, verdict)) {
+        buf_clear(&publication->lacks);
+        publication->unmarked = false;
+        return;
+    }
     if (verdict->err == OK) size_judge(engine, item, encoded, verdict);
     later_judge(engine, publication, item, flags, verdict);
     /* What could not be read may be a later version, or the value under a stricter label. */

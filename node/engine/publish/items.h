@@ -23,7 +23,8 @@ struct item_verdict {
     uint64_t ends_ms;     /* if it `ends`: the `modified` of the last version that ends */
     bool lifts;           /* it is accepted although it was recalled, which takes that bar away */
 };
-#define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
+#define ITEMS_RULE_PERSON "personal.unmarked"
+#define ITEMS_KNOWN       ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 #define ITEMS_RECALLED                                                                                                             \
     ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
                            .rule = CONTROL_RULE_RECALLED,                                                                          \

@@ -29,7 +29,7 @@ static bool is_unmarked_person(const struct publication *publication, const stru
 static void kind_judge(const struct publication *publication, const struct item *item, struct item_verdict *verdict) {
     const bool shell = publication->user.exit == POLICY_LOCAL;
     if (is_unmarked_person(publication, item))
-        deny(verdict, "personal.unmarked",
+        deny(verdict, ITEMS_RULE_PERSON,
              shell ? "this is about a person, and is published only with --personal"
                    : "this is about a person, and is published only as personal data");
     /* Only there do the routing table and the right `findings` bind them. */

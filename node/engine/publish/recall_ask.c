@@ -1,6 +1,7 @@
 #include "node/engine/publish/recall_ask.h"
 
 #include "gossip/statements/inquiry.h"
+#include "node/engine/publish/addressing.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
@@ -51,8 +52,9 @@ struct recalling {
     struct store_batch *batch; /* null in a dry run */
     struct buf targets;        /* struct target */
     struct buf blocks;
-    bool single;           /* CONTROL_RECALL_SINGLE */
-    struct secrecy source; /* of all that is recalled: the reason may mention any of it */
+    bool single;                 /* CONTROL_RECALL_SINGLE */
+    bool unaddressed, of_others; /* a version is not this token's to recall (addressing.h) */
+    struct secrecy source;       /* of all that is recalled: the reason may mention any of it */
     struct name {
         uint64_t mark;
         bool waits; /* in the outbox */
@@ -138,6 +140,8 @@ static bool waiting_take(void *context, const struct item *item, const struct ou
     uint8_t author[AGENCY_ID_BYTES];
     kept_author(author, recalling->engine, item);
     if (!name || !sees(recalling, item, recalling->engine->agency_id) || !reaches(recalling, author)) return false;
+    recalling->unaddressed |= !record ? !addressing_everybody(recalling->engine)
+                                      : !record->group_set && !addressing_agencies(recalling->engine, record->agencies);
     /* Only a login is sure to see all stored versions. */
     const struct target target = target_of(recalling, item, 0, record && recalling->client->principal.role != BY_LOGIN);
     target_add(recalling, &target);
@@ -235,6 +239,7 @@ static struct versions_found author_add(struct recalling *recalling, struct stor
             found.foreign = each->author;
             continue;
         }
+        recalling->of_others |= !recalling->part && addressing_of_others(engine, &item);
         const struct target target = target_of(recalling, &item, each->cursor, item.modified_ms >= stays_ms);
         /* Another node can only be told to recall all up to a version. And older versions end with the current one. */
         found.too_wide |= target.alone && (!here || (each->current && item.modified_ms > stays_ms && !keeps_older));
@@ -405,6 +410,17 @@ static bool parts_name(struct recalling *recalling) {
     return added > 0 || recalling->belongings.ids.failed;
 }
 
+static enum err targets_allowed(struct recalling *recalling) {
+    struct target target;
+    if (recalling->of_others) return server_refuse(recalling->client, ERR_DENIED, "a token deletes only what it alone has posted");
+    for (size_t at = 0; !recalling->unaddressed && at < recalling->targets.size; at += sizeof target) {
+        memcpy(&target, recalling->targets.data + at, sizeof target);
+        recalling->unaddressed = !list_is_author(target.author) &&
+                                 !addressing_ends(recalling->engine, bytes_of(target.id, target.id_bytes), target.modified_ms);
+    }
+    return recalling->unaddressed ? ERR_DENIED : OK;
+}
+
 static void targets_end(struct recalling *recalling) {
     struct recall_asked *asked = recall_asked_of(recalling->client);
     const struct recall_asked counted = *asked;
@@ -487,6 +503,7 @@ enum err recall_begin(struct engine *engine, struct client *client, const struct
     enum err err = targets_find(&recalling);
     while (err == OK && parts_name(&recalling))
         err = recalling.ids.failed || recalling.belongings.ids.failed ? ERR_MEMORY : targets_find(&recalling);
+    if (err == OK) err = targets_allowed(&recalling);
     if (err == OK && recalling.batch) targets_end(&recalling);
     recall_blocks_count(recall_asked_of(client), &recalling.blocks);
     buf_free(&recalling.targets);

@@ -1,5 +1,6 @@
 #include "node/engine/publish/route.h"
 
+#include "node/formats/stix/file_words.h"
 #include "node/control/items_body.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/publish/publishing.h"
@@ -118,7 +119,11 @@ enum err route_hold(struct engine *engine, struct client *client, struct bytes e
     struct publication *publication = &publishing_of(client)->publication;
     struct route *route = &publishing_of(client)->route;
     struct item item;
-    items_lint(engine, publication, encoded, flags, verdict);
+    /* A file always goes whole, or its other parts would leave without the one that is refused. */
+    const enum err taken = file_words_take(&encoded, &publication->wordless, &publication->words);
+    *verdict = (struct item_verdict){.err = taken, .rule = "item.form", .reason = "what its file names cannot be read"};
+    if (taken == OK) items_lint(engine, publication, encoded, flags, verdict);
+    buf_clear(&publication->words);
     if (verdict->err == OK && !verdict->ends && item_decode(&item, encoded) == OK &&
         !inflight_add(&route->held, inflight_mark(&publisher_of(engine)->inflight, &item, flags, one_audience)))
         *verdict = ITEMS_KNOWN;

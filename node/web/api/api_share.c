@@ -105,14 +105,13 @@ static void nothing_refuse(struct api_call *call, const struct web_sharing *shar
 
 static void rows_answer(struct api_call *call, struct web_sharing *share, const char *id) {
     const struct web_share_row refused = row_find(share, SHARE_REFUSED, NULL);
-    struct web_share_row warned = row_find(share, SHARE_GOES, CONTROL_RULE_AUDIENCE);
+    const struct web_share_row warned = row_find(share, SHARE_GOES, CONTROL_RULE_UNBLOCKED);
     struct buf told = {0};
     struct json_out json = json_out_of(&told);
     if (!share->send.dry && !took_effect(share)) {
         nothing_refuse(call, share, refused);
         return;
     }
-    if (warned.reason.size == 0) warned = row_find(share, SHARE_GOES, CONTROL_RULE_UNBLOCKED);
     web_share_tear(share);
     json_out_object(&json);
     web_share_json(&json, share);

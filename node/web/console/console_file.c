@@ -1,5 +1,5 @@
 /* console_file: attaches any file to a case, or sends it to one partner, as `comity case add --file` and `comity publish --file`
-   do. The user gives its label; a stricter marking in its name or first lines refuses it (file_label.h).
+   do. The user gives its label; a stricter marking in its name or text refuses it (file_text.h).
 
    Fields: name; content (base64url, without padding); tlp; uuid (random, for the file object's id); about (the person in the file);
    personal. Then either `case`; or `to`, marks (encoded, in hexadecimal) and answers (the id of a request's copy).

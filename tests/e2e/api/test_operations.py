@@ -6,6 +6,7 @@ import gzip
 import json
 import os
 import sys
+import time
 
 sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
 from browser import Asker  # noqa: E402
@@ -286,14 +287,18 @@ def recipients(a, b, everything):
     for to in ({"to": ["b"]}, {"to": ["c", "b"]}, {"to": ["c + b"]}, {"to": ["all"]}, {"to_all": True}):
         check_equal(limited.refusal("publish", values=["y.example"], tlp=GREEN, **to), (403, "api.recipient"),
                     "nor does a publication to %s" % to)
+    shared = indicator("shared.example")
+    a.publish_good([shared], "TLP:GREEN", [b])
+    newer = json.dumps(dict(shared, modified=time.strftime("%Y-%m-%dT%H:%M:%S.999Z", time.gmtime()), description="More."))
+    check_equal(limited.publish(content=newer, tlp=GREEN, to=["c"])["refused"], 1, "nor does a newer version withdraw from others")
     sent = limited.publish(values=["y.example", "z.example"], tlp=GREEN, to=["c"])
     limited.send_request(to="c", kind="context")
     limited.recall_object(id_of(limited, "y.example"), reason="r")
     check_equal(limited.recall_publication(sent["id"], reason="r")["recalled"], 1, "with its own recipient it does all that")
 
 
-def warnings(a, b, api):
-    """b's TLP:AMBER values go to c."""
+def partners_values(a, b, api):
+    """b's TLP:AMBER values do not go to c."""
     b.publish_good("".join("of-b-%d.example\n" % number for number in range(5)), "amber", [a])
     settle([a, b])
     own = id_of(api, "both.example")
@@ -304,10 +309,14 @@ def warnings(a, b, api):
             ("send_request", "", {"to": "c", "kind": "context", "about": "of-b-2.example"}),
             ("correct_object", None, {"reason": "r", "changes": ["pattern=[domain-name:value = 'of-b-3.example']"]})):
         part = id_of(api, "ours.example") if part is None else part
-        first, again = (getattr(api, name)(part, key=name, **members) for _ in range(2))
-        check_equal((first["warned"], "of-b-" in first["warning"], again["warned"], "warning" in again), (True, True, True, False),
-                    name + " warns of a partner's value, and so does its repeat")
-    check_equal(api.send_alert(tlp=AMBER, **alert)["warned"], False, "nothing else does")
+        if name == "correct_object":
+            check_equal(api.refusal(name, part, **members)[0], 403, "a correction is refused for a partner's value")
+        elif name == "send_request":
+            check_equal(api.refusal(name, part, **members), (403, "message.policy"), "and so is a request")
+        else:
+            answer = getattr(api, name)(part, **members)
+            check_equal((answer["refused"], answer["warned"]), (1, False), name + " refuses a partner's value")
+    check_equal(api.send_alert(about="of-b-1.example", tlp=AMBER, own_source="a sensor", **alert)["refused"], 0, "a source lets it go")
     dry = api.send_alert(about="of-b-4.example", tlp=GREEN, dry_run=True, **alert)
     check_equal((dry["refused"], dry["rule"]), (1, "derived.held"), "an alert's dry run names the rule against it")
     check_equal(api.refusal("correct_object", own, reason="r", content="[]"), (422, "correction.invalid"), "a bad correction")
@@ -322,7 +331,7 @@ def what_binds_a_token(place):
     everything = Api(a, "everything", *ALL)
     sight(a, b, everything)
     recipients(a, b, everything)
-    warnings(a, b, everything)
+    partners_values(a, b, everything)
     with open(os.path.join(a.dir, "policy.yaml"), "w", encoding="ascii") as file:
         file.write("version: 1\ntwo_persons: [close]\n")
         file.flush()

@@ -513,7 +513,7 @@ static void test_erasure_spares_what_stands_alone(void **state) {
     char id[64], other[64];
     snprintf(id, sizeof id, "%s", value_of(world_must(world, A, ASK "--about 'Anna Beispiel' --json"), "id"));
     snprintf(other, sizeof other, "%s", value_of(world_must(world, A, ASK "--json"), "id"));
-    world_must(world, A, "publish %s --tlp amber --to b " GROUNDS,
+    world_must(world, A, "publish %s --tlp amber --to b --personal " GROUNDS,
                police_person(world, PERSON_ID(1), "Anna Beispiel", "1990-01-02", ""));
     world_run(world, MINUTE);
     world_must(world, B, "publish %s --file --linked-to " PERSON_ID(1) " --tlp amber --to a " GROUNDS,

@@ -4,7 +4,6 @@
 #include "node/control/requests_objects.h"
 #include "node/client/link.h"
 #include "node/curve/curve_key.h"
-#include "node/engine/api/addressees.h"
 #include "node/engine/approval/approval.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/requests.h"
@@ -156,7 +155,6 @@ static void the_api_has_only_the_daily_work(void **state) {
         if (request->flags & (REQUEST_DESTROYS | REQUEST_WIDENS | REQUEST_SIGNS | REQUEST_CLOSES))
             fail_msg("'%s' is not for tokens", request->name);
         if ((request->flags & REQUEST_EFFECTS) && request_right(request) == 0) fail_msg("'%s' needs a right", request->name);
-        if (!addressees_known(request)) fail_msg("'%s' needs a row in addressees.c", request->name);
         client->principal = (struct principal){.role = BY_API, .rights = RIGHTS_TOKEN & ~request_right(request)};
         if (request_right(request) != 0) assert_true(refused(request));
     }

@@ -1,0 +1,135 @@
+/* The judge of what leaves, for files and notifications (node/engine/publish/stricter.h). test_sending.c has
+   objects and messages. */
+#include "node/formats/file_text.h"
+#include "tests/world/helpers/members.h"
+#include "tests/world/parts.h"
+
+#include <setjmp.h>
+#include <stdarg.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <zlib.h>
+
+#include <cmocka.h>
+
+#define SETTLE (6 * SECOND)
+#define SECRET "night-ferry.example.net"
+#define SEEN   "2026-03-01T04:05:06Z"
+
+static const char *packed_file(struct world *world, const char *name, const char *text) {
+    const char *path = world_file(world, name, "");
+    gzFile file = gzopen(path, "wb");
+    assert_true(file && gzputs(file, text) > 0 && gzclose(file) == Z_OK);
+    return path;
+}
+
+/* --- files --- */
+
+static void a_marking_anywhere_in_a_file_binds(void **state) {
+    static char text[9000];
+    struct world *world = world_open(2, 1);
+    (void)state;
+    for (size_t at = 0; at < 8000;) at += (size_t)sprintf(text + at, "Nothing new.\n");
+    strcat(text, "TLP:AMBER\n");
+    world_refused(world, A, "TLP:AMBER stands in", "publish %s --file --tlp green --to b", world_file(world, "long.txt", text));
+    world_refused(world, A, "TLP:RED stands in", "publish %s --file --tlp green --to b",
+                  packed_file(world, "memo.gz", "TLP:RED\nAt dawn.\n"));
+    world_must(world, A, "publish %s --file --to b", world_file(world, "long.txt", text));
+    world_run(world, SETTLE);
+    assert_says(world, B, "feed --type file", "TLP:AMBER");
+    assert_false(world_holds(world, B, "memo.gz"));
+    world_close(world);
+}
+
+static void the_text_and_name_of_a_file_are_judged(void **state) {
+    struct world *world = world_open(3, 2);
+    (void)state;
+    world_publish(world, B, SECRET, "amber", "a");
+    world_run(world, SETTLE);
+    world_refused(world, A, "derived.held", "publish %s --file --tlp amber --to c", world_file(world, "a.txt", "See " SECRET "\n"));
+    world_refused(world, A, "derived.held", "publish %s --file --tlp amber --to c", world_file(world, SECRET "+dump", "Empty\n"));
+    world_refused(world, A, "derived.held", "publish %s --file --tlp amber --to c",
+                  packed_file(world, "b.gz", "It calls night-ferry[.]example[.]net\n"));
+    world_run(world, SETTLE);
+    assert_false(world_holds(world, C, "payload_bin"));
+    world_must(world, A, "publish %s --file --tlp amber --to c", packed_file(world, "c.gz", "It calls day-ferry.example.net\n"));
+    world_run(world, SETTLE);
+    assert_true(world_holds(world, C, "payload_bin"));
+    assert_false(world_holds(world, A, "x_comity_words") || world_holds(world, C, "x_comity_words"));
+    world_close(world);
+}
+
+static void the_marking_of_stix_binds_its_text(void **state) {
+    struct textlabel label = {0};
+    const struct bytes text =
+        bytes_of_text("{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--7c3e9a10-44b2-4d6e-9f01-000000000001\","
+                      "\"created\":\"2024-01-01T00:00:00.000Z\",\"modified\":\"2024-01-01T00:00:00.000Z\",\"valid_from\":\"2024-01-"
+                      "01T00:00:00Z\","
+                      "\"pattern_type\":\"stix\",\"pattern\":\"[domain-name:value = '" SECRET "']\","
+                      "\"object_marking_refs\":[\"marking-definition--5e57c739-391a-4eb3-b6be-7d15ca92d5ed\"]}");
+    (void)state;
+    file_text_objects_label(&label, text);
+    assert_int_equal(label.tlp, TLP_RED);
+}
+
+/* --- notifications --- */
+
+static struct world *routed(uint64_t seed) {
+    struct world *world = members_founded(4, D, seed);
+    world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "198.51.100.0/24,c\n"));
+    world_run(world, SETTLE);
+    return world;
+}
+
+static int notify(struct world *world, const char *rows, const char *options) {
+    const int code = world_ask(world, A, "notify %s --to group:net --type infected-system --json --out %s/unsent.csv %s",
+                               world_file(world, "report.csv", rows), world->dir, options);
+    world_run(world, SETTLE);
+    return code;
+}
+
+static void a_cell_that_may_not_go_is_left_out(void **state) {
+    static const char rows[] = "timestamp,ip,contacted,seen_as\n" SEEN ",198.51.100.7," SECRET ",http://198.51.100.7/\n";
+    struct world *world = routed(4);
+    (void)state;
+    world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "list", SECRET "\n198.51.100.7\n"));
+    world_run(world, SETTLE);
+    assert_int_not_equal(notify(world, rows, "--tlp green --text 'They call " SECRET "'"), 0);
+    assert_false(world_holds(world, C, "198.51.100"));
+    assert_int_equal(notify(world, rows, "--tlp green"), 0);
+    assert_non_null(strstr(world_said(world), "\"cells_left_out\":1"));
+    assert_says(world, C, "notify export", "http://198.51.100.7/");
+    assert_false(world_holds(world, C, "night-ferry"));
+    assert_int_equal(notify(world, rows, "--tlp green"), 0);
+    assert_non_null(strstr(world_said(world), "\"sent\":0,\"repeated\":1"));
+    /* A constituent may have a partner's TLP:AMBER. */
+    assert_int_equal(notify(world, "timestamp,ip,contacted\n" SEEN ",198.51.100.8," SECRET "\n", "--text " SECRET), 0);
+    assert_says(world, C, "notify export", SECRET);
+    world_close(world);
+}
+
+static void a_notified_host_is_not_published(void **state) {
+    struct world *world = routed(5);
+    (void)state;
+    assert_int_equal(notify(world, "timestamp,ip\n" SEEN ",198.51.100.7\n", ""), 0);
+    for (int run = 0; run < 2; run++) {
+        world_refused(world, A, "has notified c", "publish %s --tlp amber --to d",
+                      world_file(world, "list", "203.0.113.9\n198.51.100.7\n"));
+        world_stop(world, A);
+        world_start(world, A);
+        world_run(world, SETTLE);
+    }
+    assert_true(world_finds(world, D, "203.0.113.9") && !world_finds(world, D, "198.51.100.7"));
+    world_must(world, A, "request send --to c --kind context --about 198.51.100.7");
+    world_close(world);
+}
+
+int main(void) {
+    const struct CMUnitTest tests[] = {
+        world_test(a_marking_anywhere_in_a_file_binds), world_test(the_text_and_name_of_a_file_are_judged),
+        world_test(the_marking_of_stix_binds_its_text), world_test(a_cell_that_may_not_go_is_left_out),
+        world_test(a_notified_host_is_not_published),
+    };
+    return cmocka_run_group_tests(tests, NULL, NULL);
+}
