@@ -1,4 +1,5 @@
 /* The steps that concern agencies and their nodes: the group, pins, and the procedures of KEYS.md. */
+#include "node/base/dir.h"
 #include "tests/world/histories/run.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/runtime.h"
