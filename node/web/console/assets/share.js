@@ -74,7 +74,7 @@ function source(label, first, changed) {
     return take(null);
   };
   const text = () => content?.content ?? part_of(pasted, "textarea").value,
-    sent = () => (content ? { content: content.content, encoding: part_of(encoding, "select").value } : { text: text() });
+    sent = () => ({ [content ? "content" : "text"]: text(), encoding: content ? part_of(encoding, "select").value : "" });
   return { node, take, replace, name: () => name, text, sent };
 }
 
