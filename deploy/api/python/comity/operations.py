@@ -49,10 +49,12 @@ class Published(TypedDict):
     known: int
     refused: int
     withdrawn: int
+    missing_kept: int
     set_aside: int
     warned: bool
     warning: NotRequired[str]
     recipients: NotRequired[list[Addressee]]
+    forecast: NotRequired[list[Forecast]]
     entries: NotRequired[list[PublishedEntry]]
     left_out: NotRequired[list[Omission]]
     notes: NotRequired[list[str]]
@@ -490,6 +492,23 @@ class Addressee(TypedDict):
     away: NotRequired[str]
 
 
+class Forecast(TypedDict):
+    """What would happen at one agency. One that is no recipient is listed if it would get a recall."""
+    agency: str
+    goes: int
+    goes_named: list[str]
+    replaced: int
+    replaced_named: list[str]
+    recalled: int
+    recalled_named: list[str]
+    refused: int
+    refused_named: list[str]
+    passed_over: int
+    passed_over_named: list[str]
+    known: int
+    known_named: list[str]
+
+
 class PublishedEntry(TypedDict):
     """What became of one entry of the input."""
     id: NotRequired[str]
@@ -834,16 +853,17 @@ class Client(Connection):
         return answer
 
     def publish(self, *, values: list[str] | None = None, content: str | None = None, content_base64: str | None = None,
-            encoding: str | None = None, format: str | None = None, tlp: str | None = None, title: str | None = None,
-            summary: str | None = None, source: str | None = None, to: list[str] | None = None, to_all: bool | None = None,
-            pap: str | None = None, purposes: list[str] | None = None, legal_basis: str | None = None,
-            retain_until: str | datetime | None = None, personal: bool | None = None, own_source: str | None = None,
-            dry_run: bool | None = None, idempotency_key: str | None = None) -> Published:
-        """Publish values or a text file. Entries that are refused do not stop the others, so look at `refused`. If all are
-        refused, the answer is 422."""
+            encoding: str | None = None, drafts: bool | None = None, name: str | None = None, format: str | None = None,
+            tlp: str | None = None, title: str | None = None, summary: str | None = None, source: str | None = None,
+            to: list[str] | None = None, to_all: bool | None = None, pap: str | None = None, purposes: list[str] | None = None,
+            legal_basis: str | None = None, retain_until: str | datetime | None = None, personal: bool | None = None,
+            own_source: str | None = None, dry_run: bool | None = None, idempotency_key: str | None = None) -> Published:
+        """Publish values or a file. Entries that are refused do not stop the others, so look at `refused`. If all are refused, or
+        one part of a report, the answer is 422. A long list that stops midway gets `publish.midway`; the same request, also with
+        the same Idempotency-Key, completes it."""
         answer: Published = self._call("POST", "/publications", "", {}, {"values": values, "content": content,
-            "content_base64": content_base64, "encoding": encoding, "format": format, "tlp": tlp, "title": title,
-            "summary": summary, "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
+            "content_base64": content_base64, "encoding": encoding, "drafts": drafts, "name": name, "format": format, "tlp": tlp,
+            "title": title, "summary": summary, "source": source, "to": to, "to_all": to_all, "pap": pap, "purposes": purposes,
             "legal_basis": legal_basis, "retain_until": retain_until, "personal": personal, "own_source": own_source,
             "dry_run": dry_run}, {"Idempotency-Key": idempotency_key})
         return answer
