@@ -163,6 +163,9 @@ void theft_report(struct run *run, unsigned slot, unsigned stolen) {
     run->planted &= ~BIT(stolen);
     run->stolen |= BIT(stolen);
     mesh_settle(run);
+    /* The revocation has removed the members that the node had added. For all others, and at a non-admin, this is refused. */
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        if (model_is(&run->model, TOPIC_MEMBER(whom))) (void)mesh_ask(run, slot, "group add ring %c", 'a' + whom);
     theft_confirm(run, slot);
 }
 
