@@ -390,7 +390,7 @@ ROW_KIND(ROW_LEDGER_LABELS, "ledger-labels") /* the number of the last ledger ro
 ROW_KIND(ROW_TWO_PERSONS, "secret/two-persons")
 /* the hash of the policy file that this node last sent to, or accepted from, its siblings */
 ROW_KIND(ROW_POLICY_HASH, "secret/policy-here")
-/* marks of the tokens, live clients and hooks that this node had when it first ran a release after 0.6.0 (policy/earlier_tools.h) */
+/* marks of the tokens, live clients and hooks that this node had at its upgrade from 0.6.0 (policy/earlier_tools.h) */
 ROW_KIND(ROW_EARLIER_TOOLS, "secret/earlier-tools")
 /* per TAXII client: the position (cursor) up to which this node has shown it every object. Later objects are sent to it whatever
    its `added_after` says, because that time may come from another node of this agency */
