@@ -61,22 +61,12 @@ static void still_published_text(const struct work *work, struct buf *out) {
 
 void publish_report_remark(struct work *work, const struct publish_verdict *verdict) {
     char text[2 * INTAKE_REASON_BYTES];
-    if (bytes_equal_text(verdict->rule, CONTROL_RULE_AUDIENCE)) {
-        if (work->to_others++ == 0) log_escape(work->to_others_example, sizeof work->to_others_example, verdict->reason);
-    } else if (bytes_equal_text(verdict->rule, CONTROL_RULE_DISPLACES)) {
+    if (bytes_equal_text(verdict->rule, CONTROL_RULE_DISPLACES)) {
         snprintf(text, sizeof text, "%.*s", (int)verdict->reason.size, (const char *)verdict->reason.data);
         publish_note(work, verdict->place, text);
     } else if (bytes_equal_text(verdict->rule, CONTROL_RULE_OLDER) && work->older++ == 0) {
         log_escape(work->older_example, sizeof work->older_example, verdict->id);
     }
-}
-
-static void to_others_text(const struct work *work, struct buf *out) {
-    if (work->to_others == 0) return;
-    buf_put_format(out, "warning: %s [" CONTROL_RULE_AUDIENCE "].\n", work->to_others_example);
-    if (work->to_others > 1)
-        buf_put_format(out, "         So are the values of %" PRIu64 " more objects; `comity lint` lists all.\n",
-                       work->to_others - 1);
 }
 
 static void older_text(const struct work *work, struct buf *out) {
@@ -113,7 +103,6 @@ static void counts_json(const struct work *work, struct json_out *json) {
     still_recalled_json(&work->recalled, json);
     if (work->replaced > 0) json_out_keys(json, KEY("replaced", work->replaced));
     if (work->older > 0) json_out_keys(json, KEY("older", work->older));
-    if (work->to_others > 0) json_out_keys(json, KEY("to_others", work->to_others), KEY("warning", work->to_others_example));
     json_out_keys(json, KEY("refused", send->counts.refused + send->unread), KEY_IF(send->torn, KEY("torn", send->torn)));
     if (send->dry) {
         publish_rehearsal_json(work, json);
@@ -287,7 +276,6 @@ static void report_text(const struct work *work) {
     if (none && !work->victims && send->unread > 0) input_format_prose(&out, send->format);
     still_recalled_text(&work->recalled, &out);
     older_text(work, &out);
-    to_others_text(work, &out);
     replaced_text(work, &out);
     if (none && !work->folder && send->unread + send->losses.outdated + send->losses.drafts == 0)
         buf_put_format(&out, "%s contains nothing to publish: is it the right file, and complete?\n", work->path);

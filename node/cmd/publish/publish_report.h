@@ -46,8 +46,6 @@ struct work {
     uint64_t replaced; /* known objects that go to no further recipient, because they have a later version */
     uint64_t older;    /* accepted objects that do not count, because they have a later version */
     char older_example[2 * ITEM_ID_BYTES_MAX];
-    uint64_t to_others; /* accepted objects that take a partner's value to others */
-    char to_others_example[2 * INTAKE_REASON_BYTES];
     struct buf omitted;      /* the node's document of recipients that were left out; empty: none can be */
     struct buf rehearsal;    /* of a dry run, the node's document for each agency */
     struct publish_ids *ids; /* collects the ids of the published objects; null if they were not requested */
@@ -58,7 +56,7 @@ void publish_report(const struct work *work, enum outcome outcome);
 void publish_report_progress(struct work *work); /* call while the input is being read; prints the progress at intervals */
 /* A callback for struct intake_options, with which `comity lint` reports how each column of a table is read. */
 void publish_report_layout(void *context, const struct table *table);
-/* Notes an object that goes, if its rule is CONTROL_RULE_OLDER, CONTROL_RULE_AUDIENCE or CONTROL_RULE_DISPLACES. */
+/* Notes an object that goes, if its rule is CONTROL_RULE_OLDER or CONTROL_RULE_DISPLACES. */
 void publish_report_remark(struct work *work, const struct publish_verdict *verdict);
 
 /* publish_refusals.c */

@@ -36,7 +36,7 @@ struct stricter_question {
     unsigned flags;          /* CONTROL_ITEM_ bits */
     struct bytes references; /* the data after the item in ASK_ITEMS, or empty */
     struct bytes words;      /* judged with the item, although they are not in it: the text of its file */
-    /* It is for a constituent, whom a partner's TLP:AMBER may reach. The item's values are the affected hosts, and need no source. */
+    /* It is for a constituent, whom a partner's TLP:AMBER may reach. The item's values are its hosts, and need no source. */
     bool affected;
 };
 

@@ -116,7 +116,7 @@ struct world *story_permissions(void) {
 
 static void version_publish(struct world *world, char year, const char *label) {
     char text[1000];
-    snprintf(text, sizeof text, "%s", police_read(police_person(world, PERSON_ID(2), "Bert Beispiel", "1970-01-02", "")));
+    snprintf(text, sizeof text, "%s", police_read(police_person(world, PERSON_ID(2), "Bert Beispiel", "", "")));
     strstr(text, "\"modified\":\"2020")[15] = year;
     step(world, A, "publish %s --tlp %s --to b", world_file(world, "version.json", text), label);
 }
