@@ -71,6 +71,10 @@ struct ask_publish {
        LIST_SELF. */
     struct bytes list;
     uint64_t valid_for_ms; /* the client has given indicators an end so far ahead; 0: it has not */
+    /* A person's answers to two questions: what becomes of those who have the input under a weaker label (CONTROL_RULE_RAISED), and
+       whether what was recalled, but not erased, goes all the same (CONTROL_RULE_RECALLED). */
+    enum earlier_readers { EARLIER_UNSAID, EARLIER_RECALL, EARLIER_KEEP } earlier;
+    bool recalled_too;
 };
 SCHEMA_FOR(ask_publish);
 

@@ -21,6 +21,7 @@
 #include "node/engine/publications/asking.h"
 #include "node/engine/publications/parts.h"
 #include "node/engine/publications/whole_recall.h"
+#include "node/engine/publish/held_posts.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/query/arrival.h"
 #include "node/engine/query/blocklist_ask.h"
@@ -45,6 +46,7 @@ const struct module modules_service[] = {
      .work = register_work,
      CLIENT(parts),
      .left = parts_left},
+    {.name = "posts that wait for their files", STATE(held_posts), .work = held_posts_work, .free = held_posts_free},
     {.name = "recalls of publications",
      STATE(whole_recalls),
      .load = whole_recalls_load,

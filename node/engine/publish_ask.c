@@ -1,4 +1,5 @@
 /* Clients' requests to publish: choose the recipients, send the items, and wait until all are durable. */
+#include "node/base/texts.h"
 #include "node/control/items_body.h"
 #include "node/control/requests_publications.h"
 #include "node/engine/blocking/neverblock.h"
@@ -9,6 +10,8 @@
 #include "node/engine/publish/marking_answers.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/publications/parts.h"
+#include "node/engine/publications/raising.h"
+#include "node/engine/publish/held_posts.h"
 #include "node/engine/publish/items.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
@@ -30,7 +33,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define STOPPED "publishing stopped: publish the rest again"
+#define GROUP_RECIPIENT_BYTES (sizeof "group:" + 2 * HASH_BYTES)
+#define POST_GONE             "no post waits for this file; nothing was sent. Send the post again, with its files"
+#define STOPPED               "publishing stopped: publish the rest again"
 
 static enum err audience_agency(struct engine *engine, struct client *client, size_t index, struct buf *rows) {
     const struct agency *agency = gossip_agency(engine->gossip, index);
@@ -53,6 +58,22 @@ static bool sender_of(struct sender *sender, const struct ask_publish *asked, co
     return principal_narrow(principal, &view);
 }
 
+/* If the recipient is a post that waits for its files, puts the post's group in its place. */
+static enum err audience_post(struct engine *engine, struct client *client, struct bytes *recipient,
+                              char group[static GROUP_RECIPIENT_BYTES]) {
+    struct publishing *publishing = publishing_of(client);
+    const size_t prefix = strlen(HELD_POST_PREFIX);
+    if (!bytes_begins(*recipient, HELD_POST_PREFIX "note--") || recipient->size != prefix + strlen("note--") + UUID_CHARS)
+        return OK;
+    const struct held_post *held =
+        held_post_find(engine, &publishing->publication, bytes_of(recipient->data + prefix, recipient->size - prefix));
+    if (!held) return server_refuse(client, ERR_DENIED, POST_GONE);
+    memcpy(publishing->post, held->id, sizeof publishing->post);
+    hex_encode(group + snprintf(group, GROUP_RECIPIENT_BYTES, "group:"), bytes_of(held->group_id, HASH_BYTES));
+    *recipient = bytes_of_text(group);
+    return OK;
+}
+
 static enum err audience_named(struct engine *engine, struct client *client, const struct schema_list *recipients,
                                struct buf *rows) {
     struct publication *publication = &publishing_of(client)->publication;
@@ -61,6 +82,8 @@ static enum err audience_named(struct engine *engine, struct client *client, con
     struct refusal refusal;
     const uint32_t count = recipients->count;
     for (uint32_t i = 0; i < count; i++) expressions[i] = pack_read_str(&reader);
+    char group[GROUP_RECIPIENT_BYTES];
+    if (count == 1 && audience_post(engine, client, expressions, group) != OK) return ERR_DENIED;
     const char *why = principal_sends(engine, client, publication->everybody, expressions, count, publication->tlp);
     if (why && client->principal.role == BY_API)
         return publication->tlp > client->principal.write_max ? server_refuse_as(client, ERR_DENIED, "api.label")
@@ -85,6 +108,9 @@ static enum err audience_take(struct engine *engine, struct client *client, cons
     publication->everybody = ask->to_all;
     publication->lint = frame->type == FRAME_ASK_LINT;
     publication->exception = acting_of(engine)->exception;
+    const bool person = client->principal.role & (BY_LOGIN | BY_USERS);
+    publishing_of(client)->raising.earlier = person ? ask->earlier : EARLIER_UNSAID;
+    publishing_of(client)->recalled_too = person && ask->recalled_too;
     room_look(engine);
     const char *why = room_barred(engine);
     if (!why) why = publisher_barred(engine);
@@ -106,6 +132,9 @@ static void input_break(struct engine *engine, struct client *client) {
 static void input_forget(struct engine *engine, struct client *client) {
     publisher_drop(engine, &publishing_of(client)->publication);
     route_forget(client);
+    buf_free(&publishing_of(client)->raising.weaker);
+    publishing_of(client)->raising = (struct raising){0};
+    publishing_of(client)->post[0] = 0;
     events_free(&publishing_of(client)->events);
     rehearsal_free(&publishing_of(client)->rehearsal);
 }
@@ -127,6 +156,7 @@ enum err publish_ask(struct engine *engine, struct client *client, const struct 
         publication->recipients_changes = engine->recipients_changes;
         publishing_of(client)->follows_changes = follows_changes(engine);
         route_open(engine, client);
+        publishing_of(client)->route.whole = publishing_of(client)->post[0] != 0;
         listing_open(engine, publication, frame->record);
         omitted_suspended(engine, publication);
         pack_write_array(&body, (uint32_t)publication->rows);
@@ -277,7 +307,15 @@ static enum err part_take(struct engine *engine, struct client *client, struct b
     }
     const enum err err = item_take(engine, client, encoded, flags & ~(unsigned)CONTROL_ITEM_FIRST, verdict);
     if (good && err == OK) parts_note(engine, client, &item, flags, verdict);
+    if (good && err == OK) raising_note(engine, client, &item, flags, verdict);
     return err;
+}
+
+static bool was_erased(struct engine *engine, struct bytes id) {
+    const struct ends ends = ends_of(engine, (struct object_name){engine->agency_id, id});
+    for (size_t i = 0; i < ends.count; i++)
+        if (ends.list[i].kind == END_ERASED && standing_in_force(ends, &ends.list[i])) return true;
+    return ends.err != OK;
 }
 
 /* Takes an entry of the client's input. If it is passed over for its correction, that takes its place under the entry's terms. */
@@ -287,8 +325,13 @@ static enum err entry_take(struct engine *engine, struct client *client, struct 
     struct buf carried = {0};
     enum err err = part_take(engine, client, encoded, flags, verdict);
     if (err != OK || verdict->err != ERR_EXISTS || strcmp(verdict->rule, ITEMS_KNOWN.rule) == 0) return err;
-    if (item_decode(&item, encoded) == OK && outdated_carry(engine, &item, flags, &carried))
+    const struct publishing *publishing = publishing_of(client);
+    if (item_decode(&item, encoded) != OK) return OK;
+    if (outdated_carry(engine, &publishing->publication, &item, flags, &carried))
         err = part_take(engine, client, bytes_of_buf(&carried), flags, verdict);
+    if (err == OK && publishing->recalled_too && verdict->err == ERR_EXISTS && strcmp(verdict->rule, CONTROL_RULE_RECALLED) == 0 &&
+        !list_set(publishing->publication.list) && !was_erased(engine, item.id))
+        err = part_take(engine, client, carried.size > 0 ? bytes_of_buf(&carried) : encoded, flags | CONTROL_ITEM_AGAIN, verdict);
     buf_free(&carried);
     return err;
 }
@@ -368,8 +411,9 @@ static enum err items_take(struct engine *engine, struct client *client) {
             publishing->item_index++;
             continue;
         }
-        bool barred = item_barred(engine, client, encoded, &verdict);
-        enum err err = barred ? OK : entry_take(engine, client, encoded, row.flags, &verdict);
+        enum err err = raising_judge(engine, client, before, &verdict);
+        const bool barred = err == ERR_DENIED || (err == OK && item_barred(engine, client, encoded, &verdict));
+        if (barred || err == OK) err = barred ? OK : entry_take(engine, client, encoded, row.flags, &verdict);
         const char *why = err == ERR_BUSY ? publisher_barred(engine) : NULL;
         if (err == ERR_BUSY && !why) {
             publishing->items = before;
@@ -434,6 +478,7 @@ static enum err commit_go_on(struct engine *engine, struct client *client) {
     if (publication->last_seq > publisher_of(engine)->durable && publisher_of(engine)->count > 0) return OK;
     if (publication->last_seq > publisher_of(engine)->durable)
         return server_refuse(client, ERR_FORK, "publishing stopped: %s", err_text(ERR_FORK));
+    if ((err = raising_finish(engine, client)) != OK) return err == ERR_BUSY ? OK : err;
     const uint64_t all = publication->accepted + publication->known + publication->refused;
     if (publication->refused > 0 && !publication->lint)
         log_event(LOG_POLICY_REFUSED,
@@ -455,10 +500,25 @@ static void all_refuse(struct engine *engine, struct client *client) {
     publication->refused += publication->accepted;
     publication->accepted = publication->box_items = 0;
     buf_free(&publication->box);
+    buf_free(&publishing_of(client)->raising.weaker);
     parts_forget(client);
     route_forget(client);
     events_free(&publishing_of(client)->events);
     publishing_of(client)->rehearsal.torn = true;
+}
+
+/* The file waits with its post. With the last one, the post and all its files are this publication. */
+static enum err post_file_add(struct engine *engine, struct client *client) {
+    struct publication *publication = &publishing_of(client)->publication;
+    struct held_post *held = held_post_find(engine, publication, bytes_of_text(publishing_of(client)->post));
+    const enum err err = held ? held_post_add(engine, held, publication) : ERR_DENIED;
+    struct items_row row;
+    struct item item;
+    parts_forget(client);
+    if (err != OK) return err;
+    for (struct cursor rest = cursor_of(bytes_of_buf(&publication->box)); rest.left > 0 && items_body_next(&row, &rest);)
+        if (item_decode(&item, row.encoded) == OK) parts_note(engine, client, &item, 0, &(struct item_verdict){.err = OK});
+    return OK;
 }
 
 enum err publish_commit(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -467,8 +527,22 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
     struct publication *publication = &publishing_of(client)->publication;
     const struct route *route = &publishing_of(client)->route;
     if (route->whole && (route->torn || publication->refused > 0)) all_refuse(engine, client);
-    err = route_commit(engine, client);
+    const bool posts = publishing_of(client)->post[0] && !publication->lint && publication->refused == 0 && !route->torn &&
+                       publication->accepted > 0;
+    if (posts && (err = post_file_add(engine, client)) == ERR_DENIED) {
+        stop(engine, client, STOPPED);
+        return server_refuse(client, err, POST_GONE);
+    }
+    /* A whole is in the register before it is in the outbox, so that a recall after a crash finds all of it. */
+    if (err == OK && route->whole && outbox_fits(engine, publication)) {
+        parts_close(engine, client);
+        memory_work(engine);
+    }
+    if (err == OK) err = route_commit(engine, client);
     if (err != OK) return not_kept(engine, client, err);
+    if (posts) publishing_of(client)->route.whole_end = outbox_of(engine)->urgent_end = outbox_of(engine)->next;
+    publishing_of(client)->route.whole = publishing_of(client)->post[0] != 0;
+    publishing_of(client)->raising.judged = false;
     renewals_send(engine);
     parts_close(engine, client);
     if (publication->accepted > 0 && !publication->lint) {

@@ -62,9 +62,9 @@ static void test_a_list_undoes_no_correction(void **state) {
     (void)snprintf(id, sizeof id, "%s", world_id(world, A, "unsure.example"));
     doubt(world, A, id);
     assert_non_null(strstr(publish(world, A, TO_B, "unsure.example\n"), REPLACED));
-    assert_non_null(strstr(publish(world, second, "--tlp green --to b,c", "unsure.example\n"), REPLACED));
-    assert_true(has(world, B, id, "\"confidence\":5"));
-    assert_false(world_finds(world, C, "unsure.example"));
+    assert_non_null(strstr(publish(world, second, TO_B, "unsure.example\n"), REPLACED));
+    publish(world, second, "--tlp green --to b,c", "unsure.example\n");
+    assert_true(has(world, B, id, "\"confidence\":5") && has(world, C, id, "\"confidence\":5"));
     (void)snprintf(again, sizeof again, TO_B " --again %s", id);
     assert_non_null(strstr(publish(world, A, again, "unsure.example\n"), "1 accepted"));
     assert_false(has(world, B, id, "\"confidence\":5"));

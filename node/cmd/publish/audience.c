@@ -96,7 +96,9 @@ enum outcome audience_begin(struct client *client, const struct audience_request
                                     .recipients = {request->to != NULL, bytes_of_buf(&names)},
                                     .own_source = asked_text(request->own_source),
                                     .list = asked_text(request->list[0] ? request->list : NULL),
-                                    .valid_for_ms = request->valid_for_ms};
+                                    .valid_for_ms = request->valid_for_ms,
+                                    .earlier = request->earlier,
+                                    .recalled_too = request->recalled_too};
     send->link = &client->link;
     send->dry = request->lint;
     if (outcome == OUTCOME_SUCCESS && !publish_send_open(send, &ask))

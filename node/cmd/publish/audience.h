@@ -5,6 +5,7 @@
 #include "gossip/records/label.h"
 #include "gossip/records/list_id.h"
 #include "node/cmd/cli/client.h"
+#include "node/control/requests_publish.h"
 #include "node/formats/json/json_out.h"
 
 #define AUDIENCE_SOURCE_BYTES 400
@@ -13,9 +14,11 @@
 struct audience_request {
     enum tlp tlp; /* TLP_NONE: objects' own labels only */
     bool to_all;
-    bool lint;              /* nothing is to be published */
-    const char *to;         /* an expression (gossip/policy/setexpr.h), or null */
-    const char *own_source; /* whence values come that the node holds under a stricter label; null: not said */
+    bool lint;                    /* nothing is to be published */
+    const char *to;               /* an expression (gossip/policy/setexpr.h), or null */
+    const char *own_source;       /* whence values come that the node holds under a stricter label; null: not said */
+    enum earlier_readers earlier; /* this and the next are as in struct ask_publish */
+    bool recalled_too;
     /* Of `comity publish` (edition_options): */
     char list[LIST_NAME_BYTES_MAX + 1]; /* the list to which the objects belong; "": none */
     bool kept;                          /* it is for this agency alone, and `to` is LIST_SELF */

@@ -293,6 +293,7 @@ static enum outcome publish(struct work *work, int fd) {
     if (outcome != OUTCOME_USAGE) publish_report(work, outcome);
     neverblock_warning_end(work->neverblock_warning, work->invocation);
     if (task->talk && !told_before(work)) task->talk->others = send->counts.refused + send->unread - task->talk->objects;
+    if (task->recalled) *task->recalled = work->recalled.count;
     if (task->missing) *task->missing = send->losses.kept;
     const bool short_of = send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
     return outcome == OUTCOME_SUCCESS && short_of ? OUTCOME_REFUSED : outcome;

@@ -53,6 +53,7 @@ struct publish_task {
     bool strict;         /* objects that are no valid STIX are refused */
     bool drafts;         /* MISP events go although they are not published */
     bool recall_missing; /* of MISP events and feeds: however much is gone from them */
+    uint64_t *recalled;  /* how many objects stay recalled; null: likewise */
     uint64_t *missing;   /* how many attributes were kept, because too much was gone; null: likewise */
 };
 

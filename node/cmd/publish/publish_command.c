@@ -57,6 +57,24 @@ static enum outcome file_take(const struct invocation *invocation, struct audien
     return file_parts_bind_at(invocation, path, &label, request->tlp, marks);
 }
 
+static enum outcome answers_take(const struct invocation *invocation, struct audience_request *request) {
+    const char *earlier = command_value(invocation, "earlier-readers");
+    request->recalled_too = command_has(invocation, "recalled-too");
+    if (request->recalled_too && request->list[0])
+        return command_usage(invocation,
+                             "--recalled-too is not for a list, which may run by a timer: name each object with --again");
+    if (earlier && strcmp(earlier, "recall") != 0 && strcmp(earlier, "keep") != 0)
+        return command_usage(invocation, "--earlier-readers %s: give recall or keep", earlier);
+    request->earlier = !earlier ? EARLIER_UNSAID : earlier[0] == 'r' ? EARLIER_RECALL : EARLIER_KEEP;
+    return OUTCOME_SUCCESS;
+}
+
+static enum outcome run_anew(const struct invocation *invocation, const struct publish_task *task) {
+    marking_questions_free(&task->talk->questions);
+    task->talk->objects = 0;
+    return publish_run(invocation, task);
+}
+
 static enum outcome run_file(const struct invocation *invocation) {
     struct audience_request request;
     struct marking_talk talk;
@@ -70,11 +88,12 @@ static enum outcome run_file(const struct invocation *invocation) {
         return command_usage(invocation, "--save-layout is for `comity lint FILE`, without recipients or --policy");
     enum outcome outcome = audience_options(invocation, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = edition_options(invocation, invocation->arguments[0], &request);
+    if (outcome == OUTCOME_SUCCESS) outcome = answers_take(invocation, &request);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
     marks.personal = outcome == OUTCOME_SUCCESS && (marks.personal || command_has(invocation, "about"));
     if (outcome == OUTCOME_SUCCESS && policy) return lint_policy(invocation, &request, &marks);
     request.lint = rehearses(invocation);
-    uint64_t sourceless = 0, missing = 0;
+    uint64_t sourceless = 0, missing = 0, recalled = 0;
     char source[AUDIENCE_SOURCE_BYTES + 1];
     char publication[PUBLISH_ID_BYTES] = ""; /* the parts of a stream, and the runs after a question, are one */
     struct publish_task task = {.request = &request,
@@ -90,6 +109,7 @@ static enum outcome run_file(const struct invocation *invocation) {
                                 .strict = command_has(invocation, "strict"),
                                 .drafts = command_has(invocation, "drafts"),
                                 .recall_missing = command_has(invocation, "recall-missing"),
+                                .recalled = &recalled,
                                 .missing = &missing};
     if (outcome == OUTCOME_SUCCESS) outcome = cover_check(invocation, &task.cover);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "follow")) return follow_run(invocation, &task);
@@ -107,15 +127,15 @@ static enum outcome run_file(const struct invocation *invocation) {
         outcome = publish_run(invocation, &task);
         if (outcome == OUTCOME_REFUSED && publish_source_asked(invocation, &task, source)) {
             request.own_source = source;
-            marking_questions_free(&talk.questions);
-            talk.objects = 0;
-            outcome = publish_run(invocation, &task);
+            outcome = run_anew(invocation, &task);
         }
         if (outcome == OUTCOME_REFUSED && publish_missing_asked(invocation, &task)) {
             task.recall_missing = true;
-            marking_questions_free(&talk.questions);
-            talk.objects = 0;
-            outcome = publish_run(invocation, &task);
+            outcome = run_anew(invocation, &task);
+        }
+        if ((outcome == OUTCOME_SUCCESS || outcome == OUTCOME_REFUSED) && publish_recalled_asked(invocation, &task)) {
+            request.recalled_too = true;
+            outcome = run_anew(invocation, &task);
         }
         outcome = publish_markings_settle(invocation, &task, outcome);
     }
@@ -158,6 +178,8 @@ static const struct command_option options_known[] = {
     EXCEPTION_OPTION,
     ANSWER_OPTIONS,
     STILL_RECALLED_OPTION,
+    {"recalled-too", NULL, "also publish the objects that were recalled, as after sending them to the wrong partner"},
+    {"earlier-readers", "WORD", "for those who have the input under a weaker label: recall it there, or let them keep it"},
     {"strict", NULL,
      "refuse STIX objects that violate the standard for their type; by default they pass unchanged and are counted"},
     {"dry-run", NULL, "show what each recipient would get, keep and lose, and what is refused by which rule; change nothing"},

@@ -26,11 +26,22 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
     return out[0] != 0 && pack_utf8_valid(bytes_of_text(out));
 }
 
-bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task) {
+static bool yes_read(void) {
     char answer[16];
+    return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
+}
+
+bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task) {
     if (*task->missing == 0 || !person_there(invocation, task)) return false;
     fprintf(stderr, "Recall these %" PRIu64 " attributes at all readers? [y/N] ", *task->missing);
-    return fgets(answer, sizeof answer, stdin) && (answer[0] == 'y' || answer[0] == 'Y');
+    return yes_read();
+}
+
+bool publish_recalled_asked(const struct invocation *invocation, const struct publish_task *task) {
+    if (*task->recalled == 0 || task->request->recalled_too || task->request->list[0] || !person_there(invocation, task))
+        return false;
+    fprintf(stderr, "%" PRIu64 " of them were recalled. Send them to these recipients all the same? [y/N] ", *task->recalled);
+    return yes_read();
 }
 
 enum outcome publish_markings_settle(const struct invocation *invocation, const struct publish_task *task, enum outcome outcome) {

@@ -11,6 +11,8 @@ bool publish_source_asked(const struct invocation *invocation, const struct publ
                           char out[static AUDIENCE_SOURCE_BYTES + 1]);
 /* Asks whether to recall the attributes that vanished from MISP events, although so many did that the export may be broken. */
 bool publish_missing_asked(const struct invocation *invocation, const struct publish_task *task);
+/* Likewise whether what was recalled shall go all the same. */
+bool publish_recalled_asked(const struct invocation *invocation, const struct publish_task *task);
 
 /* Asks about each unknown marking at a terminal, then reads the input again for the objects that the answers allow. `outcome`: that
    of the first pass. */

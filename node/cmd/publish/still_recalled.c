@@ -78,8 +78,9 @@ void still_recalled_text(const struct still_recalled *recalled, struct buf *out)
         buf_put_format(out, "stays recalled: %s\n", safe);
     }
     if (recalled->count > listed) buf_put_format(out, "... and %" PRIu64 " more that stay recalled\n", recalled->count - listed);
-    buf_put_format(out, "%" PRIu64 " %s recalled before and not published; --again ID publishes one anyway.\n", recalled->count,
-                   recalled->count == 1 ? "was" : "were");
+    buf_put_format(out,
+                   "%" PRIu64 " %s recalled before and not published; --again ID publishes one anyway, and --recalled-too all.\n",
+                   recalled->count, recalled->count == 1 ? "was" : "were");
 }
 
 void still_recalled_json(const struct still_recalled *recalled, struct json_out *json) {

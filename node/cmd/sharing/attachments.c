@@ -43,9 +43,7 @@ enum outcome attachments_send(const struct invocation *invocation, struct attach
         outcome = file_parts_bind(invocation, &files->labels[i], request.tlp, &of_file);
         if (outcome == OUTCOME_SUCCESS) outcome = own_object_publish(invocation, task, &files->bundles[i], NULL, NULL);
     }
-    return outcome == OUTCOME_SUCCESS
-               ? outcome
-               : command_fail(invocation, outcome, "the %s was sent, but not all of its attachments", invocation->command->name);
+    return outcome;
 }
 
 void attachments_free(struct attachments *files) {

@@ -84,6 +84,12 @@ static enum err sent_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
+static enum outcome files_send(const struct invocation *invocation, struct attachments *files, enum tlp tlp, struct bytes sent) {
+    const enum outcome outcome = attachments_send(invocation, files, command_value(invocation, "to"), tlp, sent);
+    if (outcome == OUTCOME_SUCCESS) return outcome;
+    return command_fail(invocation, outcome, "the request was sent, but not all of its attachments");
+}
+
 static enum outcome send_run(const struct invocation *invocation) {
     struct ask_request_send ask = {0};
     struct buf marks = {0}, document = {0};
@@ -94,8 +100,7 @@ static enum outcome send_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy")) outcome = request_copy_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
-    if (outcome == OUTCOME_SUCCESS && files.count > 0)
-        outcome = attachments_send(invocation, &files, command_value(invocation, "to"), ask.tlp, bytes_of_buf(&document));
+    if (outcome == OUTCOME_SUCCESS && files.count > 0) outcome = files_send(invocation, &files, ask.tlp, bytes_of_buf(&document));
     attachments_free(&files);
     if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))
         outcome = request_copy(invocation, document_string(bytes_of_buf(&document), "id"), &ask.inquiry);

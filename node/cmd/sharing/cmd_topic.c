@@ -66,18 +66,19 @@ static enum err posted_words(struct buf *out, struct bytes document) {
     return buf_result(out);
 }
 
-/* Sends the post, and then its files to the same group under the same terms. */
+/* The node holds a post with files back until it has accepted them all. */
 static enum outcome post(const struct invocation *invocation, const struct link_question *question, struct attachments *files) {
     struct buf document = {0};
-    char to[sizeof "group:" + 2 * HASH_BYTES];
+    char to[2 * ITEM_ID_BYTES_MAX];
     enum tlp tlp = TLP_NONE;
     enum outcome outcome = client_fetch(invocation, question, &document);
-    const struct bytes sent = bytes_of_buf(&document), group = document_string(sent, "group_id");
-    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, sent, posted_words);
-    if (outcome == OUTCOME_SUCCESS && files->count > 0 && tlp_parse(&tlp, document_string(sent, "tlp"))) {
-        snprintf(to, sizeof to, "group:%.*s", (int)group.size, (const char *)group.data);
+    const struct bytes sent = bytes_of_buf(&document), files_to = document_string(sent, "files_to");
+    if (outcome == OUTCOME_SUCCESS && files_to.size > 0 && tlp_parse(&tlp, document_string(sent, "tlp"))) {
+        snprintf(to, sizeof to, "%.*s", (int)files_to.size, (const char *)files_to.data);
         outcome = attachments_send(invocation, files, to, tlp, sent);
+        if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "nothing was sent");
     }
+    if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, sent, posted_words);
     buf_free(&document);
     return outcome;
 }
@@ -102,7 +103,6 @@ static enum outcome start_run(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS && !marks_empty(&marks) && marks_write(&encoded, &marks) != OK)
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     if (outcome == OUTCOME_SUCCESS) outcome = attachments_read(invocation, &files);
-    if (outcome == OUTCOME_SUCCESS) outcome = attachments_check(invocation, &files, ask.tlp);
     ask.marks = bytes_of_buf(&encoded);
     ask.files = attachments_ids(&files);
     if (outcome == OUTCOME_SUCCESS) outcome = post(invocation, QUESTION_OF(COMMENT, ask_topic_start, &ask), &files);
@@ -111,26 +111,10 @@ static enum outcome start_run(const struct invocation *invocation) {
     return outcome;
 }
 
-/* A reply has its topic's label, which is looked up only for a file that has a marking. */
-static enum outcome reply_files_check(const struct invocation *invocation, const struct attachments *files) {
-    const struct ask_comments ask = {asked_text(invocation->arguments[1]), dealing_value(invocation, "from"), {0}};
-    struct buf document = {0};
-    enum tlp tlp = TLP_NONE;
-    bool marked = false;
-    for (uint32_t i = 0; i < files->count; i++) marked |= textlabel_said(&files->labels[i].label);
-    if (!marked) return OUTCOME_SUCCESS;
-    enum outcome outcome = client_fetch(invocation, QUESTION_OF(COMMENT, ask_comments, &ask), &document);
-    if (outcome == OUTCOME_SUCCESS && tlp_parse(&tlp, document_string(bytes_of_buf(&document), "tlp")))
-        outcome = attachments_check(invocation, files, tlp);
-    buf_free(&document);
-    return outcome;
-}
-
 static enum outcome reply_run(const struct invocation *invocation) {
     struct attachments files = {0};
     enum outcome outcome = words_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = attachments_read(invocation, &files);
-    if (outcome == OUTCOME_SUCCESS) outcome = reply_files_check(invocation, &files);
     const struct ask_topic_reply ask = {asked_text(invocation->arguments[1]), dealing_value(invocation, "from"),
                                         dealing_value(invocation, "text"), attachments_ids(&files),
                                         dealing_value(invocation, "own-source")};

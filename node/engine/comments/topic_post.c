@@ -7,6 +7,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/principals.h"
+#include "node/engine/publish/held_posts.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/acting.h"
@@ -27,14 +28,20 @@ struct posting {
     struct buf text, encoded;
     struct item item;
     char warning[STRICTER_REASON_BYTES];
+    bool held; /* it waits for its files */
 };
 
-static enum err words_take(struct engine *engine, struct client *client, struct bytes text, struct schema_list files,
-                           struct posting *posting) {
+static void id_make(struct engine *engine, struct posting *posting) {
+    char uuid[UUID_CHARS + 1];
+    uint8_t random[UUID_BYTES];
+    random_bytes(&engine->random, random, sizeof random);
+    request_object_uuid(uuid, random);
+    snprintf(posting->id, sizeof posting->id, "note--%s", uuid);
+}
+
+static enum err words_take(struct client *client, struct bytes text, struct schema_list files, struct posting *posting) {
     struct pack_reader ids = pack_reader_of(files.values);
     struct comment *comment = &posting->comment;
-    uint8_t random[UUID_BYTES];
-    char uuid[UUID_CHARS + 1];
     if (comment_is_blank(text) || text.size > COMMENT_TEXT_BYTES_MAX)
         return server_refuse_as(client, ERR_RANGE, "comment.text", WITH(most, COMMENT_TEXT_BYTES_MAX));
     *comment = (struct comment){.text = text, .addressed = true, .in_topic = true};
@@ -44,9 +51,6 @@ static enum err words_take(struct engine *engine, struct client *client, struct 
             return server_refuse_as(client, ERR_RANGE, "topic.files", WITH(most, COMMENT_FILES_MAX));
         comment->files[comment->file_count] = id;
     }
-    random_bytes(&engine->random, random, sizeof random);
-    request_object_uuid(uuid, random);
-    snprintf(posting->id, sizeof posting->id, "note--%s", uuid);
     return OK;
 }
 
@@ -95,9 +99,12 @@ static enum err posted_answer(struct engine *engine, struct client *client, uint
     to.values = bytes_of_buf(&names);
     posting->terms.marks.group = bytes_of(NULL, 0);
     const bool written = marks_empty(&posting->terms.marks) || marks_write(&marks, &posting->terms.marks) == OK;
-    document_map(&document, KEY_HEX("group_id", posting->known->id, HASH_BYTES), KEY("id", posting->id), KEY("left_out", &left_out),
-                 KEY_HEX("marks", marks.data, marks.size), KEY("tlp", tlp_name(posting->terms.tlp)), KEY("to", to),
-                 KEY("topic", posting->comment.about), KEY_IF(posting->warning[0], KEY("warning", posting->warning)));
+    char files_to[sizeof HELD_POST_PREFIX + sizeof posting->id];
+    snprintf(files_to, sizeof files_to, HELD_POST_PREFIX "%s", posting->id);
+    document_map(&document, KEY_IF(posting->held, KEY("files_to", files_to)), KEY_HEX("group_id", posting->known->id, HASH_BYTES),
+                 KEY("id", posting->id), KEY("left_out", &left_out), KEY_HEX("marks", marks.data, marks.size),
+                 KEY("tlp", tlp_name(posting->terms.tlp)), KEY("to", to), KEY("topic", posting->comment.about),
+                 KEY_IF(posting->warning[0], KEY("warning", posting->warning)));
     document.failed |= names.failed || !written;
     buf_free(&left_out.values);
     buf_free(&names);
@@ -115,6 +122,8 @@ static enum err post_send(struct engine *engine, struct client *client, uint64_t
         err = draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&posting->text), &posting->terms, &posting->encoded,
                          &posting->item);
     if (err == OK) err = draft_add(engine, client, &posting->publication, bytes_of_buf(&posting->encoded), 0, posting->warning);
+    if (err == OK && client->principal.role != BY_API)
+        posting->held = held_post_keep(engine, &posting->publication, &posting->item, &posting->comment);
     if (err == OK) err = draft_commit(engine, client, &posting->publication);
     return err == OK ? posted_answer(engine, client, tag, posting) : err;
 }
@@ -160,7 +169,8 @@ enum err topic_ask_start(struct engine *engine, struct client *client, const str
     struct posting *posting = calloc(1, sizeof *posting);
     if (!posting) return ERR_MEMORY;
     posting->known = known;
-    err = words_take(engine, client, ask->text, ask->files, posting);
+    id_make(engine, posting);
+    err = words_take(client, ask->text, ask->files, posting);
     posting->comment.title = ask->title;
     posting->comment.about = bytes_of_text(posting->id);
     memcpy(posting->comment.author, engine->agency_id, AGENCY_ID_BYTES);
@@ -190,7 +200,8 @@ enum err topic_ask_reply(struct engine *engine, struct client *client, const str
     struct posting *posting = calloc(1, sizeof *posting);
     if (!posting) return ERR_MEMORY;
     posting->said = said_new();
-    enum err err = posting->said ? words_take(engine, client, ask->text, ask->files, posting) : ERR_MEMORY;
+    id_make(engine, posting);
+    enum err err = posting->said ? words_take(client, ask->text, ask->files, posting) : ERR_MEMORY;
     if (err == OK) err = topic_take(engine, client, ask, posting);
     if (err == OK) err = post_send(engine, client, frame->tag, ask->own_source, posting);
     posting_free(engine, posting);

@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/novelty.h"
 #include "node/engine/owed/owed.h"
 #include "node/engine/runtime/records.h"
+#include "node/formats/stix/correction.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -79,6 +80,10 @@ static bool same_version(struct engine *engine, const struct item *held, const s
     const bool serves =
         held->valid_until_ms < item->valid_until_ms && held->valid_until_ms > engine_wall_ms(engine) + valid_for_ms / 2;
     if (other_end && !serves) return false;
+    /* A corrected row goes to further recipients without the correction's reason, so no copy of the correction will do. */
+    if (correction_may_be(item->text) && correction_is(held->text) && !correction_is(item->text) &&
+        (comparing->flags & CONTROL_ITEM_GENERATED))
+        return false;
     const bool same = novelty_of(held, item, comparing->flags, other_end) == NOVELTY_NONE;
     const bool dated = !(comparing->flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED)) && item->modified_ms != 0;
     if (!same && dated && held->modified_ms == item->modified_ms) publisher_of(engine)->unmarked_change = true;

@@ -7,6 +7,7 @@
 #include "node/engine/publish/overruled.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
 #include "node/formats/stix/correction.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/ownlog/novelty.h"
@@ -48,7 +49,15 @@ static bool uncorrected_find(struct engine *engine, struct stored_versions store
     return false;
 }
 
-/* A row that has changed is a new version. If the wrong version was recalled, its end bars the row. */
+/* The row's id follows from its value, so the row has the wrong one whatever else it says. */
+static bool value_corrected(const struct item *row, const struct item *correction) {
+    return bytes_equal_text(row->type, "indicator") && row->observable_count > 0 && correction->observable_count > 0 &&
+           (row->observables->kind != correction->observables->kind ||
+            !bytes_equal(row->observables->value, correction->observables->value));
+}
+
+/* A row that has changed is a new version, unless its value was corrected. If the wrong version was recalled, its end bars the
+   row. */
 static void row_judge(struct engine *engine, const struct publication *publication, const struct item *row,
                       struct stored_versions held, const struct stored_version *current, bool on_purpose,
                       struct item_verdict *verdict) {
@@ -64,6 +73,10 @@ static void row_judge(struct engine *engine, const struct publication *publicati
         return;
     }
     if (on_purpose) return;
+    if (value_corrected(row, &stored)) {
+        *verdict = ITEMS_REPLACED;
+        return;
+    }
     const bool unchanged = uncorrected_find(engine, held, current, &stored)
                                ? novelty_of(&stored, row, CONTROL_ITEM_GENERATED, publication->valid_for_ms != 0) != NOVELTY_CONTENT
                                : overruled(engine, row, CONTROL_ITEM_GENERATED, true);
@@ -190,23 +203,74 @@ static uint64_t carried_ms(const struct item *corrected, const struct item *inpu
     return same_event || later_restricts(corrected, &relabelled) ? corrected->modified_ms : 0;
 }
 
-bool outdated_carry(struct engine *engine, const struct item *input, unsigned flags, struct buf *out) {
+static bool some_lack(struct engine *engine, const struct publication *publication, struct stored_versions stored) {
+    for (size_t at = 0; at < publication->agencies.size; at += AGENCY_ID_BYTES) {
+        const uint8_t *id = publication->agencies.data + at;
+        if (memcmp(id, engine->agency_id, AGENCY_ID_BYTES) != 0 && !holders_version_at(engine, stored, id)) return true;
+    }
+    return false;
+}
+
+static void description_note(void *differs, struct bytes property, struct bytes before, struct bytes after) {
+    (void)before;
+    (void)after;
+    *(bool *)differs |= bytes_equal_text(property, "description");
+}
+
+static void description_take(void *text, struct bytes property, struct bytes before, struct bytes after) {
+    struct buf *carried = text, changed = {0};
+    (void)before;
+    if (!bytes_equal_text(property, "description")) return;
+    changed.failed |= !correction_member_set(&changed, bytes_of_buf(carried), "description", after);
+    buf_free(carried);
+    *carried = changed;
+}
+
+/* The corrected version may have the description of another list, which was for that list's readers. So a row keeps its own,
+   unless that is the one that was corrected. Views end. */
+static void description_carry(struct engine *engine, struct stored_versions stored, const struct stored_version *current,
+                              const struct item *row, struct buf *text) {
+    struct item wrong;
+    struct buf before = {0};
+    bool differs = true;
+    if (uncorrected_find(engine, stored, current, &wrong)) {
+        differs = false;
+        differs |= !correction_changes(wrong.text, row->text, description_note, &differs);
+    }
+    if (!differs || (correction_changed(bytes_of_buf(text), "description") && jsonpick_exists(row->text, "description"))) return;
+    buf_put(&before, bytes_of_buf(text));
+    if (before.failed || !correction_changes(bytes_of_buf(&before), row->text, description_take, text)) text->failed = true;
+    buf_free(&before);
+}
+
+bool outdated_carry(struct engine *engine, const struct publication *publication, const struct item *input, unsigned flags,
+                    struct buf *out) {
+    const bool row = flags & CONTROL_ITEM_GENERATED;
     uint8_t author[AGENCY_ID_BYTES];
     struct item corrected;
     struct buf text = {0};
-    if (!(flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED))) return false;
+    if (!row && !(flags & CONTROL_ITEM_CONVERTED)) return false;
     kept_author(author, engine, input);
-    const struct stored_version *current = stored_current(stored_versions(engine, input->id), author);
+    const struct stored_versions stored = stored_versions(engine, input->id);
+    const struct stored_version *current = stored_current(stored, author);
     if (!current || !item_at(engine, current->cursor, &corrected) || correction_made_ms(corrected.text) == 0) return false;
+    const uint64_t modified_ms = carried_ms(&corrected, input, flags);
+    if (modified_ms == 0) return false;
+    bool written = correction_carry(&text, corrected.text, input->text, modified_ms);
+    if (written && row) description_carry(engine, stored, current, input, &text);
+    const bool lacked = row && some_lack(engine, publication, stored);
+    written = written && !text.failed && item_at(engine, current->cursor, &corrected);
     struct item carried = corrected;
-    carried.modified_ms = carried_ms(&corrected, input, flags);
-    if (carried.modified_ms == 0) return false;
-    const bool written = correction_carry(&text, corrected.text, input->text, carried.modified_ms);
+    carried.modified_ms = modified_ms;
     carried.text = bytes_of_buf(&text);
-    carried.tlp = flags & CONTROL_ITEM_GENERATED ? tlp_stricter(input->tlp, corrected.tlp) : input->tlp;
+    carried.tlp = row ? tlp_stricter(input->tlp, corrected.tlp) : input->tlp;
     carried.marks = input->marks;
+    /* A source that still has the label from before the correction must not lower it again. */
+    if (written && input->tlp < corrected.tlp && correction_changed(corrected.text, "object_marking_refs"))
+        carried.tlp = corrected.tlp;
     /* A correction itself, with its reason, goes only to those who had the wrong version. */
-    const bool news = written && (novelty_of(&corrected, &carried, flags, false) != NOVELTY_NONE || !correction_is(corrected.text));
+    const bool news =
+        written && (lacked || novelty_of(&corrected, &carried, flags, false) != NOVELTY_NONE || !correction_is(corrected.text));
     const bool made = news && item_encode(out, &carried) == OK;
     if (text.failed || out->failed) engine_fail(engine, "out of memory for a publication");
     buf_free(&text);

@@ -18,7 +18,8 @@ bool outdated_ended(struct engine *engine, const struct publication *publication
 
 /* For an input that was passed over: if its object is corrected, appends the item that takes its place. That is the corrected
    version with the input's label, marks, tags and event. False: there is none. Views end. */
-bool outdated_carry(struct engine *engine, const struct item *input, unsigned flags, struct buf *out);
+bool outdated_carry(struct engine *engine, const struct publication *publication, const struct item *input, unsigned flags,
+                    struct buf *out);
 
 /* Call for an accepted item, after its judging: records for later nodes what it overrules (overruled.h). Views end. */
 void outdated_note(struct engine *engine, const struct item *item, unsigned flags);

@@ -3,6 +3,7 @@
 #define NODE_PUBLISHING_H
 
 #include "node/control/frame.h"
+#include "node/control/requests_publish.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/publish/events.h"
 #include "node/engine/publish/rehearsal.h"
@@ -25,16 +26,28 @@ struct route {
     uint64_t awaited, awaited_until_ms; /* the next request waits for the records below this number; 0: none waits */
 };
 
+/* For node/engine/publications/raising.h. */
+struct raising {
+    enum earlier_readers earlier;
+    bool judged;                             /* the input at hand */
+    char refusal[POLICY_REASON_BYTES + 200]; /* of that input; "": none */
+    struct buf weaker;                       /* for each object whose weaker forms are to end: `modified`, label, id */
+    size_t ended;                            /* the bytes of that which are done */
+};
+
 struct publishing {
     struct publication publication;
     struct route route;
     struct events events;
     struct rehearsal rehearsal;
-    uint64_t follows_changes; /* when the recipients were last compared with the followed groups */
-    const char *over;         /* why the publication ended before the client ended it; null: it did not */
-    bool stalled;             /* processing is paused in the middle of an ASK_ITEMS frame */
-    struct frame frame;       /* the ASK_ITEMS frame being processed */
-    struct cursor items;      /* read position in the ASK_ITEMS frame being processed */
+    struct raising raising;
+    bool recalled_too;                /* as in struct ask_publish */
+    char post[ITEM_ID_BYTES_MAX + 1]; /* the publication has a file of this post (held_posts.h); "": of none */
+    uint64_t follows_changes;         /* when the recipients were last compared with the followed groups */
+    const char *over;                 /* why the publication ended before the client ended it; null: it did not */
+    bool stalled;                     /* processing is paused in the middle of an ASK_ITEMS frame */
+    struct frame frame;               /* the ASK_ITEMS frame being processed */
+    struct cursor items;              /* read position in the ASK_ITEMS frame being processed */
     uint64_t item_index;
     struct buf answer; /* the ANSWER_ITEMS reply being built */
     uint32_t answer_count;

@@ -5,6 +5,7 @@
    rows to leave out, with commas between); title, summary and source (of a report, which is the last row); drafts (MISP events go
    although they are not published); own_source; marks (encoded, in hexadecimal), pap, purpose, legal_basis, retain_until_ms,
    personal.
+   earlier ("recall" or "keep") and recalled_too are as in struct ask_publish.
 
    Response: {rows: [{number, line, id, type, value, values, tlp, state, rule, reason}...], kinds: [{tlp, type, marks, objects}...],
    recipients: [{name, nodes, away}...], forecast (of a dry run: what happens at each agency), format, accepted, known, refused,
@@ -130,11 +131,16 @@ static bool form_take(struct sharing *sharing) {
         send->whole = send->covers = true;
         share->more = context_read;
     }
+    const struct bytes earlier = console_field(ask, "earlier");
     share->to = console_text(ask, "to");
     share->ask = (struct ask_publish){.tlp = console_report_laxest(&sharing->written, send->options.tlp),
                                       .to_all = console_field(ask, "to_all").size > 0,
                                       .own_source = console_text(ask, "own_source"),
-                                      .exit = POLICY_CONSOLE};
+                                      .exit = POLICY_CONSOLE,
+                                      .earlier = bytes_equal_text(earlier, "recall") ? EARLIER_RECALL
+                                                 : bytes_equal_text(earlier, "keep") ? EARLIER_KEEP
+                                                                                     : EARLIER_UNSAID,
+                                      .recalled_too = console_field(ask, "recalled_too").size > 0};
     return true;
 }
 

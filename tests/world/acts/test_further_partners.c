@@ -49,6 +49,31 @@ static void test_an_objection_under_the_earlier_label_is_answered(void **state) 
     world_close(world);
 }
 
+static void test_the_wrong_value_with_a_comment_undoes_no_correction(void **state) {
+    struct world *world = *state = world_open(3, 2);
+    publish(world, VALUE, "--tlp green --to b");
+    world_must(world, A, "correct kestrel.example " TO_RIGHT);
+    publish(world, WITH_WORDS, "--tlp green --to b,c");
+    for (size_t node = A; node <= C; node++) assert_true(blocks(world, node, "kestrels.") && !blocks(world, node, "kestrel."));
+    world_close(world);
+}
+
+static void test_a_further_partner_gets_the_corrected_value(void **state) {
+    struct world *world = *state = world_open(3, 3);
+    publish(world, VALUE "other.example\n", "--tlp green --to b");
+    const struct talk_id value = talk_id_of(world, A, "kestrel.example");
+    world_must(world, A, "correct kestrel.example " TO_RIGHT);
+    const struct talk_id second = publish(world, VALUE "other.example\n", "--tlp green --to c");
+    talk_has(at(world, C, value), "kestrels.example");
+    talk_lacks(world_said(world), "typo");
+    talk_has(at(world, B, value), "typo");
+    world_must(world, A, "publication recall %s --reason 'the wrong partner'", second.text);
+    world_run(world, MINUTE);
+    assert_false(blocks(world, C, "kestrel"));
+    assert_true(blocks(world, B, "kestrels.") && !blocks(world, B, "kestrel."));
+    world_close(world);
+}
+
 static void test_each_partner_gets_its_own_version_corrected(void **state) {
     struct world *world = *state = world_open(4, 4);
     publish(world, VALUE, "--tlp green --to b");
@@ -76,11 +101,11 @@ static void test_each_partner_gets_its_own_version_corrected(void **state) {
 
 static void test_recalled_values_go_to_the_right_partner(void **state) {
     struct world *world = *state = world_open(3, 5);
-    char how[256];
-    const struct talk_id wrong = publish(world, VALUE, "--tlp amber --to b"), value = talk_id_of(world, A, "kestrel.example");
+    const struct talk_id wrong = publish(world, VALUE, "--tlp amber --to b");
     world_must(world, A, "publication recall %s --reason 'the wrong partner'", wrong.text);
-    snprintf(how, sizeof how, "--tlp amber --to c --again %s", value.text);
-    publish(world, VALUE, how);
+    publish(world, VALUE, "--tlp amber --to c");
+    assert_false(blocks(world, C, "kestrel."));
+    publish(world, VALUE, "--tlp amber --to c --recalled-too");
     world_run(world, MINUTE);
     assert_true(blocks(world, C, "kestrel.") && !world_holds(world, B, "kestrel."));
     world_close(world);
@@ -109,6 +134,8 @@ static void test_a_corrected_value_is_read_like_a_new_one(void **state) {
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_an_objection_under_the_earlier_label_is_answered),
+        world_test(test_the_wrong_value_with_a_comment_undoes_no_correction),
+        world_test(test_a_further_partner_gets_the_corrected_value),
         world_test(test_each_partner_gets_its_own_version_corrected),
         world_test(test_recalled_values_go_to_the_right_partner),
         world_test(test_a_corrected_value_is_read_like_a_new_one),

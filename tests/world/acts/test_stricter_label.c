@@ -80,11 +80,62 @@ static void test_an_edition_goes_on_under_a_stricter_label(void **state) {
     }
 }
 
+static void test_an_edition_raises_unchanged_objects(void **state) {
+    struct world *world = *state = world_open(3, 4);
+    assert_int_equal(publish(world, OBJECT("01", ""), "--tlp green --to b,c --edition objects"), 0);
+    assert_int_equal(publish(world, OBJECT("01", ""), "--tlp amber --to b --edition objects"), 0);
+    has(world, B, "osprey.example", "TLP:AMBER");
+    has(world, C, "osprey.example", NULL);
+    world_close(world);
+}
+
+static void test_an_unchanged_file_asks_about_the_earlier_readers(void **state) {
+    static const char *const files[] = {OBJECT("01", ""), "osprey.example\nother.example\n"};
+    for (size_t i = 0; i < 2; i++) {
+        struct world *world = *state = world_open(3, 5);
+        assert_int_equal(publish(world, files[i], "--tlp green --to-all"), 0);
+        assert_int_equal(publish(world, files[i], "--tlp red --to b --dry-run"), 3);
+        assert_int_equal(publish(world, files[i], "--tlp red --to b"), 3);
+        talk_has(world_said(world), "which c would keep");
+        has(world, A, "osprey.example", "TLP:GREEN");
+        assert_int_equal(publish(world, files[i], "--tlp amber --to b --earlier-readers keep"), 0);
+        has(world, B, "osprey.example", "TLP:AMBER");
+        has(world, C, "osprey.example", "TLP:GREEN");
+        assert_int_equal(publish(world, files[i], "--tlp amber --to b"), 0); /* it was answered */
+        assert_int_equal(publish(world, files[i], "--tlp red --to b --earlier-readers recall"), 0);
+        has(world, A, "osprey.example", "TLP:RED");
+        has(world, B, "osprey.example", "TLP:RED");
+        has(world, C, "osprey.example", NULL);
+        world_close(world);
+    }
+}
+
+static void test_nobody_is_asked_without_need(void **state) {
+    static const struct {
+        const char *text, *how;
+    } rows[] = {{"one.example\nthree.example\n", "--to b"},
+                {"one.example\n", "--to b"},
+                {"one.example\ntwo.example\n", "--to d"},
+                {"one.example\ntwo.example\n", "--to b,c"}};
+    for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
+        struct world *world = *state = world_open(4, 6);
+        char how[64];
+        assert_int_equal(publish(world, "one.example\ntwo.example\n", "--tlp green --to b,c"), 0);
+        snprintf(how, sizeof how, "--tlp amber %s", rows[i].how);
+        assert_int_equal(publish(world, rows[i].text, how), 0);
+        has(world, C, "one.example", i == 3 ? "TLP:AMBER" : "TLP:GREEN");
+        world_close(world);
+    }
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_correction_raises_the_label),
         world_test(test_a_later_version_goes_on_without_a_holder),
         world_test(test_an_edition_goes_on_under_a_stricter_label),
+        world_test(test_an_edition_raises_unchanged_objects),
+        world_test(test_an_unchanged_file_asks_about_the_earlier_readers),
+        world_test(test_nobody_is_asked_without_need),
     };
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

@@ -131,7 +131,7 @@ bool step_publish(struct run *run, const struct step *step) {
     if (!objects) return false;
     if (step->how == HOW_TIED && !moment_passes(run, step->slot)) return true;
     if (objects & (objects - 1)) run->unnoticed |= objects;
-    enum result result = send(run, step, file, &versions[first_of(objects)], "");
+    enum result result = send(run, step, file, &versions[first_of(objects)], step->how == HOW_TIED ? "--earlier-readers keep" : "");
     if (step->how == HOW_TIED && may_stay_recalled(run, &run->model.objects[first_of(objects)]) && mesh_said(run, "\"recalled\":1"))
         return true;
     const struct allowed before = model_allowed(&run->model, step->slot, first_of(objects), world_now_ms(run->world));

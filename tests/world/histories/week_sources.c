@@ -75,7 +75,7 @@ static void entry_end(struct week_entry *entry, unsigned stays) {
     entry->may = entry->passed = stays;
 }
 
-/* Only a change of the entry itself undoes a correction or a recall, and a row stays recalled even then. A version that takes
+/* Only a change of the entry itself undoes a correction or a recall, and a row stays recalled or corrected even then. A version that takes
    something back ends the older ones at the readers that it leaves out, unless it is a row. */
 static void entry_publish(struct week_entry *entry, unsigned kind, const struct week_source *source, unsigned readers) {
     const struct wording before = entry->stands;
@@ -89,6 +89,7 @@ static void entry_publish(struct week_entry *entry, unsigned kind, const struct 
         return;
     }
     entry->stands = (struct wording){true, entry->edit, source->title, source->label, 0};
+    if (before.exists && source_has_rows(kind)) entry->stands.fix = before.fix;
     if (before.exists && !edited) entry->stands = (struct wording){true, before.edit, source->title, source->label, before.fix};
     const bool narrows = !source_has_rows(kind) && (edited || retitled || source->label > before.label);
     entry->may = narrows && (entry->must & ~readers) ? entry->passed : entry->may | entry->must;
@@ -104,7 +105,8 @@ static unsigned kind_of(const struct step *step) {
 }
 
 static void source_publish(struct run *run, unsigned slot, unsigned kind) {
-    static const char *const options[SOURCES] = {"", "--edition feed", "", "--format csv", "--format list --edition values"};
+    static const char *const options[SOURCES] = {"", "--edition feed", "", "--format csv --earlier-readers keep",
+                                                 "--format list --edition values"};
     struct week_source *source = &run->week.sources[kind];
     struct buf text = {0};
     char to[16] = "group:ring";

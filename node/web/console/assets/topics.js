@@ -17,19 +17,18 @@ const FILES_MAX = 4; // COMMENT_FILES_MAX
 // --- writing ---
 
 /**
- * The fields of a post after its text, and the function that sends it. The files follow the post under its label. If one is
- * refused, sending the form again repeats only the files.
+ * The fields of a post after its text, and the function that sends it. The node holds a post back until it has accepted all
+ * its files.
  * @param {string} group its name
  */
 function posting(group) {
   const files = file_fields({ required: false, most: FILES_MAX }),
     [picking, labelling] = files.node;
-  let posted = /** @type {Posted | undefined} */ (undefined);
   /** @param {"topic start" | "topic reply"} name @param {Fields} body @param {Values} values */
   const send = async (name, body, { text, own_source }) => {
-    posted ??= await told(name, { ...body, text: text.replaceAll("\r\n", "\n"), files: files.ids(), own_source });
+    const posted = await told(name, { ...body, text: text.replaceAll("\r\n", "\n"), files: files.ids(), own_source });
     part_of(labelling, "select").value = posted.tlp;
-    await files.send({ to: "group:" + posted.group_id, marks: posted.marks });
+    if (posted.files_to) await files.send({ to: posted.files_to, marks: posted.marks }, true);
     return posted;
   };
   const fields = [

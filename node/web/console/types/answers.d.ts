@@ -99,7 +99,7 @@ interface Requests {
   "privacy find": Holdings;
   "privacy preview": { goes: Holding[]; label: string };
   "publication list": Publications;
-  "publication recall": { id: string; parts: number; kept: number };
+  "publication recall": { id: string; parts: number; kept: number; handed_to?: string };
   "publication show": Publication;
   "reach object": ObjectReach;
   "reach partners": Reachable;

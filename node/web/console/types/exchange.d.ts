@@ -189,7 +189,7 @@ interface CommentList {
   title?: string;
   tlp?: string;
 }
-type Posted = Api["PostSent"] & { group_id: string; marks: string };
+type Posted = Api["PostSent"] & { group_id: string; marks: string; files_to?: string };
 interface CommentHearers {
   readers?: string[];
   unpinned?: number;
