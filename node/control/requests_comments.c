@@ -9,6 +9,6 @@ SCHEMA_WITH(ask_comment, 8, NULL, STR(verb), STR(id), STR(author), STR(text), ST
             BOOL(inside), BOOL(readers), BOOL(unblock));
 SCHEMA(ask_comment_accept, WORD("accept"), STR(id), STR(author), STR(reason), STR(own_source));
 SCHEMA(ask_topics, WORD("topics"), STR(group));
-SCHEMA(ask_topic_start, WORD("start"), STR(group), STR(title), STR(text), UINT(tlp, 0, TLP_RED), BIN(marks), STRS(files),
-       STR(own_source));
-SCHEMA(ask_topic_reply, WORD("reply"), STR(id), STR(author), STR(text), STRS(files), STR(own_source));
+SCHEMA_SHORT(ask_topic_start, 8, NULL, WORD("start"), STR(group), STR(title), STR(text), UINT(tlp, 0, TLP_RED), BIN(marks),
+             STRS(files), STR(own_source), STR(key));
+SCHEMA_SHORT(ask_topic_reply, 6, NULL, WORD("reply"), STR(id), STR(author), STR(text), STRS(files), STR(own_source), STR(key));

@@ -34,7 +34,9 @@ VERB(ASK_COMMENT, "accept", "comment accept", TABLE(ask_comment_accept), BY_LOGI
      SECOND(when_overwriting, shows_name, seen_in_agency))
 /* Those with unread posts first. Reply: {more, topics: [{agency, id, last_ms, own, replies, time_ms, title, tlp, unread}...]}. */
 VERB(ASK_COMMENT, "topics", "topic list", TABLE(ask_topics), BY_LOGIN | BY_USERS | BY_API, SHOWS, topics_ask_list)
-/* Reply to both, once the post is on disk: {group_id, id, marks: in hexadecimal, for its files; tlp, to: [names], topic}. */
+/* Reply to both, once the post is on disk: {group_id, id, marks: in hexadecimal, for its files; tlp, to: [names], topic}. With
+   {files_to} it is only accepted so far, and leaves when all its files have been published to that recipient
+   (node/engine/publish/held_posts.h). The API's posts wait for no files. */
 VERB(ASK_COMMENT, "start", "topic start", TABLE(ask_topic_start), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | DISCLOSES | IF_STOLEN(LISTED), topic_ask_start)
 VERB(ASK_COMMENT, "reply", "topic reply", TABLE(ask_topic_reply), BY_LOGIN | BY_ANALYSTS | BY_API,
@@ -83,13 +85,14 @@ struct ask_topics {
 };
 SCHEMA_FOR(ask_topics);
 
-/* `files`: the ids of file objects, which the client publishes to the group itself. */
+/* `files`: the ids of file objects, which the client publishes itself. `key`: random, and the same if a form is sent again, so that
+   it acts once; may be empty. */
 struct ask_topic_start {
     struct bytes group, title, text;
     enum tlp tlp;
     struct bytes marks; /* encoded; may be empty */
     struct schema_list files;
-    struct bytes own_source;
+    struct bytes own_source, key;
 };
 SCHEMA_FOR(ask_topic_start);
 
@@ -97,7 +100,7 @@ SCHEMA_FOR(ask_topic_start);
 struct ask_topic_reply {
     struct bytes id, author, text;
     struct schema_list files;
-    struct bytes own_source;
+    struct bytes own_source, key;
 };
 SCHEMA_FOR(ask_topic_reply);
 

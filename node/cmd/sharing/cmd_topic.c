@@ -115,9 +115,9 @@ static enum outcome reply_run(const struct invocation *invocation) {
     struct attachments files = {0};
     enum outcome outcome = words_check(invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = attachments_read(invocation, &files);
-    const struct ask_topic_reply ask = {asked_text(invocation->arguments[1]), dealing_value(invocation, "from"),
-                                        dealing_value(invocation, "text"), attachments_ids(&files),
-                                        dealing_value(invocation, "own-source")};
+    const struct ask_topic_reply ask = {asked_text(invocation->arguments[1]),    dealing_value(invocation, "from"),
+                                        dealing_value(invocation, "text"),       attachments_ids(&files),
+                                        dealing_value(invocation, "own-source"), {0}};
     if (outcome == OUTCOME_SUCCESS) outcome = post(invocation, QUESTION_OF(COMMENT, ask_topic_reply, &ask), &files);
     attachments_free(&files);
     return outcome;

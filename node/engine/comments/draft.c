@@ -1,11 +1,13 @@
 #include "node/engine/comments/draft.h"
 
 #include "node/base/ids.h"
+#include "node/engine/objects/stored.h"
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/markings/marking.h"
+#include "node/formats/stix/request_object.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -17,6 +19,22 @@ enum err draft_terms_of(struct draft_terms *out, struct client *client, const st
     *out = (struct draft_terms){.tlp = source->tlp};
     if (marks_decode(&marks, source->marks) == OK && marking_derive(&out->marks, &marks)) return OK;
     return server_refuse_as(client, ERR_DENIED, "comment.conditions-unreadable");
+}
+
+void draft_uuid(struct engine *engine, struct bytes key, struct bytes request, char out[static UUID_CHARS + 1]) {
+    uint8_t random[HASH_BYTES];
+    if (key.size > 0)
+        hash_of(random, "comity-form", bytes_of(engine->agency_id, AGENCY_ID_BYTES), request);
+    else
+        random_bytes(&engine->random, random, UUID_BYTES);
+    request_object_uuid(out, random);
+}
+
+bool draft_was_sent(struct engine *engine, const char *id) {
+    const struct object_name name = {engine->agency_id, bytes_of_text(id)};
+    engine_settle(engine);
+    return stored_current(stored_versions(engine, name.id), name.author) || outbox_has(engine, name.id) ||
+           ends_of(engine, name).count > 0;
 }
 
 struct making {

@@ -8,6 +8,7 @@
 #include "node/engine/publish/stricter.h"
 #include "node/engine/runtime/state.h"
 #include "node/formats/intake.h"
+#include "node/formats/text/uuid.h"
 
 #define DRAFT_NOTHING "nothing was sent"
 
@@ -17,6 +18,12 @@ struct draft_terms {
     struct marks marks; /* point into that object */
 };
 enum err draft_terms_of(struct draft_terms *out, struct client *client, const struct item *source) MUST_USE;
+
+/* Writes the UUID of a new object. With a form's `key`, it follows from the whole request, so the object itself records that the key
+   was used, and a form that is sent twice makes it once. */
+void draft_uuid(struct engine *engine, struct bytes key, struct bytes request, char out[static UUID_CHARS + 1]);
+/* Has this agency sent the object, even if it has ended since? */
+bool draft_was_sent(struct engine *engine, const char *id);
 
 /* Turns one STIX object, or one value (INTAKE_LIST), into an item under these terms. `item` points into `out`. */
 enum err draft_make(struct engine *engine, struct client *client, enum intake_format format, struct bytes text,

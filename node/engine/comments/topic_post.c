@@ -31,11 +31,9 @@ struct posting {
     bool held; /* it waits for its files */
 };
 
-static void id_make(struct engine *engine, struct posting *posting) {
+static void id_make(struct engine *engine, const struct frame *frame, struct bytes key, struct posting *posting) {
     char uuid[UUID_CHARS + 1];
-    uint8_t random[UUID_BYTES];
-    random_bytes(&engine->random, random, sizeof random);
-    request_object_uuid(uuid, random);
+    draft_uuid(engine, key, frame->body, uuid);
     snprintf(posting->id, sizeof posting->id, "note--%s", uuid);
 }
 
@@ -115,6 +113,7 @@ static enum err posted_answer(struct engine *engine, struct client *client, uint
 static enum err post_send(struct engine *engine, struct client *client, uint64_t tag, struct bytes own_source,
                           struct posting *posting) {
     enum err err = publication_open(engine, client, own_source, posting);
+    if (err == OK && draft_was_sent(engine, posting->id)) return posted_answer(engine, client, tag, posting);
     memcpy(posting->comment.to, posting->comment.author, AGENCY_ID_BYTES);
     comment_write(&posting->text, &posting->comment, posting->id, engine_wall_ms(engine));
     if (err == OK) err = buf_result(&posting->text);
@@ -169,7 +168,7 @@ enum err topic_ask_start(struct engine *engine, struct client *client, const str
     struct posting *posting = calloc(1, sizeof *posting);
     if (!posting) return ERR_MEMORY;
     posting->known = known;
-    id_make(engine, posting);
+    id_make(engine, frame, ask->key, posting);
     err = words_take(client, ask->text, ask->files, posting);
     posting->comment.title = ask->title;
     posting->comment.about = bytes_of_text(posting->id);
@@ -200,7 +199,7 @@ enum err topic_ask_reply(struct engine *engine, struct client *client, const str
     struct posting *posting = calloc(1, sizeof *posting);
     if (!posting) return ERR_MEMORY;
     posting->said = said_new();
-    id_make(engine, posting);
+    id_make(engine, frame, ask->key, posting);
     enum err err = posting->said ? words_take(client, ask->text, ask->files, posting) : ERR_MEMORY;
     if (err == OK) err = topic_take(engine, client, ask, posting);
     if (err == OK) err = post_send(engine, client, frame->tag, ask->own_source, posting);

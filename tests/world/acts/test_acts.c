@@ -153,6 +153,8 @@ static void test_a_restored_node(void **state) {
     world_crash(world, A);
     const size_t heir = world_add(world, dir);
     world_must(world, heir, "restore %s --listen tcp://192.0.2.9:7000 --advertise tcp://192.0.2.9:7000", path);
+    const char *card = world_file(world, "heir.card", world_must(world, heir, "card"));
+    for (size_t reader = B; reader <= C; reader++) world_must(world, reader, "trust update %s", card);
     world_start(world, heir);
     world_run(world, 5 * MINUTE);
     world_must(world, heir, "node revoke %s", lost);
@@ -208,6 +210,30 @@ static void test_after_a_refused_file_nothing_has_left(void **state) {
     world_close(world);
 }
 
+static void reply_send(struct world *world, const char *text, const char *key) {
+    const struct ask_topic_reply ask = {.id = bytes_of_text(topic.text), .text = bytes_of_text(text), .key = bytes_of_text(key)};
+    struct link_end end;
+    assert_int_equal(link_once(world_dir(world, A), QUESTION_OF(COMMENT, ask_topic_reply, &ask), &end), OK);
+    assert_int_equal(end.err, OK);
+    world_run(world, SETTLE);
+}
+
+static void test_a_form_that_is_sent_twice_acts_once(void **state) {
+    struct world *world = *state = founded(6);
+    reply_send(world, "We do", "first form");
+    world_crash(world, A);
+    world_start(world, A);
+    reply_send(world, "We do", "first form");
+    assert_int_equal(held(world, B), 1);
+    reply_send(world, "We do not", "first form");
+    reply_send(world, "We do", "second form");
+    assert_int_equal(held(world, B), 3);
+    all_recall(world, A, "replies");
+    reply_send(world, "We do", "first form");
+    assert_int_equal(held(world, B), 0);
+    world_close(world);
+}
+
 int main(int count, char **words) {
     const struct CMUnitTest tests[] = {
         world_test(test_a_crash_at_any_write),
@@ -215,6 +241,7 @@ int main(int count, char **words) {
         world_test(test_an_added_node),
         world_test(test_a_handed_recall_waits_for_its_node),
         world_test(test_after_a_refused_file_nothing_has_left),
+        world_test(test_a_form_that_is_sent_twice_acts_once),
     };
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);

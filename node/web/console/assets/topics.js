@@ -18,15 +18,16 @@ const FILES_MAX = 4; // COMMENT_FILES_MAX
 
 /**
  * The fields of a post after its text, and the function that sends it. The node holds a post back until it has accepted all
- * its files.
+ * its files. By the key, a form that is sent twice acts once.
  * @param {string} group its name
  */
 function posting(group) {
   const files = file_fields({ required: false, most: FILES_MAX }),
     [picking, labelling] = files.node;
+  const key = crypto.randomUUID();
   /** @param {"topic start" | "topic reply"} name @param {Fields} body @param {Values} values */
   const send = async (name, body, { text, own_source }) => {
-    const posted = await told(name, { ...body, text: text.replaceAll("\r\n", "\n"), files: files.ids(), own_source });
+    const posted = await told(name, { ...body, text: text.replaceAll("\r\n", "\n"), files: files.ids(), own_source, key });
     part_of(labelling, "select").value = posted.tlp;
     if (posted.files_to) await files.send({ to: posted.files_to, marks: posted.marks }, true);
     return posted;
