@@ -125,7 +125,7 @@ static void proposals_are_accepted(void **state) {
     lacks(world_must(world, A, "comment list %s", report.text), "written before");
     has(world_must(world, A, "get %s --json", proposal.text), "PAP:GREEN");
     for (size_t node = A; node <= B; node++)
-        assert_true(blocks(world, node, "typo.example") && !blocks(world, node, "right.example") &&
+        assert_true(blocks(world, node, "typo.example") == (node == A) && !blocks(world, node, "right.example") &&
                     !blocks(world, node, "further.example"));
     world_refused(world, B, "only the author", "comment accept %s", dispute.text);
     world_must(world, A, "comment accept %s", dispute.text);
