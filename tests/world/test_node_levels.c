@@ -34,7 +34,7 @@ static void basic_partner_gets_objects_rosters_and_endings(void **state) {
     world_publish(world, A, "wrong.example", "amber", "group:ring");
     world_run(world, TALK_SETTLE);
     assert_true(world_finds(world, C, "typo.example") && world_finds(world, C, "wrong.example"));
-    world_must(world, A, "correct %s --set value=mended.example --reason typo", world_id(world, A, "typo.example"));
+    world_must(world, A, "correct typo.example --set pattern=[domain-name:value='mended.example'] --reason typo");
     world_must(world, A, "recall wrong.example --reason mistaken");
     world_run(world, MINUTE);
     assert_true(world_finds(world, C, "mended.example"));

@@ -57,7 +57,18 @@ static bool words_put(char *out, size_t room, struct bytes text, bool camel, boo
 }
 
 bool fold(char *out, size_t room, struct bytes text, bool camel) { return words_put(out, room, text, camel, false); }
-bool fold_wide(char *out, size_t room, struct bytes text) { return words_put(out, room, text, false, true); }
+
+bool fold_wide(char *out, size_t room, struct bytes text) {
+    const bool whole = words_put(out, room, text, false, true);
+    for (uint8_t *at = (uint8_t *)out; *at; at++) {
+        if ((at[0] != 0xc4 && at[0] != 0xc5) || (at[1] & 0xc0) != 0x80) continue;
+        const uint32_t point = latin_lower((at[0] & 0x1fu) << 6 | (at[1] & 0x3f));
+        if (point < 0x80) continue; /* the Turkish capital I with a dot, whose small letter has another size */
+        at[0] = (uint8_t)(0xc0 | point >> 6);
+        at[1] = (uint8_t)(0x80 | (point & 0x3f));
+    }
+    return whole;
+}
 
 /* For a letter from U+0380 to U+067F; 0: it is left out. */
 static uint32_t letter_plain(uint32_t point, bool last) {

@@ -107,6 +107,13 @@ static void test_languages(void **state) {
         taking_run_text(&taking, input);
         if (taking.item_count < 1 || taking.items[0].tlp != TLP_RED) fail_msg("%s", levels[i]);
     }
+    static const char *const stamps[] = {"ZASTRZEŻONE", "ŚCIŚLE TAJNE", "DŮVĚRNÉ"};
+    for (size_t i = 0; i < sizeof stamps / sizeof *stamps; i++) {
+        char input[200];
+        snprintf(input, sizeof input, "# %s\none.example\ntwo.example\n", stamps[i]);
+        taking_run_text(&taking, input);
+        if (taking.item_count == 0 || taking.items[0].marks.size == 0) fail_msg("the stamp %s is lost", stamps[i]);
+    }
 }
 
 /* Words for confidence and for allowed values, in other languages too, mean the same as the numbers and the English words. */
