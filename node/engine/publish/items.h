@@ -24,7 +24,8 @@ struct item_verdict {
     bool lifts;           /* it is accepted although it was recalled, which takes that bar away */
 };
 #define ITEMS_RULE_PERSON "personal.unmarked"
-#define ITEMS_KNOWN       ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
+
+#define ITEMS_KNOWN ((struct item_verdict){.err = ERR_EXISTS, .rule = "known", .reason = "published before, to these recipients"})
 #define ITEMS_RECALLED                                                                                                             \
     ((struct item_verdict){.err = ERR_EXISTS,                                                                                      \
                            .rule = CONTROL_RULE_RECALLED,                                                                          \

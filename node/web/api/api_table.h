@@ -40,17 +40,13 @@ const char *api_label_word(uint64_t number); /* TLP:CLEAR to TLP:AMBER+STRICT */
     TEXT("author", "The agency that wrote it. Needed only if several have published this id.", AN_AGENCY, IN_QUERY,                \
          .most = NAME_BYTES, __VA_ARGS__)
 #define OWN_SOURCE(...)                                                                                                            \
-    TEXT("own_source",                                                                                                             \
-         "Where else this agency got the values, if it also holds them under a stricter label. The ledger keeps it.",              \
+    TEXT("own_source", "Where else this agency got the values, if it also holds them as restricted. The ledger keeps it.",         \
          "our own sensor", OPTIONAL, .most = 399, __VA_ARGS__)
 /* For the answer of each operation that takes OWN_SOURCE. The flag outlasts a repeat, and the text does not. */
 #define WARNING                                                                                                                    \
-    FLAG("warned",                                                                                                                 \
-         "It goes, but takes a value that is held only from a partner to others than that partner named (`derived.audience`), "    \
-         "or is on a never-block list.",                                                                                           \
+    FLAG("warned", "It was done, and `warning` has a remark, such as that a value is on a never-block list.",                      \
          .engine = "warning"),                                                                                                     \
-        TEXT("warning", "Which value and partner, for people.", "evil.example is held here only as TLP:AMBER of cert.example",     \
-             UNKEPT)
+        TEXT("warning", "That remark, for people.", "example.com: on the never-block list popular-names", UNKEPT)
 
 /* All lists page alike. */
 #define CURSOR(...) FIELD(API_CURSOR, "cursor", "The `next` of the page before.", .example = "\"MTIz\"", IN_QUERY, __VA_ARGS__)

@@ -274,6 +274,7 @@ class NotificationSent(TypedDict):
     personal: int
     stricter: int
     refused: int
+    cells_left_out: int
     unreadable: int
     unreadable_why: NotRequired[str]
     unsent: NotRequired[str]
