@@ -5,7 +5,7 @@ import { check, choice, field } from "./forms.js";
 import { source_field, warning_of } from "./own_source.js";
 import { patch } from "./patch.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
-import { el, empty, foreign, plain, problem, put, sure, tlp } from "./show.js";
+import { el, empty, foreign, part_of, plain, problem, put, sure, tlp } from "./show.js";
 import { ruled, t } from "./words.js";
 
 const PAUSE_MS = 300; // after the last change, before the node is asked
@@ -58,6 +58,25 @@ const conditions = () =>
     ),
   );
 
+// Two questions appear when the dry run gives cause, and stay while they are answered.
+function questions() {
+  const recalled = check(t("sending.recalled.too"), { name: "recalled_too" }),
+    earlier = choice(
+      t("sending.earlier"),
+      "earlier",
+      [["", "–"], ...["recall", "keep"].map((word) => [word, t("sending.earlier." + word)])],
+      "",
+    );
+  /** @param {Shared | null} answer */
+  const show = (answer) => {
+    const has = (/** @type {string} */ rule) => Boolean(answer?.rows.some((row) => row.rule === rule));
+    recalled.hidden = !has("recalled") && !part_of(recalled, "input").checked;
+    earlier.hidden = !has("label.raised") && !part_of(earlier, "select").value;
+  };
+  show(null);
+  return { node: [recalled, earlier], show };
+}
+
 /**
  * @typedef {object} Plan
  * @property {() => Values | null} content the fields of api/share that say what is sent; null: nothing yet
@@ -76,6 +95,7 @@ export async function sending(plan) {
   const preview = el("div", { class: "preview" }),
     status = el("div", { role: "status", class: "outcome" }),
     send = el("button", { class: "main", disabled: true }, plan.text ?? t("sending.send"));
+  const asked = questions();
   const choices = [label_choice(plan.label), recipients_choice(partners, plan.to ?? []), conditions()];
   const node = el(
     "form",
@@ -83,6 +103,7 @@ export async function sending(plan) {
     choices,
     preview,
     status,
+    asked.node,
     el("div", { class: "buttons" }, send),
   );
   let timer = 0,
@@ -124,6 +145,7 @@ export async function sending(plan) {
       );
     drawn = facts;
     patch(status, outcome(answer, fields, rows));
+    asked.show(answer);
     approved = fields?.to && acts(sure(answer)) ? fields : null;
     send.disabled = !approved;
   }
