@@ -290,7 +290,7 @@ def recipients(a, b, everything):
     shared = indicator("shared.example")
     a.publish_good([shared], "TLP:GREEN", [b])
     newer = json.dumps(dict(shared, modified=time.strftime("%Y-%m-%dT%H:%M:%S.999Z", time.gmtime()), description="More."))
-    check_equal(limited.publish(content=newer, tlp=GREEN, to=["c"])["refused"], 1, "nor does a newer version withdraw from others")
+    check_equal(limited.refusal("publish", content=newer, tlp=GREEN, to=["c"])[0], 422, "nor does a newer version withdraw any")
     sent = limited.publish(values=["y.example", "z.example"], tlp=GREEN, to=["c"])
     limited.send_request(to="c", kind="context")
     limited.recall_object(id_of(limited, "y.example"), reason="r")
@@ -311,6 +311,8 @@ def partners_values(a, b, api):
         part = id_of(api, "ours.example") if part is None else part
         if name == "correct_object":
             check_equal(api.refusal(name, part, **members)[0], 403, "a correction is refused for a partner's value")
+        elif name == "send_alert":
+            check_equal(api.refusal(name, part, **members)[0], 422, "an alert is refused for a partner's value")
         elif name == "send_request":
             check_equal(api.refusal(name, part, **members), (403, "message.policy"), "and so is a request")
         else:
