@@ -130,6 +130,8 @@ const struct exemption exemptions[] = {
     {"agreement propose,case revise", "a command prepares their bodies, and has a sample", "text,name,items"},
     {"privacy erase,erase for another node", "steps of an erasure, which needs a preview or a second node",
      "value,marks,reason,by"},
+    {"publication event,publication gone", "they name an event's objects within an open publication", "uuids,ids"},
+    {"group choose", "it names a group, and one of its two histories", "name,note"},
     {"lint,misp search", "they keep no text; a sighting has only the value of its object",
      "recipients,own_source,who,list,address,body"},
 };
