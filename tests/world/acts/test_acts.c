@@ -1,4 +1,5 @@
 /* Each kind of act arrives whole, and a recall finds all of it: after a crash, after a restore, and at an added node. */
+#include "node/client/link.h"
 #include "node/control/requests_comments.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
