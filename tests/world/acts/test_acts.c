@@ -213,9 +213,12 @@ static void test_after_a_refused_file_nothing_has_left(void **state) {
 
 static void reply_send(struct world *world, const char *text, const char *key) {
     const struct ask_topic_reply ask = {.id = bytes_of_text(topic.text), .text = bytes_of_text(text), .key = bytes_of_text(key)};
+    struct buf answer = {0};
     struct link_end end;
-    assert_int_equal(link_once(world_dir(world, A), QUESTION_OF(COMMENT, ask_topic_reply, &ask), &end), OK);
-    assert_int_equal(end.err, OK);
+    const enum err err = link_once(world_dir(world, A),
+                                   QUESTION_OF(COMMENT, ask_topic_reply, &ask, .part = link_document, .context = &answer), &end);
+    buf_free(&answer);
+    if (err != OK || end.err != OK) fail_msg("%s: %s", err_text(err), end.why);
     world_run(world, SETTLE);
 }
 
