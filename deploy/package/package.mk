@@ -43,7 +43,7 @@ install: all $(if $(wildcard $(B)/html/comity-manual.js),html)
 	    chmod 0644 $(LIB)/systemd/system/$${unit##*/} || exit 1; done
 	install -D -m 0644 deploy/package/systemd/comity.sysusers $(LIB)/sysusers.d/comity.conf
 	install -D -m 0644 deploy/package/systemd/comity.tmpfiles $(LIB)/tmpfiles.d/comity.conf
-	for page in README.md $(wildcard gossip/*.md) $(wildcard deploy/manual/*.md); do \
+	for page in README.md deploy/CHANGELOG.md $(wildcard gossip/*.md) $(wildcard deploy/manual/*.md); do \
 	    $(call put,$$page,$(DOC)/$${page##*/},$(LINKED)) || exit 1; done
 	for page in $(wildcard deploy/manual/*/*.md); do \
 	    $(call put,$$page,$(DOC)/$${page#deploy/manual/},$(LINKED)) || exit 1; done
