@@ -39,8 +39,8 @@ const struct sample samples[] = {
     {OBJECT, {"comment accept {'id':'$id'}"}, {DISPUTE("ours")}},
     {OBJECT, {"objection accept {'id':'$ours'}"}, {"b: objection add $+ours --text %"}},
     {TALK, {"objection decline {'id':'$ours','reason':'%'}"}, {DISPUTE("ours")}},
-    {TOPIC, {"topic start {'group':'net','title':'%','text':'%','tlp':3}"}, {0}},
-    {TOPIC, {"topic reply {'id':'$topic','text':'%'}"}, {0}},
+    {TOPIC, {"topic start {'group':'net','title':'%','text':'%','tlp':3,'key':'~'}"}, {0}},
+    {TOPIC, {"topic reply {'id':'$topic','text':'%','key':'~'}"}, {0}},
     {TALK, {"a: alert send --kind warning --about % --text % --tlp amber --to b"}, {0}},
     {TALK, {"alert seen {'id':'$alert'}"}, {0}},
 
