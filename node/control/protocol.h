@@ -26,7 +26,6 @@
 #define CONTROL_RULE_DISPLACES "rule.replaces" /* an accepted detection rule that may be no revision of the one that it replaces */
 #define CONTROL_RULE_OLDER     "older"         /* an accepted item that does not count, because it has a later version */
 #define CONTROL_RULE_RAISED    "label.raised"  /* its input was published under a weaker label, which some readers would keep */
-#define CONTROL_RULE_AUDIENCE  "derived.audience" /* an accepted item that takes a partner's value to others */
 #define CONTROL_ITEM_ANSWERED  16 /* item flag: the item is followed by the operator's answers on what its markings mean */
 
 /* flag in the `cause` of an ASK_RECALL request: the objects are recalled because they are gone from their MISP source, and may be

@@ -8,7 +8,7 @@ VERBS(238, ASK_OBJECTION)
    "accept" would do here: recall, correct, add; by-hand: it refuses; "": this agency is not the author. */
 VERB(ASK_OBJECTION, "list", "objection list", TABLE(ask_objections), BY_LOGIN | BY_USERS | BY_API, SHOWS, objections_ask_list)
 /* Reply: that of "correct" if one value is replaced; otherwise {added: [values], left: [{id, why}...], more: ask again,
-   recalled: [ids], warning}. */
+   recalled: [ids]}. */
 VERB(ASK_OBJECTION, "accept", "objection accept", TABLE(ask_objection_answer), BY_LOGIN | BY_ANALYSTS | BY_API,
      SHOWS | CHANGES | NAME | NEEDS(SHARE) | CORRECTS | MAY_DESTROY | DISCLOSES | IF_STOLEN(LISTED), objections_ask_accept,
      SECOND(when_overwriting, shows_name, seen_in_agency))

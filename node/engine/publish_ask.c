@@ -34,7 +34,6 @@
 #include <string.h>
 
 #define GROUP_RECIPIENT_BYTES (sizeof "group:" + 2 * HASH_BYTES)
-#define POST_GONE             "no post waits for this file; nothing was sent. Send the post again, with its files"
 #define STOPPED               "publishing stopped: publish the rest again"
 
 static enum err audience_agency(struct engine *engine, struct client *client, size_t index, struct buf *rows) {
@@ -67,7 +66,7 @@ static enum err audience_post(struct engine *engine, struct client *client, stru
         return OK;
     const struct held_post *held =
         held_post_find(engine, &publishing->publication, bytes_of(recipient->data + prefix, recipient->size - prefix));
-    if (!held) return server_refuse(client, ERR_DENIED, POST_GONE);
+    if (!held) return server_refuse_as(client, ERR_DENIED, "topic.post-gone");
     memcpy(publishing->post, held->id, sizeof publishing->post);
     hex_encode(group + snprintf(group, GROUP_RECIPIENT_BYTES, "group:"), bytes_of(held->group_id, HASH_BYTES));
     *recipient = bytes_of_text(group);
@@ -363,12 +362,9 @@ static bool unblocked_told(const struct engine *engine, struct client *client, s
 
 static void accepted_tell(struct engine *engine, struct client *client, struct bytes encoded, const struct item_verdict *verdict) {
     struct publishing *publishing = publishing_of(client);
-    if (verdict->warning) stricter_warned(&publishing->publication.user);
     marking_answers_boxed(engine, client);
     publishing->frame_accepted++;
-    if (verdict->warning)
-        item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_AUDIENCE, .reason = verdict->warning});
-    else if (verdict->replaces)
+    if (verdict->replaces)
         item_told(client, &(struct item_verdict){.err = OK, .rule = CONTROL_RULE_DISPLACES, .reason = verdict->replaces});
     else if (verdict->older)
         item_told(client, &ITEMS_OLDER);
@@ -531,7 +527,7 @@ enum err publish_commit(struct engine *engine, struct client *client, const stru
                        publication->accepted > 0;
     if (posts && (err = post_file_add(engine, client)) == ERR_DENIED) {
         stop(engine, client, STOPPED);
-        return server_refuse(client, err, POST_GONE);
+        return server_refuse_as(client, err, "topic.post-gone");
     }
     /* A whole is in the register before it is in the outbox, so that a recall after a crash finds all of it. */
     if (err == OK && route->whole && outbox_fits(engine, publication)) {

@@ -85,6 +85,7 @@ const struct refusal_row refusals_of_sharing[] = {
     {"topic.label", "a topic needs a label", NULL},
     {"topic.no-comment", "that is a topic: reply to it, or comment for your own agency only", NULL},
     {"topic.not-yours", "{why}; nothing was sent", NULL},
+    {"topic.post-gone", "no post waits for this file; nothing was sent. Send the post again, with its files", NULL},
     {"topic.title", "a topic needs a title of one line, of at most {most} bytes", NULL},
     {"topic.unknown", "that is no topic of a group", NULL},
     {"comment.policy", "{reason} [{rule}]; nothing was sent", NULL},

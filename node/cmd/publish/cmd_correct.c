@@ -19,7 +19,7 @@ static void record_words(void *out, struct bytes row) {
 }
 
 static enum err made_words(struct buf *out, struct bytes document) {
-    print_facts(out, document, "corrected: object, warning");
+    print_facts(out, document, "corrected: object");
     if (print_table(out, document, "recipients", "recipient: agency, gets, note", NULL) == 0)
         buf_put_text(out, "No partner has the object.\n");
     if (print_table(out, document, "onward", "may have got it: agency, through", NULL) > 0)

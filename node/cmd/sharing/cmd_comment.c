@@ -18,7 +18,7 @@ static void name_put(void *context, struct bytes value) {
 
 static void recipient_words(struct buf *out, struct bytes document) {
     struct buf names = {0};
-    print_facts(out, document, "comment: id, label: tlp, to, passed on to us by: via, warning");
+    print_facts(out, document, "comment: id, label: tlp, to, passed on to us by: via");
     if (document_string(document, "to").size == 0) buf_put_text(out, "It stays within this agency.\n");
     if (document_string(document, "alone_rule").size > 0) {
         buf_put_text(out, "It goes to no other reader.\n");
@@ -133,7 +133,7 @@ static enum outcome close_run(const struct invocation *invocation) {
 
 static enum err accepted_words(struct buf *out, struct bytes document) {
     const bool added = document_string(document, "added").size > 0;
-    print_facts(out, document, added ? "added, object, to, warning" : "corrected: object, warning");
+    print_facts(out, document, added ? "added, object, to" : "corrected: object");
     (void)print_table(out, document, "recipients", "recipient: agency, gets, note", NULL);
     return buf_result(out);
 }

@@ -59,11 +59,11 @@ static void untold_cell(struct buf *out, struct bytes row, struct bytes document
 
 static enum err answered_words(struct buf *out, struct bytes document) {
     if (document_string(document, "object").size > 0) {
-        print_facts(out, document, "corrected: object, warning");
+        print_facts(out, document, "corrected: object");
         (void)print_table(out, document, "recipients", "recipient: agency, gets, note", NULL);
         return buf_result(out);
     }
-    print_facts(out, document, "added, recalled, warning");
+    print_facts(out, document, "added, recalled");
     (void)print_table(out, document, "left", "not accepted: id, why", NULL);
     (void)print_table(out, document, "declined", "declined: id, agency, told",
                       (const struct print_own[]){{"told", untold_cell}, {0}});

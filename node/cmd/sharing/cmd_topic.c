@@ -61,7 +61,7 @@ static enum outcome show_run(const struct invocation *invocation) {
 static void left_out_words(void *out, struct bytes row) { print_facts(out, row, "LEFT OUT: agency, because: reason, rule"); }
 
 static enum err posted_words(struct buf *out, struct bytes document) {
-    print_facts(out, document, "topic, post: id, label: tlp, to, warning");
+    print_facts(out, document, "topic, post: id, label: tlp, to");
     document_each(document, "left_out", left_out_words, out);
     return buf_result(out);
 }

@@ -100,10 +100,10 @@ static bool parts_write(struct buf *out, const struct adding *adding) {
 }
 
 static enum err part_add(struct engine *engine, struct client *client, struct adding *adding, const struct item *item,
-                         unsigned flags, struct proposals_added *out) {
+                         unsigned flags) {
     struct buf encoded = {0};
     enum err err = addition_make(engine, item, adding->subject, &encoded, &adding->parts);
-    if (err == OK) err = draft_add(engine, client, &adding->publication, bytes_of_buf(&encoded), flags, out->warning);
+    if (err == OK) err = draft_add(engine, client, &adding->publication, bytes_of_buf(&encoded), flags);
     buf_free(&encoded);
     return err;
 }
@@ -113,7 +113,7 @@ static enum err indicator_add(struct engine *engine, struct client *client, stru
     struct buf encoded = {0};
     struct item item;
     enum err err = draft_make(engine, client, INTAKE_LIST, value, &adding->terms, &encoded, &item);
-    if (err == OK) err = part_add(engine, client, adding, &item, CONTROL_ITEM_GENERATED, out);
+    if (err == OK) err = part_add(engine, client, adding, &item, CONTROL_ITEM_GENERATED);
     if (err == OK) {
         const struct bytes id = arena_copy(&adding->arena, item.id);
         whole_ids_add(&adding->ids, id);
@@ -125,7 +125,7 @@ static enum err indicator_add(struct engine *engine, struct client *client, stru
 }
 
 /* Adds the report's next version, which lists the indicators. It keeps all marks, also those that only describe it. */
-static enum err report_add(struct engine *engine, struct client *client, struct adding *adding, struct proposals_added *out) {
+static enum err report_add(struct engine *engine, struct client *client, struct adding *adding) {
     const struct item *before = adding->subject;
     struct draft_terms terms = {.tlp = before->tlp};
     struct buf parts = {0}, time = {0}, listed = {0}, text = {0}, encoded = {0};
@@ -137,7 +137,7 @@ static enum err report_add(struct engine *engine, struct client *client, struct 
                       correction_member_set(&listed, before->text, "object_refs", bytes_of_buf(&parts)) &&
                       correction_member_set(&text, bytes_of_buf(&listed), "modified", bytes_of_buf(&time));
     enum err err = good ? draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), &terms, &encoded, &report) : ERR_MEMORY;
-    if (err == OK) err = part_add(engine, client, adding, &report, 0, out);
+    if (err == OK) err = part_add(engine, client, adding, &report, 0);
     buf_free(&parts);
     buf_free(&time);
     buf_free(&listed);
@@ -156,7 +156,7 @@ static enum err values_add(struct engine *engine, struct client *client, struct 
     if (err == ERR_NOT_FOUND) return server_refuse_as(client, ERR_DENIED, "proposal.other-node");
     publication->parts = true;
     for (uint32_t i = 0; err == OK && i < values.count; i++) err = indicator_add(engine, client, adding, pack_read_str(&each), out);
-    if (err == OK && bytes_equal_text(adding->subject->type, "report")) err = report_add(engine, client, adding, out);
+    if (err == OK && bytes_equal_text(adding->subject->type, "report")) err = report_add(engine, client, adding);
     if (err == OK) err = buf_result(&adding->parts);
     if (err != OK) return err;
     additions_register(engine, adding->subject->id, (const void *)adding->parts.data, adding->parts.size / sizeof(struct part));
@@ -195,8 +195,7 @@ static enum err value_add(struct engine *engine, struct client *client, const st
     if (err == OK)
         err = proposals_add(engine, client, &said->subject, (struct schema_list){1, bytes_of_buf(&value)}, ask->own_source, &added);
     if (err == OK) {
-        document_map(&document, KEY("added", bytes_of_buf(&said->value_text)), KEY("object", added.object), KEY("to", &added.to),
-                     KEY_IF(added.warning[0], KEY("warning", added.warning)));
+        document_map(&document, KEY("added", bytes_of_buf(&said->value_text)), KEY("object", added.object), KEY("to", &added.to));
         err = draft_answer(engine, client, frame->tag, &document);
     }
     buf_free(&added.to.values);

@@ -20,8 +20,7 @@ enum err proposal_replace(struct engine *engine, struct client *client, const st
 /* Begins as zeros; release `to.values`. */
 struct proposals_added {
     char object[ITEM_ID_BYTES_MAX + 1]; /* the last value's indicator */
-    char warning[STRICTER_REASON_BYTES];
-    struct document_rows to; /* the recipients' names */
+    struct document_rows to;            /* the recipients' names */
 };
 /* Call once before a request's proposals_add: a version of the report may wait in the outbox, and the next would replace it. */
 enum err proposals_ready(struct engine *engine, struct client *client) MUST_USE;

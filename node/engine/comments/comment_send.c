@@ -28,7 +28,6 @@ struct sending {
     struct item item, indicator;
     bool for_readers; /* that was asked for */
     struct hearers hearers;
-    char warning[STRICTER_REASON_BYTES];
 };
 
 static void sending_free(struct engine *engine, struct sending *sending) {
@@ -140,7 +139,7 @@ static enum err readers_take(struct engine *engine, struct client *client, struc
     sending->comment.addressed = true;
     memcpy(sending->comment.to, alone.author, AGENCY_ID_BYTES);
     if (err == OK) err = item_make(engine, client, sending);
-    if (err == OK) err = hearers_judge(hearers, engine, &sending->publication.user, &sending->item, sending->warning);
+    if (err == OK) err = hearers_judge(hearers, engine, &sending->publication.user, &sending->item);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");
     if (hearers->alone.rule) sending->comment = alone;
     buf_clear(&sending->encoded);
@@ -192,15 +191,13 @@ enum err comment_ask_plan(struct engine *engine, struct client *client, const st
         const char *refused = made != OK                  ? (client->words[0] ? client->words : err_text(made))
                               : verdict.err == ERR_DENIED ? verdict.reason
                                                           : "";
-        const char *warning = verdict.warning ? verdict.warning : sending->warning;
         const struct group_known *known = hearers_group(engine, &sending->said->subject.item);
         struct buf room = {0};
         const struct schema_list names = readers_names(engine, sending, &room);
         err = reply(client, frame, READERS_KEYS(sending, names), KEY("group", known ? group_name(known) : ""),
                     KEY("refused", refused), KEY("tlp", tlp_name(sending->terms.tlp)),
                     KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""),
-                    KEY("via", memcmp(via, nobody, sizeof nobody) != 0 ? AGENCY(engine, via) : ""),
-                    KEY_IF(warning[0], KEY("warning", warning)));
+                    KEY("via", memcmp(via, nobody, sizeof nobody) != 0 ? AGENCY(engine, via) : ""));
         buf_free(&room);
         client->words[0] = 0;
     }
@@ -210,10 +207,8 @@ enum err comment_ask_plan(struct engine *engine, struct client *client, const st
 
 static enum err comment_send(struct engine *engine, struct client *client, const struct frame *frame, struct sending *sending) {
     const struct comment *comment = &sending->comment;
-    char *warning = sending->warning;
     struct buf document = {0}, room = {0};
-    if (warning[0] && !agency_is_own(engine, comment->author)) stricter_warned(&sending->publication.user);
-    enum err err = draft_add(engine, client, &sending->publication, bytes_of_buf(&sending->encoded), 0, warning);
+    enum err err = draft_add(engine, client, &sending->publication, bytes_of_buf(&sending->encoded), 0);
     if (err == OK && comment->readers.size > 0) hearers_record(&sending->hearers, engine, client, sending->item.id);
     if (err == OK) err = draft_commit(engine, client, &sending->publication);
     if (err != OK) return err;
@@ -224,8 +219,7 @@ static enum err comment_send(struct engine *engine, struct client *client, const
     const bool unblocks = comment->disputes && bytes_equal_text(subject->type, "indicator") && subject->observable_count > 0;
     const struct schema_list names = readers_names(engine, sending, &room);
     document_map(&document, READERS_KEYS(sending, names), KEY("id", sending->id), KEY("tlp", tlp_name(sending->terms.tlp)),
-                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""), KEY_IF(unblocks, KEY("unblocked", sending->id)),
-                 KEY_IF(warning[0], KEY("warning", warning)));
+                 KEY("to", comment->addressed ? AGENCY(engine, comment->to) : ""), KEY_IF(unblocks, KEY("unblocked", sending->id)));
     buf_free(&room);
     return draft_answer(engine, client, frame->tag, &document);
 }

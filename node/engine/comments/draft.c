@@ -5,6 +5,7 @@
 #include "node/engine/ownlog/exclusion.h"
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/publish/outbox.h"
+#include "node/engine/publish/stricter.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/markings/marking.h"
 #include "node/formats/stix/request_object.h"
@@ -108,7 +109,7 @@ enum err draft_audience(struct engine *engine, struct publication *publication, 
 }
 
 enum err draft_add(struct engine *engine, struct client *client, struct publication *publication, struct bytes encoded,
-                   unsigned flags, char warning[static STRICTER_REASON_BYTES]) {
+                   unsigned flags) {
     struct item_verdict verdict;
     room_look(engine);
     const char *why = room_barred(engine) ? room_barred(engine) : publisher_barred(engine);
@@ -116,10 +117,6 @@ enum err draft_add(struct engine *engine, struct client *client, struct publicat
     const enum err err = outbox_item(engine, publication, encoded, flags, &verdict);
     if (err == ERR_BUSY) return server_refuse_as(client, err, "node.starting");
     if (err != OK) return err;
-    if (verdict.err == OK && verdict.warning) {
-        stricter_warned(&publication->user);
-        snprintf(warning, STRICTER_REASON_BYTES, "%s", verdict.warning);
-    }
     if (verdict.err == OK || (verdict.err == ERR_EXISTS && strcmp(verdict.rule, ITEMS_KNOWN.rule) == 0)) return OK;
     return server_refuse_as(client, ERR_DENIED, "comment.policy", WITH(reason, verdict.reason), WITH(rule, verdict.rule));
 }

@@ -5,7 +5,6 @@
 
 #include "gossip/records/marks.h"
 #include "node/engine/ownlog/publisher.h"
-#include "node/engine/publish/stricter.h"
 #include "node/engine/runtime/state.h"
 #include "node/formats/intake.h"
 #include "node/formats/text/uuid.h"
@@ -19,8 +18,8 @@ struct draft_terms {
 };
 enum err draft_terms_of(struct draft_terms *out, struct client *client, const struct item *source) MUST_USE;
 
-/* Writes the UUID of a new object. With a form's `key`, it follows from the whole request, so the object itself records that the key
-   was used, and a form that is sent twice makes it once. */
+/* Writes the UUID of a new object. With a form's `key`, it follows from the whole request, so the object itself records that the
+   key was used, and a form that is sent twice makes it once. */
 void draft_uuid(struct engine *engine, struct bytes key, struct bytes request, char out[static UUID_CHARS + 1]);
 /* Has this agency sent the object, even if it has ended since? */
 bool draft_was_sent(struct engine *engine, const char *id);
@@ -35,10 +34,9 @@ enum err draft_encode(struct engine *engine, enum intake_format format, struct b
    within an agency, and is withheld from all other members. */
 enum err draft_audience(struct engine *engine, struct publication *publication, const struct draft_terms *terms,
                         struct bytes to) MUST_USE;
-/* Judges the item, and adds it to the publication. One that all recipients have already is no error. `warning` is left as it
-   is, unless there is one (publish/stricter.h). */
+/* Judges the item, and adds it to the publication. One that all recipients have already is no error. */
 enum err draft_add(struct engine *engine, struct client *client, struct publication *publication, struct bytes encoded,
-                   unsigned flags, char warning[static STRICTER_REASON_BYTES]) MUST_USE;
+                   unsigned flags) MUST_USE;
 /* Puts one STIX object that the node itself has written into the outbox. ERR_DENIED: it cannot have these terms or readers. */
 enum err draft_publish(struct engine *engine, struct bytes text, const struct draft_terms *terms, struct bytes to) MUST_USE;
 /* Puts the publication into the outbox, and waits for the disk. */

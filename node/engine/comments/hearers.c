@@ -67,8 +67,7 @@ static enum err alone(struct hearers *hearers, const char *agency, const char *r
     return OK;
 }
 
-enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment,
-                       char warning[static STRICTER_REASON_BYTES]) {
+enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment) {
     const struct leaving_question question = {.item = comment, .exception = acting_of(engine)->exception};
     const struct bytes agencies = bytes_of_buf(&hearers->agencies);
     struct ledger_basis unused = {0};
@@ -87,7 +86,6 @@ enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct se
     }
     stricter_judge(engine, &(struct stricter_question){.user = user, .item = comment, .readers = agencies}, &answer);
     if (answer.err == ERR_DENIED) return alone(hearers, "", answer.rule, answer.reason);
-    if (answer.err == OK && answer.warns) snprintf(warning, STRICTER_REASON_BYTES, "%s", answer.reason);
     return answer.err;
 }
 

@@ -27,8 +27,7 @@ const struct group_known *hearers_group(const struct engine *engine, const struc
 enum err hearers_find(struct hearers *hearers, struct engine *engine, const struct group_known *known,
                       const struct comment_subject *subject) MUST_USE;
 /* Asks the policy for each of them, and publish/stricter.h for all. A refusal is no error: it sets `alone`. */
-enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment,
-                       char warning[static STRICTER_REASON_BYTES]) MUST_USE;
+enum err hearers_judge(struct hearers *hearers, struct engine *engine, struct sender *user, const struct item *comment) MUST_USE;
 /* Appends their names as MessagePack strings, and returns how many. */
 uint32_t hearers_names(const struct hearers *hearers, const struct engine *engine, struct buf *out);
 /* Writes the ledger's row that names them. */

@@ -27,7 +27,6 @@ struct posting {
     struct publication publication;
     struct buf text, encoded;
     struct item item;
-    char warning[STRICTER_REASON_BYTES];
     bool held; /* it waits for its files */
 };
 
@@ -101,8 +100,7 @@ static enum err posted_answer(struct engine *engine, struct client *client, uint
     snprintf(files_to, sizeof files_to, HELD_POST_PREFIX "%s", posting->id);
     document_map(&document, KEY_IF(posting->held, KEY("files_to", files_to)), KEY_HEX("group_id", posting->known->id, HASH_BYTES),
                  KEY("id", posting->id), KEY("left_out", &left_out), KEY_HEX("marks", marks.data, marks.size),
-                 KEY("tlp", tlp_name(posting->terms.tlp)), KEY("to", to), KEY("topic", posting->comment.about),
-                 KEY_IF(posting->warning[0], KEY("warning", posting->warning)));
+                 KEY("tlp", tlp_name(posting->terms.tlp)), KEY("to", to), KEY("topic", posting->comment.about));
     document.failed |= names.failed || !written;
     buf_free(&left_out.values);
     buf_free(&names);
@@ -120,7 +118,7 @@ static enum err post_send(struct engine *engine, struct client *client, uint64_t
     if (err == OK)
         err = draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&posting->text), &posting->terms, &posting->encoded,
                          &posting->item);
-    if (err == OK) err = draft_add(engine, client, &posting->publication, bytes_of_buf(&posting->encoded), 0, posting->warning);
+    if (err == OK) err = draft_add(engine, client, &posting->publication, bytes_of_buf(&posting->encoded), 0);
     if (err == OK && client->principal.role != BY_API)
         posting->held = held_post_keep(engine, &posting->publication, &posting->item, &posting->comment);
     if (err == OK) err = draft_commit(engine, client, &posting->publication);

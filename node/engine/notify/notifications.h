@@ -1,7 +1,7 @@
 /* notifications: a national team has 5,000 infected hosts, and each member must get its own. The team's node splits the rows by
    its routing table (notify_run.c), and seals each member's as objects for that member alone (formats/affected/finding_part.h).
-   Together they are one *notification*, whose number each part carries; the register has only its head. A member reads and marks its rows
-   (finding_rows.c), and its answers (finding_states.h) make the sender's table (notification_list.c).
+   Together they are one *notification*, whose number each part carries; the register has only its head. A member reads and marks
+   its rows (finding_rows.c), and its answers (finding_states.h) make the sender's table (notification_list.c).
 
    This file: which parts are stored, so that nothing has to search the store. Each part has a row under its cursor, and memory
    has each notification's totals. Release 0.5.0 stored parts as plain objects, so one pass after the upgrade makes their rows. */

@@ -9,6 +9,7 @@
 #include "node/control/requests_notify.h"
 #include "node/engine/comments/draft.h"
 #include "node/engine/notify/notified.h"
+#include "node/engine/publish/stricter.h"
 #include "node/engine/routing/routing.h"
 
 struct notify_member {

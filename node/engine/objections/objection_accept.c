@@ -105,8 +105,7 @@ static enum err all_accept(struct accepting *accepting, const struct frame *fram
     if (err != OK || accepting->added.count + accepting->recalled.count == 0) return err != OK ? err : accepting->refused;
     accepting->client->words[0] = 0;
     document_map(&document, KEY("added", &accepting->added), KEY("left", &accepting->left), KEY("more", accepting->choice.more),
-                 KEY("recalled", &accepting->recalled),
-                 KEY_IF(accepting->last.warning[0], KEY("warning", accepting->last.warning)));
+                 KEY("recalled", &accepting->recalled));
     return draft_answer(accepting->engine, accepting->client, frame->tag, &document);
 }
 

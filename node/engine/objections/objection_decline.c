@@ -40,7 +40,7 @@ static enum err comment_put(struct declining *declining, const struct comment *c
     struct engine *engine = declining->engine;
     struct client *client = declining->client;
     struct publication *publication = &declining->publication;
-    char uuid[UUID_CHARS + 1], id[sizeof "note--" + UUID_CHARS], warning[STRICTER_REASON_BYTES] = "";
+    char uuid[UUID_CHARS + 1], id[sizeof "note--" + UUID_CHARS];
     uint8_t random[UUID_BYTES];
     struct buf text = {0}, encoded = {0};
     struct item item;
@@ -54,7 +54,7 @@ static enum err comment_put(struct declining *declining, const struct comment *c
         err = draft_audience(engine, publication, terms, bytes_of(comment->to, comment->addressed ? AGENCY_ID_BYTES : 0));
     if (err == OK && comment->addressed && publication->recipients == 0) err = ERR_NOT_FOUND;
     if (err == OK) err = draft_make(engine, client, INTAKE_STIX, bytes_of_buf(&text), terms, &encoded, &item);
-    if (err == OK) err = draft_add(engine, client, publication, bytes_of_buf(&encoded), 0, warning);
+    if (err == OK) err = draft_add(engine, client, publication, bytes_of_buf(&encoded), 0);
     if (err == OK) err = draft_commit(engine, client, publication);
     if (err == OK && !comment->addressed) /* it is news to colleagues only */
         (void)!news_read_put(engine, &client->principal, news_key("comment", engine->agency_id, item.id, 0),

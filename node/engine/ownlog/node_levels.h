@@ -1,6 +1,6 @@
-/* node_levels: how much of the protocol another node speaks. A node is *basic* if it has announced less than release 0.6.0 does: it is
-   the small node of PROTOCOL.md 1.1, or runs an earlier release. Any other node is *full*, also one of which nothing is known. An
-   agency is basic if one of its unrevoked nodes is.
+/* node_levels: how much of the protocol another node speaks. A node is *basic* if it has announced less than release 0.6.0 does:
+   it is the small node of PROTOCOL.md 1.1, or runs an earlier release. Any other node is *full*, also one of which nothing is
+   known. An agency is basic if one of its unrevoked nodes is.
 
    A basic partner gets objects and endings, and a basic node of this agency only endings. Such a node would hand a comment or a
    finding to its tools, so the choice is made when sealing: level_leave_out for partners, level_readers_add for own nodes.

@@ -1,6 +1,6 @@
 /* raising: a stricter label without a later version. Say a user sent a file to all as TLP:GREEN, and sends the same file again as
-   TLP:RED for the police. The ministry would keep TLP:GREEN. Either the first label was a mistake, or each audience is meant to have
-   its own, and only the user knows which. So the input is refused until the user says what becomes of the earlier readers.
+   TLP:RED for the police. The ministry would keep TLP:GREEN. Either the first label was a mistake, or each audience is meant to
+   have its own, and only the user knows which. So the input is refused until the user says what becomes of the earlier readers.
 
    Nobody is asked if all earlier readers get the new label, if the recipients are all new, or if the input only overlaps with the
    earlier one. Nor is a program asked. An edition replaces the last, so its stricter label always ends the weaker one.

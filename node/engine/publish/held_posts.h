@@ -1,6 +1,7 @@
-/* held_posts: a topic's post goes with its files or not at all. The post is judged first, and then waits here, in memory. The client
-   publishes each file to the recipient "group:POST-ID", which means the post's group. When the last file is accepted, all enter the
-   outbox in one write. After a refusal, a lost connection or a crash nothing has left, and no file goes without its post. */
+/* held_posts: a topic's post goes with its files or not at all. The post is judged first, and then waits here, in memory. The
+   client publishes each file to the recipient "group:POST-ID", which means the post's group. When the last file is accepted, all
+   enter the outbox in one write. After a refusal, a lost connection or a crash nothing has left, and no file goes without its
+   post. */
 #ifndef NODE_HELD_POSTS_H
 #define NODE_HELD_POSTS_H
 

@@ -18,7 +18,6 @@ struct item_verdict {
     bool repeats;
     bool older;           /* if it is accepted, a later version of the agency still counts */
     const char *replaces; /* if it is accepted, what the user has to hear about the version that it replaces; null: nothing */
-    const char *warning;  /* if it is accepted, whose value it takes to others (stricter.h); null: nobody's */
     bool ends;            /* it is accepted, but not sent: it only ends its object, whose earlier versions are recalled instead */
     uint64_t ends_ms;     /* if it `ends`: the `modified` of the last version that ends */
     bool lifts;           /* it is accepted although it was recalled, which takes that bar away */

@@ -342,7 +342,7 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     const struct read_mark reads = store_read_mark(engine->store);
     out->err = OK;
     out->rule = NULL;
-    out->relies = out->warns = false;
+    out->relies = false;
     holding_ask_open(&look.ask, engine, question);
     if (look.user->fetches) look.ask.valued = 0; /* a fetched list is its own source */
     const bool object = !statement_is(look.item->type) && !waits(&look);
@@ -352,8 +352,6 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     if (out->err == OK) out->err = named != OK ? named : store_read_since(engine->store, reads);
     if (out->err != OK) out->relies = false;
 }
-
-void stricter_warned(struct sender *user) { (void)user; }
 
 void stricter_record(struct engine *engine, struct store_batch *batch, const struct client *client, struct sender *user) {
     char about[SENDER_SOURCE_BYTES + PRINCIPAL_TEXT_BYTES + 4];

@@ -45,16 +45,13 @@ struct stricter_answer {
        error: the question is open, so nothing may be sent. */
     enum err err;
     const char *rule;
-    bool relies; /* it passes only by the user's own source, which sender.relied then names */
-    bool warns;
+    bool relies;                        /* it passes only by the user's own source, which sender.relied then names */
     char reason[STRICTER_REASON_BYTES]; /* of the refusal */
 };
 
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out);
 
-/* Call when something was accepted with a warning. stricter_record writes it down. */
-void stricter_warned(struct sender *user);
-/* Writes the ledger's rows for the own source and the warnings since the last call, into `batch` unless that is null. */
+/* Writes the ledger's row for the own source that was relied on since the last call, into `batch` unless that is null. */
 void stricter_record(struct engine *engine, struct store_batch *batch, const struct client *client, struct sender *user);
 
 #endif

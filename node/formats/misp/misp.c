@@ -64,9 +64,7 @@ static void list_tell(const struct intake_options *options, const struct intake_
 }
 
 static void left_tell(struct misp *misp, const struct intake_place *place) {
-    struct intake_place ending = *place;
-    ending.withdraws = true;
-    list_tell(misp->options, &ending, &misp->withdrawn);
+    list_tell(misp->options, place, &misp->withdrawn);
     list_tell(misp->options, place, &misp->left);
 }
 

@@ -62,7 +62,6 @@ struct intake_place {
        as left out for this reason. */
     const char *sound;
     bool retracted; /* the sound entry says that its value is revoked, a false positive, allowed or over */
-    bool withdraws; /* what is left out here also ends its objects, if they were published */
 };
 
 #define INTAKE_RETRACTED  "rows that are marked as no indicator, or whose time is over"
