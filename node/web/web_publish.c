@@ -162,7 +162,7 @@ static void rows_refuse_all(const struct work *work, enum err err, const struct 
     snprintf(unsure, sizeof unsure, BROKEN_OFF " (%s)", why);
     if (work->post->row_count == 0) (void)row_add(work->post, bytes_of(NULL, 0), 0, why);
     for (size_t i = 0; i < work->post->row_count; i++)
-        row_refuse(work->post, i, bytes_of(NULL, 0), bytes_of_text(batches->ring ? unsure : why));
+        row_refuse(work->post, i, bytes_of_text(""), bytes_of_text(batches->ring ? unsure : why));
     work->post->given_up = true;
 }
 

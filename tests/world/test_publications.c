@@ -1,4 +1,5 @@
 /* A publication is listed, shown and recalled as a whole, at every node of its agency. */
+#include "node/client/link.h"
 #include "node/control/requests_publish.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/recall_text.h"
