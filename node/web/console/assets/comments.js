@@ -3,7 +3,7 @@
 import { may, told } from "./act.js";
 import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { answers, answers_to_all, objection, standing, stands } from "./objections.js";
-import { source_fold, warned } from "./own_source.js";
+import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, part_of, plain, problem, put, style, tlp, when } from "./show.js";
 import { kind_label } from "./terms.js";
 import { mark_read, unread } from "./unread.js";
@@ -114,7 +114,7 @@ async function write(kind, subjects, page, answered) {
   if (done?.alone_rule) toast(new Error(alone_words(done)));
   else if (done?.readers?.length) toast(t("comments.sent.readers"));
   else if (done) toast(done.to ? t("comments.sent", { who: plain(done.to, 80) }) : t("comments.kept"));
-  return warned(done);
+  return done;
 }
 
 /** For an object in a list. Its comments are in its dossier. @param {Subject} object @param {Page} page */

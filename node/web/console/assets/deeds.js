@@ -3,7 +3,7 @@ import { may, request, told } from "./act.js";
 import { ask } from "./ask.js";
 import { dispute_button } from "./comments.js";
 import { area, button, check, choice, dialog, field, toast } from "./forms.js";
-import { source_fold, warned } from "./own_source.js";
+import { source_fold } from "./own_source.js";
 import { pages } from "./pages.js";
 import { CONTAINERS, object_rows, reach_picture, reader_rows } from "./reach.js";
 import { address, el, foreign, plain, put, table } from "./show.js";
@@ -151,7 +151,6 @@ export async function correct(object, page) {
   if (!done) return;
   const recalled = done.recipients.filter((each) => each.gets === "recall").map((each) => each.agency);
   toast(recalled.length > 0 ? new Error(t("correct.recalled", { agencies: recalled.join(", ") })) : t("correct.done"));
-  await warned(done);
   await go(page, address("sent", { id: object.id }));
 }
 

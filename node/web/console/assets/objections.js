@@ -2,7 +2,7 @@
 // that `about` names; a value's page and the comments show theirs with the same parts.
 import { may, told } from "./act.js";
 import { area, button, dialog, toast } from "./forms.js";
-import { source_fold, warned } from "./own_source.js";
+import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, head, problem, put, section, style, tlp, when } from "./show.js";
 import { sentence, t } from "./words.js";
 
@@ -48,7 +48,6 @@ async function accept(rows, page) {
   if (done.left?.length) toast(new Error(t("objection.left", { count: done.left.length }) + " " + done.left[0].why));
   else if (recalled.length > 0) toast(new Error(t("correct.recalled", { agencies: recalled.join(", ") })));
   else toast(t(effect === "recall" ? "objection.recalled" : "comments.accept.done"));
-  await warned(done);
   await page.reload();
 }
 

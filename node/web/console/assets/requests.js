@@ -8,7 +8,7 @@ import { area, button, choice, dialog, field, toast } from "./forms.js";
 import { holdings, no_record, police_notice } from "./holdings.js";
 import { moment_field } from "./moment.js";
 import { object_link } from "./object.js";
-import { source_fold, warned } from "./own_source.js";
+import { source_fold } from "./own_source.js";
 import { permissions } from "./permissions.js";
 import { new_object, one_sent } from "./sending.js";
 import {
@@ -197,6 +197,12 @@ export async function ask_partner(given) {
 /** @param {string} text */
 const bytes_in = (text) => new TextEncoder().encode(text).length;
 
+/** Shows the node's warning, if any, until the user closes it. @template {Warned | undefined} Answer @param {Answer} answer */
+async function warned(answer) {
+  if (answer?.warning) await dialog(t("sending.warning"), el("p", {}, foreign(answer.warning)), t("close"), () => true);
+  return answer;
+}
+
 /**
  * @param {string} title @param {string} label @param {string} text
  * @param {(words: string, values: Values) => Promise<Warned>} submit @param {Content} more
@@ -218,7 +224,7 @@ function answer_dialog(row, page) {
     if (bytes_in(words) <= WORDS_BYTES_MAX) return told("request tell", { id: row.id, state: ANSWERED, reason: words, own_source });
     const { asker, copy, tlp: label, marks } = await told("request asker", { id: row.id }),
       text = JSON.stringify({ ...begun, description: words, x_comity_answers: copy });
-    one_sent(await reasoned("share", { text, step: "send", to: asker, tlp: label ?? "TLP:AMBER", marks, own_source }).then(warned));
+    one_sent(await reasoned("share", { text, step: "send", to: asker, tlp: label ?? "TLP:AMBER", marks, own_source }));
     await request("request tell", { id: row.id, state: ANSWERED, objects: [begun.id] });
     return {};
   };

@@ -2,7 +2,7 @@
 // button. What the preview shows is the node's dry run of exactly what the button sends.
 import { label_choice, reasoned, told } from "./act.js";
 import { check, choice, field } from "./forms.js";
-import { source_field, warning_of } from "./own_source.js";
+import { source_field } from "./own_source.js";
 import { patch } from "./patch.js";
 import { planned_rows, reach_picture, redraw } from "./reach.js";
 import { el, empty, foreign, part_of, plain, problem, put, sure, tlp } from "./show.js";
@@ -221,7 +221,6 @@ function outcome(answer, fields, rows) {
     el("p", {}, el("strong", {}, counts(answer, "sending.will"))),
     answer.torn ? el("p", { class: "problem" }, t("report.whole")) : null,
     answer.forecast?.flatMap(losses),
-    warning_of(answer) ? el("p", { class: "problem" }, t("sending.warning"), ": ", foreign(warning_of(answer))) : null,
     left_out.length > 0 ? el("p", { class: "problem" }, t("sending.left.out"), " ", foreign(left_out.join(", "))) : null,
     refused.length > 0
       ? el("p", { class: "problem" }, t("sending.all.or.none"), " ", foreign(refused.join(", ")))

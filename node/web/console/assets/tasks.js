@@ -4,7 +4,7 @@ import { ask } from "./ask.js";
 import { area, button, check, choice, dialog, field } from "./forms.js";
 import { agreed, moment_field } from "./moment.js";
 import { filter_text } from "./newest.js";
-import { source_field, warned } from "./own_source.js";
+import { source_field } from "./own_source.js";
 import { new_object, one_sent } from "./sending.js";
 import { address, badge, card, distance, el, empty, foreign, plain, section, style, sure, tlp, when } from "./show.js";
 import { conditions, patiently } from "./terms.js";
@@ -73,7 +73,7 @@ export async function group_tasks(group, signal) {
 async function send(group, members, marks, page) {
   const object = { ...new_object(TYPE), ...members };
   const fields = { ...marks, text: JSON.stringify(object), step: "send", to: "group:" + group.name };
-  one_sent(await reasoned("share", fields).then(warned));
+  one_sent(await reasoned("share", fields));
   // It may wait in the outbox for a moment, and the page is to show it.
   for (let left = 20; left > 0 && (await ask("search", { value: object.id }, page.signal)).objects.length === 0; left--)
     await new Promise((resume) => setTimeout(resume, 250));

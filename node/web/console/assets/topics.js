@@ -3,7 +3,7 @@ import { label_choice, labels, may, told } from "./act.js";
 import { events } from "./ask.js";
 import { file_fields, file_of_id, published } from "./attached.js";
 import { area, button, dialog, field, form } from "./forms.js";
-import { source_fold, warned } from "./own_source.js";
+import { source_fold } from "./own_source.js";
 import { address, badge, card, el, empty, foreign, head, part_of, plain, put, style, table, tlp, when } from "./show.js";
 import { mark_read, unread } from "./unread.js";
 import { number, t } from "./words.js";
@@ -45,9 +45,8 @@ function posting(group) {
   return { fields, send };
 }
 
-/** Tells the writer of a warning, and of members that do not get the post. @param {Posted | undefined} posted */
+/** Tells the writer of members that do not get the post. @param {Posted | undefined} posted */
 async function sent_tell(posted) {
-  await warned(posted);
   const names = (posted?.left_out ?? []).map((each) => each.agency).join(", ");
   if (names) await dialog(t("topics.left.out"), el("p", {}, t("sending.left.out"), " ", foreign(names)), t("close"), () => true);
 }

@@ -8,9 +8,8 @@ interface Ruling {
 }
 interface Warned {
   warning?: string;
-  rows?: Ruling[];
 }
-interface Corrected extends Warned, Pick<Api["Corrected"], "id"> {
+interface Corrected extends Pick<Api["Corrected"], "id"> {
   recipients: Api["CorrectionRecipient"][];
 }
 
@@ -43,7 +42,7 @@ interface Untaken {
   more: boolean;
 }
 /** A dry run of api/share, or what it has sent. */
-interface Shared extends Offers, Pick<Api["Published"], "format" | "accepted" | "known" | "refused" | "withdrawn" | "warning"> {
+interface Shared extends Offers, Pick<Api["Published"], "format" | "accepted" | "known" | "refused" | "withdrawn"> {
   rows: SharedRow[];
   forecast?: Api["Forecast"][];
   torn: boolean;
