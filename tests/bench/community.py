@@ -1,8 +1,8 @@
 """community: thirty real nodes, of which six only dial out, are founded as the tutorial does it. Then one sends a report to all,
 and the others write twice 100 comments on another for all readers.
 
-The idle cost is compared with the same nodes under the last release, pinned by hand. BENCH_COMMUNITY_NODES and BENCH_COMMUNITY_IDLE_S give
-other sizes; BENCH_COMMUNITY_BEFORE names that release's program, which is built otherwise."""
+The idle cost is compared with the same nodes under the last release, pinned by hand. BENCH_COMMUNITY_NODES and
+BENCH_COMMUNITY_IDLE_S give other sizes; BENCH_COMMUNITY_BEFORE names that release's program, which is built otherwise."""
 import contextlib
 import json
 import os

@@ -1,4 +1,5 @@
 /* comity fetch: lists that the node gets from a web server, and publishes as editions. */
+#include "node/client/publish_send.h"
 #include "node/cmd/cli/cmd.h"
 #include "node/cmd/cli/human.h"
 #include "node/cmd/cli/print.h"
@@ -8,6 +9,7 @@
 
 #include <inttypes.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 #include <unistd.h>
 
@@ -155,14 +157,17 @@ static enum outcome values_end(struct client *client, struct bytes row) {
     const bool kept = bytes_equal_text(document_string(row, "to"), LIST_SELF);
     struct audience_request request = {.to = kept ? LIST_SELF : "all", .kept = kept, .edition = true};
     struct edition_run run = {.found.certain = true};
-    struct buf audience = {0};
+    struct publish_send *send = calloc(1, sizeof *send);
+    if (!send) return command_fail(client->invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     snprintf(request.list, sizeof request.list, "%.*s", (int)name.size, (const char *)name.data);
-    enum outcome outcome = audience_open(client, &request, &audience);
+    enum outcome outcome = audience_begin(client, &request, send);
     if (outcome == OUTCOME_SUCCESS)
         outcome = client_exchange(client, QUESTION_OF(EDITION, ask_edition, &run.found), NULL, NULL, NULL);
-    if (outcome == OUTCOME_SUCCESS) outcome = client_exchange(client, QUESTION(COMMIT, ask_nothing), NULL, NULL, NULL);
+    if (outcome == OUTCOME_SUCCESS && !publish_send_end(send))
+        outcome = client_ended(client, send->batches.lost, &send->batches.end);
     if (outcome == OUTCOME_SUCCESS) outcome = edition_end(&run, client);
-    buf_free(&audience);
+    publish_send_free(send);
+    free(send);
     if (outcome != OUTCOME_SUCCESS)
         return command_fail(
             client->invocation, outcome,

@@ -43,7 +43,8 @@ static bool may_be_one(const struct namesake *one, const struct namesake *other)
     return false;
 }
 
-/* Two versions of one object are one person. A full date takes the place of a year, which would stand for two persons of that year. */
+/* Two versions of one object are one person. A full date takes the place of a year, which would stand for two persons of that
+   year. */
 static void person_add(struct namesake persons[static PERSONS_MAX], size_t *count, const struct namesake *found) {
     for (struct namesake *known = persons; known < persons + *count; known++) {
         if (!may_be_one(known, found) && !(known->held && finding_same_thing(known->held, found->held))) continue;

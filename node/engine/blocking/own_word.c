@@ -3,6 +3,7 @@
 #include "node/engine/blocking/claims.h"
 #include "node/engine/blocking/quarantine.h"
 #include "node/engine/objects/stored.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -89,14 +90,10 @@ static void object_touch(struct engine *engine, const uint8_t *author, struct by
 }
 
 void own_word_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    struct share_facts facts;
-    struct item original;
     (void)batch;
     if (own_word_of(engine)->objects.count == 0) return;
-    if (!bytes_equal_text(object->item->type, SHARE_TYPE))
-        object_touch(engine, object->head->agency_id, object->item->id, object->cursor);
-    else if (share_read(&facts, &original, object->item->text) == OK)
-        object_touch(engine, facts.object.entry.agency_id, original.id, object->cursor);
+    struct object_view view = {.author = object->head->agency_id, .item = *object->item};
+    if (walk_unwrap(&view)) object_touch(engine, view.author, view.item.id, object->cursor);
 }
 
 void own_word_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {

@@ -1,7 +1,6 @@
 #include "node/engine/cases/case_copies.h"
 
 #include "gossip/codec/schema_table.h"
-#include "gossip/statements/share.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/cases/case_notes.h"
 #include "node/engine/ledger/ledger.h"
@@ -217,12 +216,10 @@ static bool source_touch(struct engine *engine, struct bytes id) {
 }
 
 void case_copies_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
-    struct share_facts facts;
-    struct item original;
     (void)batch;
-    const bool passed_on =
-        bytes_equal_text(object->item->type, SHARE_TYPE) && share_read(&facts, &original, object->item->text) == OK;
-    (void)source_touch(engine, passed_on ? original.id : object->item->id);
+    if (case_copies_of(engine)->watched.marks.count == 0) return;
+    struct object_view view = {.item = *object->item};
+    if (walk_unwrap(&view)) (void)source_touch(engine, view.item.id);
 }
 
 void case_copies_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object) {

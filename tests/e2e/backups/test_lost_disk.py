@@ -76,8 +76,8 @@ def one_command_and_the_start(place):
         if clone.why_not:
             skip("no copy of this machine can be made: " + clone.why_not)
         a, address = Machine(clone), "tcp://127.0.0.1:%d" % free_port()
-        said = a.root("comity-setup --agency agency.a --listen %s --advertise %s --web 127.0.0.1:%d --passphrase-file /tmp/passphrase "
-                      "--backup /srv/backups" % (address, address, a.web_port))
+        said = a.root("comity-setup --agency agency.a --listen %s --advertise %s --web 127.0.0.1:%d "
+                      "--passphrase-file /tmp/passphrase --backup /srv/backups" % (address, address, a.web_port))
         phrase = re.search(r"(\w{5}-){5}\w{5}", said)[0]
         check(a.clone.shell("runuser -u comity -- comity root charter --passphrase-file /tmp/passphrase")[0] != 0,
               "the passphrase on the disk opens no root key")
@@ -97,8 +97,8 @@ def one_command_and_the_start(place):
         must(lambda: json.loads(a("status --json"))["backup_at"] > acted or time.sleep(1), 60, "a backup follows by itself", a.log)
         a.root("kill -s KILL $(ps -u comity -o pid=); rm -r /var/lib/comity /etc/credstore /etc/systemd/system/comity.service.d")
 
-        said = a.root("echo %s >/tmp/phrase; comity restore /srv/backups --recovery-file /tmp/phrase --passphrase-file /tmp/passphrase"
-                      % phrase)
+        said = a.root("echo %s >/tmp/phrase; comity restore /srv/backups --recovery-file /tmp/phrase "
+                      "--passphrase-file /tmp/passphrase" % phrase)
         check("sudo comity-setup --restored" in said, "it says how to start the node", said)
         check_equal(a.root("find /var/lib/comity ! -user comity"), "", "all is the user's")
         a.root("comity-setup --restored --passphrase-file /tmp/passphrase")

@@ -27,11 +27,13 @@ def typed(node, words, answer):
 @story
 def nothing_goes_unseen(place):
     node = place.alone("cert.example")
-    for line in ("group create heron", "group add heron partner.cert.example", "case open Wren", "case add Wren --value in-case.example",
+    for line in ("group create heron", "group add heron partner.cert.example", "case open Wren",
+                 "case add Wren --value in-case.example",
                  "publish --value recalled.example --value erased.example --tlp green --to self",
                  "publish --value in-group.example --tlp green --to group:heron"):
         check_equal(node(*line.split()).code, OK, line)
-    acts = ((("recall", "--filter", "value = recalled.example", "--reason", "old"), "recalled.example", ("search", "recalled.example")),
+    acts = ((("recall", "--filter", "value = recalled.example", "--reason", "old"), "recalled.example",
+             ("search", "recalled.example")),
             (("ledger", "erase", "erased.example", "--reason", "wish"), "would be erased: 1", ("search", "erased.example")),
             (("case", "erase", "Wren", "--reason", "cleared"), "in-case.example", ("case", "show", "Wren")),
             (("group", "close", "heron"), "in-group.example", ("search", "in-group.example")))

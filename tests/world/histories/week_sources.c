@@ -75,8 +75,8 @@ static void entry_end(struct week_entry *entry, unsigned stays) {
     entry->may = entry->passed = stays;
 }
 
-/* Only a change of the entry itself undoes a correction or a recall, and a row stays recalled or corrected even then. A version that takes
-   something back ends the older ones at the readers that it leaves out, unless it is a row. */
+/* Only a change of the entry itself undoes a correction or a recall, and a row stays recalled or corrected even then. A version
+   that takes something back ends the older ones at the readers that it leaves out, unless it is a row. */
 static void entry_publish(struct week_entry *entry, unsigned kind, const struct week_source *source, unsigned readers) {
     const struct wording before = entry->stands;
     const bool edited = entry->edit != before.edit && !entry->barred, retitled = source->title != before.title;
