@@ -55,11 +55,14 @@ export function file_fields({ required = true, most = 20, least = labels[0] } = 
         throw new Error(t(file.size === 0 ? "file.empty" : "file.large", { name: plain(file.name, 80) }));
     return files.map((each) => "file--" + each.uuid);
   };
-  /** @param {Values} where the further fields of api/file */
-  const send = async (where) => {
+  /**
+   * @param {Values} where the further fields of api/file
+   * @param {boolean} anew the node has dropped the files of an earlier try, so all are sent
+   */
+  const send = async (where, anew = false) => {
     const all = ids(),
       about = part_of(naming, "input").value.trim();
-    for (const each of files.filter((one) => !one.sent)) {
+    for (const each of files.filter((one) => anew || !one.sent)) {
       const { file, uuid } = each;
       await reasoned("file", { ...where, name: file.name, uuid, tlp: label.value, about, content: await base64url(file) });
       each.sent = true;
