@@ -35,6 +35,9 @@ static const struct {
     {"YXR0YWNoZWR3b3Jk", GETS_DISCUSSIONS}, /* that file's content */
     {"taskword", GETS_TASKS},
     {"alertword", GETS_ALERTS},
+    {"waveword", GETS_ALERTS},
+    {"hostword", GETS_ALERTS},
+    {"dangerword", GETS_ALERTS | GETS_PERSONAL},
     {"reply.txt", GETS_REQUESTS},
     {"ZW5jbG9zZWR3b3Jk", GETS_REQUESTS},
     {"Suspectname", GETS_PERSONAL},
@@ -60,6 +63,9 @@ static struct world *all_sent(uint64_t seed) {
                world_file(world, "minutes.txt", "attachedword"));
     world_must(world, B, "group task ring --text taskword --for a");
     world_must(world, B, "alert send --to a --kind modus-operandi --text alertword --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --text waveword --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --text hostword --about wave.example --tlp green");
+    world_must(world, B, "alert send --to a --kind warning --text dangerword --about 'Udo Armed' --tlp green");
     world_must(world, B, "request list --json");
     world_must(world, B, "request answer %s %s --file --text answerword", police_string(world, "id"),
                world_file(world, "reply.txt", "enclosedword"));
