@@ -5,6 +5,7 @@
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/recall/recalls.h"
+#include "node/engine/recall/receipts/receipts.h"
 #include "node/engine/memory/copied.h"
 #include "node/engine/memory/address.h"
 #include "node/engine/owed/owed.h"
@@ -238,6 +239,39 @@ void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct
     if (err != OK)
         engine_event(engine, LOG_STORE_DAMAGED, NULL, "%s does not get what remains of a lost node's copies: %s",
                      engine_agency_name(engine, log.agency_id), err_text(err));
+}
+
+struct unserved {
+    struct engine *engine;
+    struct own_block block;
+    const uint8_t *node;
+    struct buf *blocks;
+};
+
+static void unserved_note(void *context, const struct receipt *receipt) {
+    const struct unserved *unserved = context;
+    if (receipt->index == RECEIPT_DIRECT && receipt->state == RECALL_ERASED && receipt->count == 0 &&
+        memcmp(receipt->node_id, unserved->node, NODE_ID_BYTES) == 0)
+        buf_put_u64(unserved->blocks, unserved->block.seq);
+}
+
+static enum err unserved_look(void *context, const struct stored_row *stored) {
+    struct unserved *unserved = context;
+    struct engine *engine = unserved->engine;
+    struct recall_row row;
+    if (recall_row_read(&row, stored->value) != OK || !recall_for_lost(engine, unserved->block.node_id, &row)) return OK;
+    unserved->block.seq = row.recall.block;
+    if (sent_to_node(&address_of(engine, unserved->block.node_id, row.recall.block)->readers, unserved->node)) return OK;
+    return receipts_each(engine, unserved->block, unserved_note, unserved);
+}
+
+enum err lost_recall_unserved(struct engine *engine, const uint8_t lost[static NODE_ID_BYTES],
+                              const uint8_t node[static NODE_ID_BYTES], struct buf *blocks) {
+    struct unserved unserved = {.engine = engine, .node = node, .blocks = blocks};
+    memcpy(unserved.block.node_id, lost, NODE_ID_BYTES);
+    if (!lost_recall_of(engine, lost)) return OK;
+    const enum err err = rows_load(engine->store, ROW_RANGE(ROW_RECALL, lost), unserved_look, &unserved);
+    return err != OK ? err : buf_result(blocks);
 }
 
 /* --- carrying out recalls made on behalf of a lost node --- */

@@ -57,6 +57,10 @@ enum err lost_copies_owe(struct engine *engine, struct store_batch *batch, const
    dropped the payload. */
 void lost_recall_lacked(struct engine *engine, struct store_batch *batch, struct own_block block,
                         const uint8_t reader[static NODE_ID_BYTES]);
+/* Appends the numbers, 8 bytes each, of the lost node's blocks of which `node` has answered that it held nothing, and was not known
+   to be a reader. Its answer may come before the epoch's secret, which shows that it is one. */
+enum err lost_recall_unserved(struct engine *engine, const uint8_t lost[static NODE_ID_BYTES],
+                              const uint8_t node[static NODE_ID_BYTES], struct buf *blocks) MUST_USE;
 /* May the store still contain items that were recalled on behalf of a lost node? */
 bool lost_recall_waits(const struct engine *engine);
 

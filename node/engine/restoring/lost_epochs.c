@@ -4,6 +4,7 @@
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/ownlog/node_levels.h"
+#include "node/engine/recall/lost_recall.h"
 #include "node/engine/restoring/late_epochs.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
@@ -179,9 +180,14 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
     struct lost_given given;
     uint8_t agency_id[AGENCY_ID_BYTES];
     struct sent_reader reader = {0};
+    struct buf unserved = {0};
     if (!lost_given_read(&given, seen->item->text) || !agency_node_find(gossip_agency(engine->gossip, 0), given.node_id)) return;
     memcpy(reader.node_id, seen->node_id, NODE_ID_BYTES);
     memcpy(reader.agency_id, seen->agency_id, AGENCY_ID_BYTES);
+    const enum err err = lost_recall_unserved(engine, given.node_id, seen->node_id, &unserved);
+    if (err != OK)
+        engine_event(engine, LOG_STORE_DAMAGED, NULL, "%s may not get what remains of a lost node's blocks: %s",
+                     engine_agency_name(engine, seen->agency_id), err_text(err));
     for (size_t at = 0; at + LATE_SECRET_BYTES <= given.epochs.size; at += LATE_SECRET_BYTES) {
         uint64_t epoch = get_be64(given.epochs.data + at);
         const uint8_t *secret = given.epochs.data + at + 8;
@@ -191,6 +197,12 @@ void lost_epochs_given(struct engine *engine, struct store_batch *batch, const s
         if (is_wanted(engine, given.node_id, epoch)) late_epochs_keep(engine, batch, given.node_id, epoch, secret);
         sent_witness_note(engine, batch, given.node_id, epoch, &reader);
     }
+    for (size_t at = 0; at + 8 <= unserved.size; at += 8) {
+        struct own_block block = {.seq = get_be64(unserved.data + at)};
+        memcpy(block.node_id, given.node_id, NODE_ID_BYTES);
+        lost_recall_lacked(engine, batch, block, seen->node_id);
+    }
+    buf_free(&unserved);
 }
 
 /* --- the restored node's partners --- */

@@ -323,7 +323,9 @@ static void test_recalls_for_the_lost(void **state) {
     assert_true(world_finds(world, C, "comes.example") && world_finds(world, A, "comes.example"));
     assert_false(world_holds(world, C, "early.example") || world_holds(world, C, "late.example"));
     assert_non_null(strstr(world_must(world, node, "recall status %s --json", early), "\"complete\":true"));
-    assert_non_null(strstr(world_must(world, node, "recall status %s --json", late), "\"complete\":true"));
+    /* All readers have answered. Nobody knows to whom else the lost node sent what it published after the backup. */
+    assert_non_null(strstr(world_must(world, node, "recall status %s --json", late), "\"unconfirmed\":1,\"waiting\":0"));
+    assert_non_null(strstr(world_said(world), "revoked: may have sent copies"));
     recall_falsely(world, C, "stays.example");
     /* An erasure recalls a second object of the same block. */
     world_must(world, node, "ledger erase person.example --reason 'her wish'");
@@ -479,7 +481,8 @@ static void test_names_a_reader_that_it_did_not_know(void **state) {
     world_close(world);
 }
 
-int main(void) {
+int main(int argc, char **argv) {
+    if (argc > 1) cmocka_set_test_filter(argv[1]);
     const struct CMUnitTest tests[] = {world_test(test_reads_on),
                                        world_test(test_no_heir),
                                        world_test(test_own_come_back),
