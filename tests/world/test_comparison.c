@@ -324,6 +324,16 @@ static bool decides_first_entry(const struct request *request, struct bytes body
     return request->type == FRAME_ASK_QUARANTINE && request_acts(request) && ask_verb_number_read(&ask, body) && ask.number == 1;
 }
 
+/* Opens a dry run for b, which the requests from "publication whole" to "publication settle" need. */
+static void dry_run_open(struct asker *asker) {
+    static const uint8_t to_b[] = {0xa1, 'b'};
+    const struct ask_publish ask = {.tlp = TLP_GREEN,
+                                    .recipients = {1, bytes_of(to_b, sizeof to_b)},
+                                    .exit = asker->principal.role == BY_API ? POLICY_TAXII : POLICY_CONSOLE,
+                                    .scope.any = true};
+    (void)asker_text(asker, FRAME_ASK_LINT, ask_publish_schema(), &ask);
+}
+
 /* Sends the request in all variants, and appends a line for each reply. Returns the number of replies that were not errors. */
 static size_t request_ask(struct asker *asker, const struct request *request, struct buf *out) {
     const bool lacks_right = (asker->principal.role & BY_USERS) != 0 && (request_right(request) & ~asker->principal.rights) != 0;
@@ -331,6 +341,7 @@ static size_t request_ask(struct asker *asker, const struct request *request, st
     const size_t fields = permitted && request->table ? request->table()->count : 0;
     struct buf body = {0};
     size_t answered = 0;
+    if (permitted && is(request, "publication whole")) dry_run_open(asker);
     for (size_t field = 0; field <= fields; field++)
         for (size_t variant = 0; variant < COUNT(words); variant++) {
             if (permitted && is(request, "publish items"))

@@ -6,6 +6,7 @@
 #include "tests/world/helpers/askers.h"
 #include "node/engine/objects/sighting_row.h"
 #include "node/engine/policy/groups.h"
+#include "node/engine/publish/addressing.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/dialogue.h"
 #include "tests/world/parts.h"
@@ -47,7 +48,8 @@ static const char *token_posts(struct asker *token, const char *id) {
     return (const char *)answer.data;
 }
 
-/* A token replaces its agency's objects up to its label and in its groups, even if it may read none, and no others. */
+/* A token replaces its agency's objects up to its label and in its groups, even if it may read none, and no others. It
+   must be allowed to publish to each agency that loses the object. */
 static void test_token_displaces_nothing(void **state) {
     (void)state;
     struct world *world = world_open(3, 1);
@@ -60,7 +62,14 @@ static void test_token_displaces_nothing(void **state) {
     world_publish(world, A, values[0], "amber", "b");
     world_publish(world, A, values[1], "green", "group:nightfall");
     world_publish(world, A, values[2], "green", "b");
-    world_must(world, A, "token add tool --max-label green --collections green --write --publish-to c");
+    world_must(world, A, "token add narrow --max-label green --collections green --write --publish-to c");
+    asker_of_token(&token, world, A, "narrow");
+    id_of(id, world, A, values[2]);
+    assert_non_null(strstr(token_posts(&token, id), ADDRESSING_REASON));
+    world_run(world, 10 * SECOND);
+    assert_true(world_finds(world, A, values[2]) && world_finds(world, B, values[2]));
+    asker_close(&token);
+    world_must(world, A, "token add tool --max-label green --collections green --write --publish-to b,c");
     asker_of_token(&token, world, A, "tool");
     for (size_t i = 0; i < 3; i++) {
         const bool kept = i < 2;

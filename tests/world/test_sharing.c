@@ -73,18 +73,18 @@ static void test_who_has_left(void **state) {
     world_close(world);
 }
 
-/* Commands that use the policy warn on standard error if the node has not read a changed policy file. Nothing else changes. */
+/* Commands that use the policy warn on standard error if the node has not read a changed policy file. */
 static void policy_noted(struct world *world, const char *id, bool noted) {
     const char *path = world_file(world, "x", "evil.example");
     assert_int_equal(strstr(world_must(world, A, "status"), "policy.yaml has changed") != NULL, noted);
-    assert_non_null(strstr(world_must(world, A, "lint %s --tlp amber --to b --json", path), "\"allowed\":1"));
+    assert_non_null(strstr(world_must(world, A, "lint %s --tlp green --to b --json", path), "\"allowed\":1"));
     assert_int_equal(strstr(world_blamed(world), "policy.yaml has changed") != NULL, noted);
     assert_null(strstr(world_said(world), "policy.yaml"));
     assert_non_null(strstr(world_must(world, A, "why %s b", id), "may leave"));
     assert_int_equal(strstr(world_blamed(world), "policy.yaml has changed") != NULL, noted);
 }
 
-/* An operator who tightens the policy is told that it is not in force yet. */
+/* An operator who tightens the policy is told that it is not in force yet. What it forbids is refused all the same. */
 static void test_policy_not_in_force(void **state) {
     (void)state;
     static const char policy[] = "version: 1\nexits:\n  publish: {label_max: TLP:GREEN}\n";
@@ -93,8 +93,10 @@ static void test_policy_not_in_force(void **state) {
     world_publish(world, A, "early.example", "green", "b");
     (void)snprintf(id, sizeof id, "%s", world_id(world, A, "early.example"));
     policy_noted(world, id, false);
+    world_must(world, A, "lint %s --tlp amber --to b", world_file(world, "x", "evil.example"));
     assert_int_equal(dir_write(world_dir(world, A), "policy.yaml", bytes_of_text(policy), 0600), OK);
     policy_noted(world, id, true);
+    world_refused(world, A, "comity reload", "lint %s --tlp amber --to b", world_file(world, "x", "evil.example"));
     world_crash(world, A);
     world_start(world, A);
     world_run(world, 10 * SECOND);

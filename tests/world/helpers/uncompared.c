@@ -31,8 +31,6 @@ bool refused_here(const struct request *request) {
     if (is(request, "objection accept") || is(request, "objection decline")) return true;
     /* Only a hook of a one-way link gets a parcel, and a parcel comes in ordered pieces; test_oneway.c does both. */
     if (is(request, "parcel next") || is(request, "parcel put")) return true;
-    /* It must follow the opening of a publication at once; tests/e2e/console/test_cases.py has a user attach a file. */
-    if (is(request, "publication whole")) return true;
     /* A post has a random id, and no own object is published to a group here; tests/world/talk/ has users try these. */
     if (is(request, "topic start") || is(request, "topic reply") || is(request, "comment close")) return true;
     /* The story has neither a failing list nor an agreement; test_node_page.c has both. */
