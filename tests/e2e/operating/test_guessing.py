@@ -135,18 +135,18 @@ def errors_in_json(place):
 
 
 @story
-def ids_only_on_request(place):
-    """A command of an earlier release numbers its requests from 1, and cannot read an error that has an id."""
+def refusals_have_ids(place):
+    """A refusal has its id, whatever tag the client has given its request."""
     node = place.alone("cert.example")
     ask_case, body = 161, b"\x92\xa5close\xa4none"
-    for tag, has_id in ((1, False), ((1 << 48) + 1, True)):
+    for tag in 1, (1 << 48) + 1:
         with socket.socket(socket.AF_UNIX) as control:
             control.settimeout(30)
             control.connect(os.path.join(node.dir, "control.sock"))
             control.sendall(struct.pack(">IHHQ", len(body), ask_case, 0, tag) + body)
             with control.makefile("rb") as stream:
                 size, kind, _, answered = struct.unpack(">IHHQ", stream.read(16))
-                check_equal((kind, answered, b"case.unknown" in stream.read(size)), (101, tag, has_id), "tag %d" % tag)
+                check_equal((kind, answered, b"case.unknown" in stream.read(size)), (101, tag, True), "tag %d" % tag)
 
 
 main()
