@@ -6,6 +6,7 @@
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/owed/owed.h"
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/policy/kept.h"
 #include "node/engine/policy/principals.h"
@@ -182,6 +183,15 @@ static bool chosen(const struct recalling *recalling, uint64_t cursor) {
     return recalling->part || !by_cursors(ask);
 }
 
+/* No client sees the copies of a version that were sealed later, for a recipient that had to wait. They go with their original. */
+static bool copy_chosen(const struct recalling *recalling, struct stored_versions stored, const struct stored_version *copy) {
+    if (!owed_is_copy(recalling->engine, copy->cursor)) return false;
+    for (const struct stored_version *each = stored.list; each < stored.list + stored.count; each++)
+        if (each->form == copy->form && memcmp(each->author, copy->author, AGENCY_ID_BYTES) == 0 && chosen(recalling, each->cursor))
+            return true;
+    return false;
+}
+
 /* Can this node recall what that node of its agency published, or have it recalled? */
 static bool answers_for(const struct engine *engine, const uint8_t *node_id) {
     const struct agency_node *node = agency_node_find(gossip_agency(engine->gossip, 0), node_id);
@@ -231,7 +241,7 @@ static struct versions_found author_add(struct recalling *recalling, struct stor
         const bool here = memcmp(each->node_id, engine->node_id, NODE_ID_BYTES) == 0;
         const bool seen = sees(recalling, &item, each->author);
         found.hidden = found.hidden || (ours && !seen);
-        if (!seen || !chosen(recalling, each->cursor)) {
+        if (!seen || !(chosen(recalling, each->cursor) || copy_chosen(recalling, stored, each))) {
             if (ours && each->shown) belongings_add(&recalling->staying, engine, engine->agency_id, &item);
             continue;
         }
