@@ -24,13 +24,13 @@ def backed_up(node, name):
     return path, result.value
 
 
-def restored(place, of, path, *words):
+def restored(place, of, path, *words, with_key=True):
     """The node of a backup, in a directory of its own, where the lost one was reached."""
     node = Node(place, of.name, relayed=False, init=False)
     node.dir = os.path.join(place.dir, of.name + ".restored")
     node.log_path = os.path.join(place.dir, of.name + ".restored.log")
     node.port, node.relay = of.port, of.relay
-    if "--key" not in words and "--request" not in words:
+    if with_key and "--key" not in words and "--request" not in words:
         words += "--key", os.path.join(of.dir, "root.key")
     return node, node("restore", path, "--json", *words, seconds=120)
 
@@ -224,7 +224,7 @@ def by_hand(place):
     for name in ("root.key", "ops.key"):
         if os.path.exists(os.path.join(path, name)):
             os.remove(os.path.join(path, name))
-    new, result = restored(place, a, path)
+    new, result = restored(place, a, path, with_key=False)
     check_equal(result.code, REFUSED, "without a key that signs it is refused", str(result))
     new, result = restored(place, a, path, "--request", request)
     check_equal(result.code, OK, "but a request can be written", str(result))

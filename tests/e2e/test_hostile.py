@@ -222,7 +222,10 @@ def run(place, case, victim, honest):
     growth = memory.growth()
     member.end()
     if case.reads:
-        must(lambda: unread(victim) == unread_before, 10, "%s: whatever came for the victim is read" % case.name, lambda: str(victim.status()))
+        # A new partner's copy may wait for its key. It is then a payload of its own, which the victim only carries.
+        apart = "queued for %s is sealed to it" % member.node.name
+        must(lambda: unread(victim) == unread_before + honest.log().count(apart), 10,
+             "%s: whatever came for the victim is read" % case.name, lambda: str(victim.status()))
     for node in (victim, honest):
         node("trust", "remove", member.node.name)
     check(growth <= GROWTH_MAX or SANITISED, "%s: memory grows by at most %d MiB" % (case.name, GROWTH_MAX >> 20), "%.1f MiB" % (growth / 2**20))
