@@ -172,6 +172,7 @@ def must_hold(node, count, seconds, text, *details):
     check_equal(len(node.feed()), count, "%s (within %g s)" % (text, seconds), *details)
 
 
+FIRST_ENTRIES = 4  # of a new node's log: the last two are its ML-KEM key and its level
 QUIET_SECONDS = 1.5  # longer than the engine's pause before it tries unfinished upkeep again
 
 
@@ -677,6 +678,12 @@ class Place:
         for node in nodes:
             if not wait_until(node.writes, 20):
                 raise RuntimeError("%s does not write its log: %s\n%s" % (node.name, node.status(), node.log_tail()))
+        # Until a new partner's ML-KEM key has come, its copies wait and are sealed apart. A story counts on one block for all.
+        current = [node for node in nodes if node.program == COMITY]
+        ids = {node.now()["node"] for node in current}
+        for node in current:
+            if not wait_until(lambda: all(log["head"] >= FIRST_ENTRIES for log in node.now()["logs"] if log["node"] in ids), 20):
+                raise RuntimeError("%s lacks its partners' first entries: %s\n%s" % (node.name, node.status()["logs"], node.log_tail()))
 
     def check_logs(self):
         """No process may have crashed or been found out by a sanitiser, even if its restart hid it from the story."""

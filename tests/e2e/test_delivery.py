@@ -10,8 +10,8 @@ from world import virtual
 @virtual
 def author_off_line(place):
     """B cannot read what A published for C, carries it, and serves it to C when A is gone."""
-    a, b, c = place.mesh("agency.a", "agency.b", "agency.c", start=False)
-    place.start(a, b)
+    a, b, c = place.mesh("agency.a", "agency.b", "agency.c")  # A has to have heard C's ML-KEM key once
+    c.stop()
     objects, values = indicators("offline", 40)
     check_equal(a.publish(objects, "TLP:AMBER", [c]).code, 0, "A publishes for C while C is down")
     must(lambda: carried_unread(b) >= 1, 30, "B carries a payload that it cannot read", b.log_tail)
