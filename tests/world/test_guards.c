@@ -335,7 +335,8 @@ static void test_what_stays_for_everybody(void **state) {
     world_must(world, A, "publish %s --tlp green --personal --to-all " GROUNDS, person(world, PERSON_ID(1), "Berta Muster"));
     world_run(world, 5 * SECOND);
     world_must(world, A, "trust third-country b");
-    world_must(world, A, "publish %s --tlp amber --personal --to c --json " GROUNDS, person(world, PERSON_ID(1), "Berta Muster"));
+    world_must(world, A, "publish %s --tlp amber --personal --to c --earlier-readers keep --json " GROUNDS,
+               person(world, PERSON_ID(1), "Berta Muster"));
     const char *id = police_string(world, "publication");
     world_run(world, 5 * SECOND);
     world_must(world, A, "publication recall %s --reason 'the wrong label'", id);
