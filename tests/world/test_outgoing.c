@@ -73,6 +73,24 @@ static void the_marking_of_stix_binds_its_text(void **state) {
     assert_int_equal(label.tlp, TLP_RED);
 }
 
+/* --- profiles --- */
+
+static void a_profile_claims_only_what_its_group_may_know(void **state) {
+    struct world *world = members_founded(3, C, 6);
+    (void)state;
+    world_must(world, B, "group create side");
+    world_must(world, B, "group add side a c");
+    world_run(world, SETTLE);
+    world_publish(world, B, "for-all.example.net", "amber", "group:net");
+    world_publish(world, B, "aside.example.net", "amber", "group:side");
+    world_publish(world, B, SECRET, "amber", "a");
+    world_run(world, SETTLE);
+    world_refused(world, A, "derived.held", "group profile net --domains " SECRET);
+    world_refused(world, A, "derived.held", "group profile net --domains aside.example.net");
+    world_must(world, A, "group profile net --domains for-all.example.net");
+    world_close(world);
+}
+
 /* --- notifications --- */
 
 static struct world *routed(uint64_t seed) {
@@ -128,8 +146,8 @@ static void a_notified_host_is_not_published(void **state) {
 int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(a_marking_anywhere_in_a_file_binds), world_test(the_text_and_name_of_a_file_are_judged),
-        world_test(the_marking_of_stix_binds_its_text), world_test(a_cell_that_may_not_go_is_left_out),
-        world_test(a_notified_host_is_not_published),
+        world_test(the_marking_of_stix_binds_its_text), world_test(a_profile_claims_only_what_its_group_may_know),
+        world_test(a_cell_that_may_not_go_is_left_out), world_test(a_notified_host_is_not_published),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

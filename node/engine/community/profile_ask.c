@@ -156,12 +156,13 @@ static enum err profiled_group(struct engine *engine, struct client *client, str
     return server_refuse_as(client, ERR_DENIED, "group.no-profiles", WITH(group, group_name(*out)));
 }
 
-/* The agency's own TLP:AMBER report about one of its hosts must not keep it from saying that the host is its own. */
-static enum err texts_judge(struct engine *engine, struct client *client, const struct ask_group_profile *ask) {
+/* A TLP:AMBER report about one of the agency's hosts, its own or one to this group, must not keep it from claiming the host. */
+static enum err texts_judge(struct engine *engine, struct client *client, const struct group_known *known,
+                            const struct ask_group_profile *ask) {
     const struct bytes claims[] = {ask->email, ask->phone, ask->networks, ask->domains};
-    enum err err = outgoing_to_group(engine, client, ask->name, ask->team, TLP_GREEN);
+    enum err err = outgoing_to_group(engine, client, ask->name, known->id, ask->team, TLP_GREEN);
     for (size_t i = 0; err == OK && i < sizeof claims / sizeof *claims; i++)
-        err = outgoing_to_group(engine, client, ask->name, claims[i], TLP_AMBER);
+        err = outgoing_to_group(engine, client, ask->name, known->id, claims[i], TLP_AMBER);
     return err;
 }
 
@@ -185,7 +186,7 @@ enum err profile_ask(struct engine *engine, struct client *client, const struct 
     if (err == OK) err = claims_read(client, &profile.domains, CLAIM_DOMAIN, ask->domains, &arena);
     if (err == OK && (profile_write(&text, &profile) != OK || !profile_read(&check, bytes_of_buf(&text))))
         err = server_refuse(client, ERR_DENIED, "--name and --email are one line of at most %d bytes each", PROFILE_TEXT_BYTES);
-    if (err == OK) err = texts_judge(engine, client, ask);
+    if (err == OK) err = texts_judge(engine, client, known, ask);
     if (err == OK) err = profile_set(engine, &check);
     if (err == OK) profiles_tell(engine, known);
     arena_free(&arena);

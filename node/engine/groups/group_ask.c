@@ -210,8 +210,8 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
     if (!client->principal.scope.any) return server_refuse_as(client, ERR_DENIED, "group.create-right");
     enum err err = barred(engine, client);
     if (err == OK) err = ceiling_within(client, ask->ceiling);
-    if (err == OK) err = outgoing_to_group(engine, client, ask->name, ask->name, TLP_GREEN);
-    if (err == OK) err = outgoing_to_group(engine, client, ask->name, ask->purpose, TLP_GREEN);
+    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->name, TLP_GREEN);
+    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->purpose, TLP_GREEN);
     if (err != OK) return err;
     err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
     if (err != OK) return err;

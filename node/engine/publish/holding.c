@@ -78,9 +78,13 @@ static bool is_from(const struct holder *holder, const uint8_t *agency_id) {
     return memcmp(holder->author, agency_id, AGENCY_ID_BYTES) == 0 || memcmp(holder->via, agency_id, AGENCY_ID_BYTES) == 0;
 }
 
+/* A group's id in place of an agency's stands for all who are or become its members (outgoing_to_group). */
+_Static_assert(HASH_BYTES == AGENCY_ID_BYTES, "a group's id fits among the readers");
+
 static bool in_audience(const struct engine *engine, const struct holder *holder, const uint8_t *agency_id) {
     const struct group_known *group = groups_find(engine, holder->group_id);
     return agency_is_own(engine, agency_id) || is_from(holder, agency_id) ||
+           (group && memcmp(group->id, agency_id, HASH_BYTES) == 0) ||
            (group && group_standing(engine, group, agency_id) == ROSTER_MEMBER) ||
            (!holder->notified && origin_permits(engine, holder->author, bytes_of_text(holder->id), agency_id));
 }

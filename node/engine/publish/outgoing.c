@@ -52,12 +52,13 @@ enum err outgoing_statement(struct engine *engine, const struct statement *state
                                                   WITH(reason, answer.reason)));
 }
 
-enum err outgoing_to_group(struct engine *engine, struct client *client, struct bytes group, struct bytes words, enum tlp tlp) {
+enum err outgoing_to_group(struct engine *engine, struct client *client, struct bytes group, const uint8_t *group_id,
+                           struct bytes words, enum tlp tlp) {
     static const uint8_t anybody[AGENCY_ID_BYTES];
     struct sender user;
     struct stricter_answer answer = {.err = sender_of_client(&user, client, bytes_of(NULL, 0))};
     const struct stricter_question question = {
-        .user = &user, .readers = bytes_of(anybody, sizeof anybody), .more_readers = true, .words = words};
+        .user = &user, .readers = bytes_of(group_id ? group_id : anybody, AGENCY_ID_BYTES), .more_readers = true, .words = words};
     if (answer.err == OK && words.size > 0) words_judge(engine, question, tlp, &answer);
     if (answer.err == ERR_BUSY) return server_refuse_as(client, ERR_BUSY, "node.starting");
     if (answer.err != ERR_DENIED) return answer.err;
