@@ -172,7 +172,7 @@ def must_hold(node, count, seconds, text, *details):
     check_equal(len(node.feed()), count, "%s (within %g s)" % (text, seconds), *details)
 
 
-FIRST_ENTRIES = 4  # of a new node's log: the last two are its ML-KEM key and its level
+FIRST_ENTRIES = 4  # of a new node's log: its ML-KEM key and its level are among them
 QUIET_SECONDS = 1.5  # longer than the engine's pause before it tries unfinished upkeep again
 
 

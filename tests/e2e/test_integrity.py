@@ -78,8 +78,8 @@ def copy(source, target):
 @story
 def flipped_on_the_disk(place):
     """A bit is flipped in what B carries for C: C never gets altered bytes; B refuses to start, or repairs from A."""
-    a, b, c = place.mesh("agency.a", "agency.b", "agency.c", start=False)
-    place.start(a, b)
+    a, b, c = place.mesh("agency.a", "agency.b", "agency.c")  # A has to have heard C's ML-KEM key once
+    c.stop()
     objects, values = indicators("disk", 1200)
     wanted = {each["id"]: labelled(each, "TLP:AMBER") for each in objects}
     a.publish_good(objects, "TLP:AMBER", [c])

@@ -20,8 +20,8 @@ def state_of(node, agency):
 @virtual
 def author_side(place):
     """A publishes TLP:RED for B and C; B is down: A tells who has not acknowledged which entry and why, until B has it."""
-    a, b, c = place.mesh("agency.a", "agency.b", "agency.c", start=False)
-    place.start(a, c)
+    a, b, c = place.mesh("agency.a", "agency.b", "agency.c")  # A has to have heard B's ML-KEM key once
+    b.stop()
     objects, _ = indicators("red", 3)
     a.publish_good(objects, "TLP:RED", [b, c])
     must_hold(c, 3, 30, "C has it", c.log_tail)
@@ -42,8 +42,8 @@ def author_side(place):
 @virtual
 def reader_side(place):
     """B learns from C of a block that only A gives, while A is away: B tells that it waits for A, and gets it when A is back."""
-    a, b, c = place.mesh("agency.a", "agency.b", "agency.c", start=False)
-    place.start(a, c)
+    a, b, c = place.mesh("agency.a", "agency.b", "agency.c")  # A has to have heard B's ML-KEM key once
+    b.stop()
     objects, _ = indicators("red", 3)
     a.publish_good(objects, "TLP:RED", [b])
     must(lambda: status(a)["outbox"] == 0, 30, "A's block is made", a.log_tail)
