@@ -48,15 +48,17 @@ enum err dialogue_gate_person(struct engine *engine, struct store_batch *batch, 
                               const struct schema *schema) {
     struct dialogue_person *person = said->person;
     struct sender user;
+    struct stricter_answer answer;
     struct buf text = {0};
     if (!said->of_group && !addressing_agencies(engine, bytes_of(said->to, AGENCY_ID_BYTES))) return ERR_DENIED;
-    struct stricter_answer answer = {.err = sender_of_client(&user, person->client, person->own_source)};
-    if (answer.err == OK) answer.err = schema_write(&text, schema, said->message);
+    enum err err = sender_of_client(&user, person->client, person->own_source);
+    if (err == OK) err = schema_write(&text, schema, said->message);
     const struct item item = {
         .type = bytes_of_text(said->type), .tlp = said->tlp, .text = bytes_of_buf(&text), .marks = bytes_of_buf(&said->encoded)};
     const struct stricter_question question = {.user = &user, .item = &item, .readers = bytes_of(said->to, AGENCY_ID_BYTES)};
-    if (answer.err == OK) stricter_judge(engine, &question, &answer);
+    if (err == OK) stricter_judge(engine, &question, &answer);
     buf_free(&text);
+    if (err != OK) return err;
     if (answer.err == ERR_DENIED)
         return acting_refuse(engine, server_refuse_as(person->client, ERR_DENIED, "message.policy",
                                                       WITH(agency, engine_agency_name(engine, said->to)), WITH(rule, answer.rule),
