@@ -373,12 +373,14 @@ def settings(place):
     tools = re.search(r"one of ([a-z0-9 -]+)", str(refused))[1].split()
     context = ssl.create_default_context(cafile=os.path.join(node.dir, "web.crt"))
     opener = urllib.request.build_opener(urllib.request.ProxyHandler({}), urllib.request.HTTPSHandler(context=context))
+    tokens = {}
     for tool in tools:
-        made = node("token", "add", tool, "--for", tool, "--json").value
+        made = tokens[tool] = node("token", "add", tool, "--for", tool, "--json").value
         check(made["token"] in made["settings"] and made["url"] in made["settings"], "%s: its settings have both" % tool, made)
         check(tool != "misp2sentinel" or "misp_verifycert = 'web.crt'" in made["settings"], "and check the certificate", made)
     rates = {each["name"]: each["rate"] for each in node("token", "list", "--json").value}
     check_equal((rates["crowdsec"], rates["misp"]), (5000, 50), "a proxy may ask for each of its visitors")
+    made = tokens["pymisp"]
     asked = urllib.request.Request(made["url"] + "/servers/getVersion", headers={"Authorization": made["token"]})
     check_equal(opener.open(asked).status, 200, "the address answers, under a name that the certificate has")
 
