@@ -216,6 +216,7 @@ def deletions(place):
     def post(*objects):
         answer = web(web.collection("green") + "objects/", method="POST", body=json.dumps({"objects": objects}).encode())
         must(lambda: web(API + "status/%s/" % answer.value["id"]).value["status"] == "complete", 30, "it is published")
+        return web(API + "status/%s/" % answer.value["id"]).value
 
     for each in versions:
         post(each, other)
@@ -224,6 +225,11 @@ def deletions(place):
     post(colleagues)
     check_equal(web(web.collection("green") + "objects/%s/" % colleagues["id"], method="DELETE").status, 403,
                 "a colleague's object is not deleted, even after posting it too")
+    later, mine = "2026-12-01T00:00:00.000Z", indicator("mine.example")
+    for ending in ({"revoked": True}, {"valid_from": "2020-01-01T00:00:00Z", "valid_until": "2020-02-01T00:00:00Z"}):
+        check("only what it alone has posted" in json.dumps(post(dict(colleagues, modified=later, **ending))), "nor ended by %s" % ending)
+    post(mine)
+    check_equal(post(dict(mine, modified=later, revoked=True))["success_count"], 1, "the token revokes its own object")
     path = web.collection("green") + "objects/%s/" % other["id"]
     ask = web.collection("green") + "objects/%s/" % versions[0]["id"]
 

@@ -1,7 +1,9 @@
+#include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/derived.h"
 #include "node/engine/publish/addressing.h"
 #include "node/engine/memory/list_facts.h"
+#include "node/engine/objects/holders.h"
 #include "node/engine/objects/list_note.h"
 #include "node/engine/objects/object.h"
 #include "node/engine/objects/ranks.h"
@@ -154,10 +156,36 @@ static bool ends_object(struct engine *engine, const struct publication *publica
 }
 #define ENDS ((struct item_verdict){.err = OK, .rule = "ends", .reason = "it ends the object, which is recalled", .ends = true})
 
+/* A TAXII client ends by a new version only what it could delete. Would the item end what somebody else has published? */
+static bool ends_for_others(struct engine *engine, const struct item *item, unsigned flags) {
+    const struct client *client = acting_of(engine)->client;
+    if (!client || client->principal.role != BY_TOKEN || (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED))) return false;
+    if (!says_its_end(engine, item) || versions_none(engine, item->id)) return false;
+    const struct stored_versions held = stored_versions(engine, item->id);
+    const struct stored_version *current = stored_current(held, engine->agency_id);
+    if (!current || (!item->revoked && item->modified_ms <= current->version.modified_ms)) return false;
+    bool of_others = false;
+    for (const struct stored_version *each = held.list; each < held.list + held.count; each++) {
+        struct page_head head;
+        struct item stored;
+        struct bytes encoded;
+        if (!each->shown || !holders_own(engine, each)) continue;
+        if (store_item(engine->store, each->cursor, &head, &stored, &encoded) != OK) return true;
+        /* The object has ended already, and the client only repeats that. */
+        if (each == current && says_its_end(engine, &stored) && stored.modified_ms >= item->modified_ms) return false;
+        of_others = of_others || addressing_of_others(engine, &stored);
+    }
+    return of_others;
+}
+
 /* True: the item ends its object, or would, and has its verdict. */
 static bool ends_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                        bool allowed, struct item_verdict *verdict) {
     uint64_t upto_ms;
+    if (ends_for_others(engine, item, flags)) {
+        refuse(verdict, ERR_DENIED, ADDRESSING_RULE, "a token revokes or ends only what it alone has posted");
+        return true;
+    }
     if (!ends_object(engine, publication, item, flags, allowed, &upto_ms)) return false;
     *verdict = ENDS;
     verdict->ends_ms = upto_ms;
