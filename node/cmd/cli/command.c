@@ -12,6 +12,7 @@
 #include "node/cmd/cli/spellings.h"
 #include "node/cmd/cli/suggestion.h"
 #include "node/cmd/cli/grammar.h"
+#include "node/formats/text/blanks.h"
 #include "node/base/dir.h"
 #include "node/base/log.h"
 #include "node/cmd/cli/terminal.h"
@@ -181,6 +182,9 @@ static enum outcome options_read(struct invocation *invocation, int argc, char *
                 invocation,
                 "--encoding %.60s: unknown; write a name such as windows-1250, iso-8859-7 or utf-16le (`iconv -l` lists all)",
                 optarg);
+        if (found < OPTION_DIR && optarg && *optarg && strcmp(invocation->command->options[found].name, "own-source") == 0 &&
+            blanks_off(bytes_of_text(optarg)).size == 0)
+            return command_usage(invocation, "--own-source has only blanks: name your source");
         if (found == OPTION_DIR)
             dir = optarg;
         else if (found == OPTION_JSON)

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_publish.h"
+#include "node/formats/text/blanks.h"
 #include "node/formats/values/stixid.h"
 
 #include <stdlib.h>
@@ -26,7 +27,7 @@ bool sender_take(struct sender *out, const struct ask_publish *asked) {
         out->labels = asked->labels;
         out->scope = asked->scope;
     }
-    return out->labels <= SENDER_ALL && text_take(out->own_source, sizeof out->own_source, asked->own_source) &&
+    return out->labels <= SENDER_ALL && text_take(out->own_source, sizeof out->own_source, blanks_off(asked->own_source)) &&
            text_take(out->who, sizeof out->who, asked->who);
 }
 
