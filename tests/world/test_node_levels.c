@@ -1,4 +1,5 @@
 /* Full and basic nodes: who gets what, how a node's level becomes known, and what its upgrade makes up for. */
+#include "node/base/dir.h"
 #include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/members.h"
@@ -52,8 +53,12 @@ static void basic_partner_is_left_out_of_the_rest(void **state) {
     assert_true(world_holds(world, B, "From the author") && world_holds(world, A, "From a member"));
     assert_false(world_holds(world, C, "From the author") || world_holds(world, C, "From a member"));
     world_refused(world, A, "ask it to upgrade", ASK "c");
-    world_must(world, A, ASK "b");
+    assert_int_equal(world_ask(world, A, ASK "b --own-source '  '"), 2);
+    assert_non_null(strstr(world_blamed(world), "only blanks"));
+    world_must(world, A, ASK "b --copy group:ring");
     world_run(world, TALK_SETTLE);
+    assert_says(world, B, "feed --type x-comity-request", "Whose is it?");
+    assert_false(world_holds(world, C, "Whose is it?"));
     const char *first = strstr(world_must(world, A, "matter"), LEFT_OUT);
     assert_true(first && !strstr(first + 1, LEFT_OUT));
 
@@ -62,6 +67,28 @@ static void basic_partner_is_left_out_of_the_rest(void **state) {
     world_must(world, A, ASK "c");
     world_run(world, TALK_SETTLE);
     assert_true(world_holds(world, C, "Whose is it?"));
+    world_close(world);
+}
+
+static void request_of_basic_partner_is_closed_here(void **state) {
+    struct world *world = *state = world_open(3, 9);
+    world_announce(world, C, WORLD_BASIC);
+    for (int way = 0; way < 3; way++) {
+        char id[64];
+        world_must(world, C, ASK "a --json");
+        snprintf(id, sizeof id, "%s", police_string(world, "id"));
+        world_run(world, MINUTE);
+        assert_says(world, A, "matter", "c asks for information");
+        if (way == 0) world_must(world, A, "request refuse %s --reason Unsaid --json", id);
+        if (way == 1) world_must(world, A, "request answer %s --text Unsaid --json", id);
+        if (way == 2)
+            world_must(world, A, "request answer %s %s --tlp amber --json", id, world_file(world, "found.txt", "found.example\n"));
+        assert_non_null(strstr(world_said(world), "your words stay here"));
+        world_run(world, MINUTE);
+        assert_silent(world, A, "matter", "c asks for information");
+    }
+    assert_true(world_finds(world, C, "found.example"));
+    assert_false(world_holds(world, C, "Unsaid"));
     world_close(world);
 }
 
@@ -195,12 +222,17 @@ static void sibling_of_the_last_release_gets_all_and_is_named(void **state) {
     assert_true(world_finds(world, second, "later.example"));
     assert_says(world, A, "matter", OLD_SIBLING);
     world_must(world, B, ASK "a");
+    assert_int_equal(
+        dir_write(world_dir(world, A), DIR_POLICY, bytes_of_text("version: 1\nexits:\n  live: {label_max: TLP:GREEN}\n"), 0600),
+        OK);
+    assert_says(world, A, "reload", "one of 0.6.0 or earlier only after");
     world_close(world);
 }
 
 int main(void) {
     const struct CMUnitTest tests[] = {world_test(basic_partner_gets_objects_rosters_and_endings),
                                        world_test(basic_partner_is_left_out_of_the_rest),
+                                       world_test(request_of_basic_partner_is_closed_here),
                                        world_test(basic_member_gets_no_findings),
                                        world_test(members_without_a_link_use_everything),
                                        world_test(level_is_known_behind_a_relay),

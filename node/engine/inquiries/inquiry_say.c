@@ -4,7 +4,9 @@
 #include "node/engine/objects/recall_ground.h"
 #include "node/engine/runtime/acting.h"
 #include "node/engine/cases/case_show.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/publish/addressing.h"
 #include "node/engine/policy/policy_file.h"
 #include "node/engine/recall/ends/belongings.h"
 #include "node/engine/runtime/request_answers.h"
@@ -200,6 +202,12 @@ static enum err news_say(struct engine *engine, struct store_batch *batch, size_
     memcpy(news->id, row.inquiry.id, INQUIRY_ID_BYTES);
     news->at_ms = engine_wall_ms(engine);
     said.tlp = inquiry_row_tlp(&row);
+    /* A basic partner gets no reply. The new state goes through the log all the same, so that it counts at all own nodes. */
+    if (person && strcmp(type, INQUIRY_STATE_TYPE) == 0 && agency_is_basic(engine, row.head.other)) {
+        if (!addressing_agencies(engine, bytes_of(row.head.other, AGENCY_ID_BYTES))) return ERR_DENIED;
+        said.stays_inside = true;
+        said.over_link = false;
+    }
     enum err err = words ? marks_of(&marks, &row) : OK;
     if (err == OK)
         err =

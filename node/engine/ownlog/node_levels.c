@@ -7,6 +7,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/comment.h"
+#include "node/formats/stix/request_object.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -130,6 +131,7 @@ bool agency_is_basic(const struct engine *engine, const uint8_t agency_id[static
 /* --- sealing --- */
 
 enum level_reach level_reach_of(const struct engine *engine, const struct item *item) {
+    if (bytes_equal_text(item->type, REQUEST_OBJECT_TYPE)) return GOES_TO_FULL;
     if (!statement_is(item->type)) return finding_part_is(item) || comment_is(item) ? GOES_TO_FULL : GOES_TO_PARTNERS;
     const struct message_type *message = statement_type(engine, item->type);
     return !message || (message->only_if && !message->only_if(item->text)) ? GOES_TO_FULL : message->reach;
