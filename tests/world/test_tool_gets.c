@@ -236,6 +236,13 @@ static void test_requests_in_lists_and_matters(void **state) {
         asker_of_api(&asker, world, A, desk ? "desk" : "lookups");
         assert_false(answer_has(&asker, "look newest", "{\"limit\":100}", PERSON_ID(1)));
     }
+    for (int given = 0; given <= 1; given++) {
+        if (given) world_must(world, A, "token change lookups --gets hidden-groups");
+        asker_of_api(&asker, world, A, "lookups");
+        assert_int_equal(asker_do(&asker, "group show", "{\"name\":\"dark\"}"), given ? OK : ERR_NOT_FOUND);
+        assert_int_equal(answer_has(&asker, "group list", "{}", "dark"), given);
+        assert_non_null(strstr(asker_said(), "ring"));
+    }
     world_must(world, A, "token change lookups --gets personal-data");
     asker_of_api(&asker, world, A, "lookups");
     assert_true(answer_has(&asker, "look newest", "{\"limit\":100}", PERSON_ID(1)));

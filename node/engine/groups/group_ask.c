@@ -143,6 +143,11 @@ static bool group_seen(const struct client *client, const struct group_known *kn
     return scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES));
 }
 
+/* A token learns a hidden group's name and members only if it gets that group's objects. */
+static bool group_withheld(const struct client *client, const struct group_known *known) {
+    return (client->principal.scope.withheld & GETS_HIDDEN) && group_hidden(known);
+}
+
 /* Whoever creates a group or adds a member grants access to its objects, and so has to be allowed to read them all. */
 static enum err ceiling_within(struct client *client, enum tlp ceiling) {
     if ((client->principal.labels | client->principal.group_labels) >> ceiling & 1) return OK;
@@ -334,7 +339,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
     struct document_rows groups = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *each = groups_of(engine)->list[i];
-        if (group_belongs(engine, each) && group_seen(client, each))
+        if (group_belongs(engine, each) && group_seen(client, each) && !group_withheld(client, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES), KEY("membership", membership_name(engine, each)),
                          KEY("name", group_name(each)), KEY("standing", standing_name(engine, each)),
                          KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
@@ -346,7 +351,10 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
 
 enum err group_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     struct group_known *known;
-    enum err err = group_named(engine, client, ((const struct ask_named *)frame->record)->name, &known);
+    const struct bytes name = ((const struct ask_named *)frame->record)->name;
+    enum err err = group_named(engine, client, name, &known);
+    if (err == OK && group_withheld(client, known))
+        return server_refuse_as(client, ERR_NOT_FOUND, "group.unknown", WITH(group, name));
     return err == OK ? document_send(engine, client, frame, known) : err;
 }
 
