@@ -185,7 +185,10 @@ def reload(place):
     write(policy, GREEN_AT_MOST)
     write(hooks, "version: 1\nhoks: {}\n")
     result = a(*command)
-    check(result.code == REFUSED and b"hooks.yaml:2" in result.err and amber_may_go(a, b), "bad hooks keep a good policy out", result)
+    check(result.code == REFUSED and b"hooks.yaml:2" in result.err, "bad hooks stop the reload", result)
+    result = a("lint", "-", "--tlp", "amber", "--to", b.name, input=b"evil.example\n")
+    check(result.code == REFUSED and b"comity reload" in result.out + result.err,
+          "and keep a good policy out: only what it forbids holds already", result)
     write(policy, "version: 1\nexit: {}\n")
     write(hooks, hook_file(out))
     a.process.send_signal(signal.SIGHUP)
