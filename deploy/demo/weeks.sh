@@ -160,7 +160,7 @@ act $B publish "$root/deploy/demo/portrait.png" --file --about "Anna Example" --
 # The oldest urgent alert stands first in the inbox, so this one has the tour.
 tries="**Things to try in this demo**
 
-- Look up \`https://www.grid-login.example/a\`, or Anna Example
+- Look up \`https://www.cert-renewal.example/a\`, or Anna Example
 - Read the report on Nightfall, and its graph
 - Accept the proposal under News
 - Answer the request, and decide on the quarantine
