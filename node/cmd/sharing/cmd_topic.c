@@ -157,8 +157,8 @@ const struct command cmd_topic = {
         "with the topic's label and restrictions. `list` puts the topics with unread posts first, and `show` marks one as read.\n"
         "`comity recall` takes a post back; with the first post the whole topic ends. A hidden group has no topics.\n"
         "In a group that you follow, a member that your policy excludes is left out and named.\n"
-        "A file is refused if its name, or the first lines of a plain text, have a stricter marking than the topic. The values\n"
-        "in a file are not compared with stricter objects: check them yourself.",
+        "A file is refused if its name or text has a stricter marking than the topic, or a restricted value. Its text is what\n"
+        "`comity extract` can read.",
     .prints_json = true,
     .options = options,
     .options_of_verbs = true,

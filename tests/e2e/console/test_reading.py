@@ -76,8 +76,8 @@ def scene(place):
     with open(os.path.join(node.dir, "policy.yaml"), "w") as file:
         file.write("version: 1\nexits:\n  console: {own_records: yes}\n")
     place.start(*nodes)
-    for partner, path, label in ((police, APT1, "amber"), (ministry, GHOST, "green")):
-        check_equal(partner("publish", path, "--tlp", label, "--to", node.name).code, 0, "a real report is published")
+    for partner, words, label in ((police, [APT1], "amber"), (ministry, [GHOST, "--drafts"], "green")):
+        check_equal(partner("publish", *words, "--tlp", label, "--to", node.name).code, 0, "a real report is published")
     ministry.publish_good(sandworm(), "TLP:GREEN", [node])
     bear = thing("threat-actor", name="Voodoo Bear", description="Seen at **two** energy suppliers since October.")
     gate, old = dated("gate.example", 40, confidence=90, valid_until=ago(-20)), dated("gate.example", 60, key="old")
@@ -88,6 +88,8 @@ def scene(place):
     police.publish_good([dated("known-%d.example" % number, 1) for number in range(120)], "TLP:GREEN", [node])
     police.publish_good([dated("inside", 1, pattern="[ipv4-addr:value = '203.0.113.9']")], "TLP:GREEN", [node])
     must(lambda: node.finds("203.0.113.9") and node("show", "operation ghost").code == 0, 60, "they arrive")
+    must(lambda: node("held").text.count("is wider than /16") == 4, 30, "APT1's four widest networks wait", lambda: node("held"))
+    check_equal([node("held", "release", entry).code for entry in "1234"], [0] * 4, "until the operator releases them")
     check_equal(node("sighting", gate["id"], "--seen").code, 0, "a value is seen here")
     police("alert", "send", "--kind", "imminent-threat", "--urgent", "--text", "Wipers are expected tonight. " + HOSTILE,
            "--tlp", "amber", "--to", node.name)
