@@ -1,10 +1,11 @@
 #!/usr/bin/python3
 """Scripts and tools of the last release keep working: its own stories and example clients, taken from this repository's history,
-run against today's program. Each check passes, or differences.py names it with a reason. Arguments choose files by parts of their
-names."""
+run against today's program, after the changelog's upgrade steps. Each check passes, or differences.py names it with a reason.
+Arguments choose files by parts of their names."""
 import concurrent.futures
 import json
 import os
+import pathlib
 import re
 import subprocess
 import sys
@@ -13,7 +14,7 @@ import tempfile
 HERE = os.path.dirname(os.path.abspath(__file__))
 sys.path += [os.path.dirname(HERE), os.path.dirname(os.path.dirname(HERE))]
 import commits  # noqa: E402
-from differences import ACCEPTED, FILES  # noqa: E402
+from differences import ACCEPTED, FILES, STEPS  # noqa: E402
 from lib import BUILD, ROOT, TOOLS, note  # noqa: E402
 
 AT_ONCE = 4  # stories mostly wait
@@ -24,6 +25,11 @@ def old_tree(folder):
     root = os.path.join(folder, "tree")
     os.makedirs(os.path.join(root, "build", "tests", "e2e"))
     commits.extract(commits.RELEASE, root, "tests", "deploy")
+    for name, old, new in STEPS:
+        path = pathlib.Path(root, "tests", "e2e", name)
+        text = path.read_text(encoding="utf-8")
+        assert old in text, "differences.py has a step that changes nothing in %s: %s" % (name, old)
+        path.write_text(text.replace(old, new), encoding="utf-8")
     for name in ("comity", "comity-sink", "tests/world", "tests/e2e/link_relay", "tests/e2e/unlock"):
         os.symlink(os.path.join(BUILD, name), os.path.join(root, "build", name))
     os.symlink(TOOLS, os.path.join(root, "build", "tools"))
