@@ -73,6 +73,32 @@ static void the_marking_of_stix_binds_its_text(void **state) {
     assert_int_equal(label.tlp, TLP_RED);
 }
 
+/* --- typed texts --- */
+
+static void a_typed_marking_binds(void **state) {
+    struct world *world = world_open(2, 7);
+    (void)state;
+    world_refused(world, A, "derived.marking", "publish --value a.example --title 'TLP:RED Heron' --tlp green --to b");
+    world_refused(world, A, "derived.marking", "alert send --kind warning --text 'Heron [TLP:AMBER]' --tlp green --to b");
+    world_refused(world, A, "derived.marking", "request send --to b --kind context --text 'TLP:RED: Heron' --about c.example");
+    world_run(world, SETTLE);
+    assert_false(world_holds(world, B, "Heron"));
+    world_must(world, A, "publish --value a.example --title 'TLP:AMBER Heron' --tlp amber --to b");
+    world_must(world, A, "publish --value b.example --title 'Not the TLP:RED one' --tlp green --to b");
+    world_close(world);
+}
+
+static void a_value_is_known_in_a_compound_and_with_a_query(void **state) {
+    struct world *world = world_open(3, 8);
+    (void)state;
+    world_publish(world, B, SECRET, "red", "a");
+    world_publish(world, B, "https://gate.example.org/in.php", "red", "a");
+    world_run(world, SETTLE);
+    world_refused(world, A, "derived.held", "alert send --kind warning --text 'Der " SECRET "-Server' --tlp green --to c");
+    world_refused(world, A, "derived.held", "publish --value https://gate.example.org/in.php?id=1 --tlp green --to c");
+    world_close(world);
+}
+
 /* --- profiles --- */
 
 static void a_profile_claims_only_what_its_group_may_know(void **state) {
@@ -127,6 +153,17 @@ static void a_cell_that_may_not_go_is_left_out(void **state) {
     world_close(world);
 }
 
+static void our_own_constituents_get_no_restricted_cell(void **state) {
+    struct world *world = members_founded(3, C, 9);
+    (void)state;
+    world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "198.51.100.0/24,a\n"));
+    world_publish(world, B, SECRET, "amber", "a");
+    world_run(world, SETTLE);
+    assert_int_equal(notify(world, "timestamp,ip,contacted\n" SEEN ",198.51.100.7," SECRET "\n", "--tlp green"), 0);
+    assert_non_null(strstr(world_said(world), "\"cells_left_out\":1"));
+    world_close(world);
+}
+
 static void a_notified_host_is_not_published(void **state) {
     struct world *world = routed(5);
     (void)state;
@@ -145,9 +182,15 @@ static void a_notified_host_is_not_published(void **state) {
 
 int main(void) {
     const struct CMUnitTest tests[] = {
-        world_test(a_marking_anywhere_in_a_file_binds), world_test(the_text_and_name_of_a_file_are_judged),
-        world_test(the_marking_of_stix_binds_its_text), world_test(a_profile_claims_only_what_its_group_may_know),
-        world_test(a_cell_that_may_not_go_is_left_out), world_test(a_notified_host_is_not_published),
+        world_test(a_marking_anywhere_in_a_file_binds),
+        world_test(the_text_and_name_of_a_file_are_judged),
+        world_test(the_marking_of_stix_binds_its_text),
+        world_test(a_typed_marking_binds),
+        world_test(a_value_is_known_in_a_compound_and_with_a_query),
+        world_test(a_profile_claims_only_what_its_group_may_know),
+        world_test(a_cell_that_may_not_go_is_left_out),
+        world_test(our_own_constituents_get_no_restricted_cell),
+        world_test(a_notified_host_is_not_published),
     };
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

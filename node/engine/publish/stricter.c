@@ -13,6 +13,7 @@
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/derived.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/markings/typed_label.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/message.h"
 #include "node/formats/stix/named.h"
@@ -28,8 +29,9 @@
 #include <stdio.h>
 #include <string.h>
 
-#define SHOWN_BYTES 100 /* most bytes of a value that a refusal quotes */
-#define WHOLES_MAX  32  /* most values of an item among which a host's URL is looked for */
+#define MARKING_RULE "derived.marking"
+#define SHOWN_BYTES  100 /* most bytes of a value that a refusal quotes */
+#define WHOLES_MAX   32  /* most values of an item among which a host's URL is looked for */
 
 /* The state of the check of one item. */
 struct look {
@@ -187,9 +189,14 @@ static void value_judge(const struct look *look, struct observable value, const 
     if (indexed || !reader_knows(look, value, &holding)) value_refuse(look, value, &holding.against);
 }
 
-/* A name also gives away the domains above it. */
+/* A name also gives away the domains above it, and a URL the one without its query. */
 static void domains_judge(const struct look *look, struct observable value, const struct observable *whole) {
+    const uint8_t *query = value.kind == OBSERVABLE_URL ? memchr(value.value.data, '?', value.value.size) : NULL;
     value_judge(look, value, whole);
+    if (query && !decided(look)) {
+        value.value.size = (size_t)(query - value.value.data);
+        value_judge(look, value, whole);
+    }
     for (const uint8_t *dot; value.kind == OBSERVABLE_DOMAIN && (dot = memchr(value.value.data, '.', value.value.size));) {
         value.value = bytes_of(dot + 1, value.value.size - (size_t)(dot + 1 - value.value.data));
         if (decided(look) || !memchr(value.value.data, '.', value.value.size)) return;
@@ -271,9 +278,9 @@ static void on_unlisted(void *context, struct bytes id, enum reference_kind kind
         reference_judge(look, id, ELSEWHERE);
 }
 
-/* What stays in this agency names what it likes, unless tools would get that as a value. */
+/* What stays in this agency names what it likes, unless tools would get that as a value, or constituents as a finding. */
 static void name_judge(const struct look *look, struct observable name, enum message_part part) {
-    const bool leaves = look->ask.partners > 0 || part == MESSAGE_PROPOSAL;
+    const bool leaves = look->ask.partners > 0 || part == MESSAGE_PROPOSAL || look->question->affected;
     const struct observable *whole = name.kind != 0 ? whole_of(look->item, name) : NULL;
     if ((!leaves && !whole) || (whole && look->question->affected) || waits(look)) return;
     if (name.kind != 0)
@@ -337,6 +344,23 @@ static void references_judge(struct look *look) {
         reference_judge(look, reference.id, reference.inside ? IN_INPUT : ELSEWHERE);
 }
 
+static void on_marked(void *strictest, struct bytes text) {
+    *(enum tlp *)strictest = tlp_stricter(*(enum tlp *)strictest, typed_label(text));
+}
+
+/* A marking binds in the text of an object or a message. The words of a file were read for markings when they were extracted. */
+static void marking_judge(const struct look *look) {
+    const struct item *item = look->item;
+    enum tlp said = TLP_NONE;
+    if (!statement_is(item->type) && !bytes_equal_text(item->type, "marking-definition"))
+        said = typed_label(item->text);
+    else if (message_is(item))
+        packed_strings(item->text, on_marked, &said);
+    if (said > item->tlp)
+        refuse(look, MARKING_RULE, "its text is marked %s, and it would go as %s: give it that label, or take the marking out",
+               tlp_name(said), tlp_name(item->tlp));
+}
+
 void stricter_judge(struct engine *engine, const struct stricter_question *question, struct stricter_answer *out) {
     struct look look = {.engine = engine, .question = question, .user = question->user, .item = question->item, .answer = out};
     const struct read_mark reads = store_read_mark(engine->store);
@@ -346,6 +370,7 @@ void stricter_judge(struct engine *engine, const struct stricter_question *quest
     holding_ask_open(&look.ask, engine, question);
     if (look.user->fetches) look.ask.valued = 0; /* a fetched list is its own source */
     const bool object = !statement_is(look.item->type) && !waits(&look);
+    if (!decided(&look)) marking_judge(&look);
     if (!decided(&look) && look.ask.valued != 0) text_judge(&look);
     if (!decided(&look) && object && look.ask.above != 0) references_judge(&look);
     const enum err named = !decided(&look) && message_is(look.item) ? message_names(look.item, on_message, &look) : OK;

@@ -75,6 +75,15 @@ static void name_read(struct naming *naming, struct bytes text) {
     value_tell(naming, (struct observable){OBSERVABLE_DOMAIN, bytes_of(lower, text.size)});
 }
 
+/* In "evil.example-Server" the name ends at the hyphen. */
+static void compound_read(struct naming *naming, struct bytes text) {
+    size_t end = text.size;
+    for (size_t at = text.size; at-- > 0 && text.data[at] != '.';)
+        if (text.data[at] == '-') end = at;
+    name_read(naming, text);
+    if (end < text.size) name_read(naming, bytes_of(text.data, end));
+}
+
 static struct bytes unpunctuated(struct bytes word) {
     while (word.size > 0 && among(word.data[0], "([{<'\"")) word = bytes_of(word.data + 1, word.size - 1);
     while (word.size > 0 && among(word.data[word.size - 1], ".,;:!?)]}>'\"")) word.size--;
@@ -99,7 +108,7 @@ static void on_token(void *context, const struct valuescan_token *token) {
     struct naming *naming = scanning->naming;
     if (token->value.kind != 0) value_tell(naming, token->value);
     if (token->kind == VALUESCAN_ADDRESS) network_read(scanning, token->text);
-    if (token->kind == VALUESCAN_NAME) name_read(naming, token->text);
+    if (token->kind == VALUESCAN_NAME) compound_read(naming, token->text);
     if (token->kind == VALUESCAN_EMAIL || token->kind == VALUESCAN_URL) value_read(naming, token->text);
     if (token->kind == VALUESCAN_URL && unpunctuated(token->text).size < token->text.size)
         value_read(naming, unpunctuated(token->text));

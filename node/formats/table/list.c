@@ -159,6 +159,11 @@ static void comment_read(struct list *list, struct bytes comment, struct generat
     if (comment.size == 0) return;
     if (scheme_value(SCHEME_NAME_TAGS, comment, &list->marks, &source->tlp) == SCHEME_UNKNOWN)
         source->unknown[source->unknown_count++] = comment;
+    /* Among other words, as in "C2 server (TLP:RED)", a marking can only raise the label. */
+    struct textlabel label = {0};
+    const enum tlp given = tlp_stricter(source->tlp, tlp_stricter(list->options->tlp, list->generate.heading.tlp));
+    if (given != TLP_NONE && textlabel_possible(comment) && textlabel_read(&label, comment) && label.tlp > given)
+        source->tlp = label.tlp;
     if (!marks_empty(&list->marks)) source->marks = &list->marks;
 }
 

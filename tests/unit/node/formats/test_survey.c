@@ -36,6 +36,7 @@ static void test_labels(void **state) {
         {"| Domain |\n|-|\n| one.example |\n| two.example |\n\n**TLP:RED**\n", TLP_RED, TLP_RED},
         {"one.example\n# TLP:RED\ntwo.example\n# TLP:GREEN\n", TLP_GREEN, TLP_RED},
         {"one.example\ntwo.example # TLP:RED\n", TLP_GREEN, TLP_RED},
+        {"one.example # a TLP:CLEAR blog has it\ntwo.example # C2 server (TLP:RED)\n", TLP_GREEN, TLP_RED},
         {"domain,tlp\none.example,\ntwo.example,TLP:AMBER\n,TLP:RED\n", TLP_GREEN, TLP_AMBER},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
