@@ -176,7 +176,7 @@ static void every_field_of_an_object_is_judged(void **state) {
         "\"description\":\"quiet-relay [dot] example [dot] org\"",
         "\"labels\":[\"mail.quiet-relay(.)example(.)org\"]",
         "\"external_references\":[{\"source_name\":\"s\",\"url\":\"https://go.example/?u=quiet-relay%2Eexample%2Eorg\"}]",
-        "\"x_hosts\":{\"" SECRET "\":1}",
+        ("\"x_hosts\":{\"" SECRET "\":1}"),
         "\"x_file\":{\"payload_bin\":\"c2VlIHF1aWV0LXJlbGF5LmV4YW1wbGUub3JnCg==\"}",
         "\"description\":\"Beacons to other-quiet-relay.example.org\"", /* another name */
     };

@@ -36,13 +36,15 @@ enum err outgoing_statement(struct engine *engine, const struct statement *state
     /* A share is its author's text, and goes by its author's permission. */
     if (!acting->client || readers.size == 0 || statement->judged || strcmp(statement->type, SHARE_TYPE) == 0) return OK;
     packed_strings(acting->body, on_typed, &typed);
-    struct stricter_answer answer = {.err = buf_result(&typed.words)};
-    if (answer.err == OK && typed.words.size > 0) {
+    struct stricter_answer answer = {.err = OK};
+    enum err err = buf_result(&typed.words);
+    if (err == OK && typed.words.size > 0) {
         const struct stricter_question question = {.user = &user, .readers = readers, .words = bytes_of_buf(&typed.words)};
-        answer.err = sender_of_client(&user, acting->client, acting_client_of(acting->client)->own_source);
-        if (answer.err == OK) words_judge(engine, question, statement->tlp, &answer);
+        err = sender_of_client(&user, acting->client, acting_client_of(acting->client)->own_source);
+        if (err == OK) words_judge(engine, question, statement->tlp, &answer);
     }
     buf_free(&typed.words);
+    if (err != OK) return err;
     if (answer.err == ERR_BUSY) return server_refuse_as(acting->client, ERR_BUSY, "node.starting");
     if (answer.err != ERR_DENIED) return answer.err;
     const uint8_t *reader =
@@ -56,10 +58,12 @@ enum err outgoing_to_group(struct engine *engine, struct client *client, struct 
                            struct bytes words, enum tlp tlp) {
     static const uint8_t anybody[AGENCY_ID_BYTES];
     struct sender user;
-    struct stricter_answer answer = {.err = sender_of_client(&user, client, bytes_of(NULL, 0))};
+    struct stricter_answer answer;
+    const enum err err = sender_of_client(&user, client, bytes_of(NULL, 0));
+    if (err != OK || words.size == 0) return err;
     const struct stricter_question question = {
         .user = &user, .readers = bytes_of(group_id ? group_id : anybody, AGENCY_ID_BYTES), .more_readers = true, .words = words};
-    if (answer.err == OK && words.size > 0) words_judge(engine, question, tlp, &answer);
+    words_judge(engine, question, tlp, &answer);
     if (answer.err == ERR_BUSY) return server_refuse_as(client, ERR_BUSY, "node.starting");
     if (answer.err != ERR_DENIED) return answer.err;
     return server_refuse_as(client, ERR_DENIED, "message.policy", WITH(agency, group), WITH(rule, answer.rule),
