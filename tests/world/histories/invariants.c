@@ -323,7 +323,25 @@ static void check_verify(struct run *run, unsigned slot, unsigned whom) {
     run_fault(run, FAULT_VERIFY, "%s with %c: %s", slot_names[slot], 'a' + whom, reasons ? reasons : world_blamed(run->world));
 }
 
+/* Indicators that came from a suspended partner block nothing until a person releases them. False: none waits at this node. */
+static bool suspended_release(struct run *run, unsigned slot) {
+    unsigned suspended = 0;
+    for (unsigned whom = 0; whom < AGENCIES; whom++)
+        if (model_was(&run->model, TOPIC_SUSPENDED(agency_of(slot), whom))) suspended |= BIT(whom);
+    if (!suspended || mesh_look(run, slot, "held --json") != 0) return false;
+    for (const char *row = world_said(run->world); (row = strstr(row, "\"entry\":")); row++) {
+        const char *next = strstr(row + 1, "\"entry\":"), *end = next ? next : strchr(row, 0);
+        const char *from = behind(row, end, "\"from\":\"");
+        if (!from || !HAS(suspended, (unsigned)(*from - 'a') % AGENCIES)) continue;
+        if (!behind(row, end, "\"reason\":\"suspended\"") || !behind(row, end, "\"state\":\"waits\"")) continue;
+        return mesh_ask(run, slot, "held release %lu", strtoul(strchr(row, ':') + 1, NULL, 10)) == 0;
+    }
+    return false;
+}
+
 void check_at_rest(struct run *run) {
+    for (unsigned slot = 0; slot < SLOTS; slot++)
+        for (int i = 0; i < STEPS_MAX && HAS(run->model.living, slot) && suspended_release(run, slot); i++) mesh_settle(run);
     run->outcome->answers = 0;
     memset(run->outcome->exempt, 0, sizeof run->outcome->exempt);
     for (unsigned slot = 0; slot < SLOTS; slot++) {
