@@ -36,7 +36,14 @@ static void title_cell(struct buf *out, struct bytes row, struct bytes document)
     buf_put(out, document_string(row, "reason"));
 }
 
-static const struct print_own cells[] = {{"to", recipients_cell}, {"title", title_cell}, {0}};
+static void label_cell(struct buf *out, struct bytes row, struct bytes document) {
+    const struct bytes before = document_string(row, "sent_as");
+    (void)document;
+    document_cell(out, row, "label");
+    if (before.size > 0) buf_put_format(out, " (sent as %.*s)", (int)before.size, (const char *)before.data);
+}
+
+static const struct print_own cells[] = {{"label", label_cell}, {"to", recipients_cell}, {"title", title_cell}, {0}};
 
 static enum err list_words(struct buf *out, struct bytes document, const char *columns, const char *none) {
     const enum err err = print_list(out, document, "publications", columns, cells, none);
@@ -72,13 +79,21 @@ static void findings_count(void *context, struct bytes type) {
     *(size_t *)context += bytes_equal_text(document_string(type, "type"), FINDING_PART_TYPE);
 }
 
+static void keeper_put(void *out, struct bytes reader) {
+    const struct bytes keeper = document_string(reader, "kept_through");
+    if (keeper.size == 0) return;
+    document_cell(out, reader, "agency");
+    buf_put_format(out, " keeps parts through publication %.*s. To take them back, recall that one too.\n", (int)keeper.size,
+                   (const char *)keeper.data);
+}
+
 static enum err show_words(struct buf *out, struct bytes document) {
     print_facts(out, document,
-                "publication: id, title: heading, report: cover, author, by, group, label, time (UTC): time_ms, recalled (UTC): "
-                "recalled_ms, "
-                "reason, parts stored: parts, parts published: published");
+                "publication: id, title: heading, report: cover, author, by, group, label, sent as: sent_as, "
+                "time (UTC): time_ms, recalled (UTC): recalled_ms, reason, parts stored: parts, parts published: published");
     if (document_number(document, "shared") > 0) print_fact(out, "also in other publications", document, "shared");
     (void)print_table(out, document, "readers", "reader: agency, state, through, arrival, linked", NULL);
+    document_each(document, "readers", keeper_put, out);
     size_t unknown = 0;
     document_each(document, "readers", unknown_count, &unknown);
     if (unknown > 0)
@@ -122,7 +137,8 @@ static enum err recall_words(struct buf *out, struct bytes document) {
     if (dry)
         buf_put_text(out, ". Nothing was done.\n");
     else
-        buf_put_format(out, ". `comity publication show %.*s` shows which readers erased.\n", (int)id.size, (const char *)id.data);
+        buf_put_format(out, ". `comity publication show %.*s` shows which readers erased%s.\n", (int)id.size, (const char *)id.data,
+                       kept > 0 ? ", and which keep parts through another publication" : "");
     return buf_result(out);
 }
 

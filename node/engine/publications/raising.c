@@ -168,11 +168,15 @@ void raising_note(struct engine *engine, struct client *client, const struct ite
     const bool edition = list_set(publication->list) && raising->earlier == EARLIER_UNSAID && !(flags & CONTROL_ITEM_GENERATED);
     const bool known = verdict->err == ERR_EXISTS && strcmp(verdict->rule, ITEMS_KNOWN.rule) == 0;
     uint64_t modified_ms = 0;
-    if (!(asked || edition) || publication->lint || list_kept(publication->list) || verdict->ends) return;
+    if (!(asked || edition) || list_kept(publication->list) || verdict->ends) return;
     if ((verdict->err != OK && !known) || versions_none(engine, item->id)) return;
     const struct stored_versions stored = known ? stored_rivals(engine, item->id) : stored_versions(engine, item->id);
     if (!weaker_find(engine, publication, item, stored, &modified_ms)) return;
     if (!asked && (modified_ms != item->modified_ms || !narrow_lists_own(engine, publication->list, item->id))) return;
+    if (publication->lint) {
+        rehearsal_raised(engine, client, item, flags, verdict);
+        return;
+    }
     buf_put_u64(&raising->weaker, modified_ms);
     buf_put_u8(&raising->weaker, (uint8_t)item->tlp);
     buf_put_u32(&raising->weaker, (uint32_t)item->id.size);

@@ -116,8 +116,17 @@ static void reason_put(struct engine *engine, const struct client *client, struc
     for (size_t i = 2; i-- > 0 && out->size == 0;) recalled_reason(engine, entry->marks[i], entry->recalled_ms, out);
 }
 
-/* Writes ROW_KEYS keys. */
-static void row_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row) {
+/* The label under which an own publication went out, if its readers have a stricter one now; otherwise TLP_NONE. */
+static enum tlp label_before(struct engine *engine, const struct row *row) {
+    struct publication_head head;
+    return row->id != 0 && row->parts > 0 && register_find(engine, row->id, &head) && head.source.tlp < row->tlp ? head.source.tlp
+                                                                                                                 : TLP_NONE;
+}
+
+/* Begins a map, to which the caller adds `more` keys. */
+static void row_put(struct engine *engine, struct client *client, struct buf *out, const struct row *row, uint32_t more) {
+    const enum tlp before = label_before(engine, row);
+    const bool raised = before != TLP_NONE;
     const struct sorting *sorting = publication_asking_of(client)->sorting;
     struct publication_head head = {0};
     struct object_view view;
@@ -145,14 +154,16 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
     if (sees_readers(client)) to.count = names_put(engine, &to.values, &head);
     for (const struct row_type *type = row->types; type < row->types + ROW_TYPES_MAX && type->count > 0; type++)
         document_row(&types, KEY("count", type->count), KEY("type", sorting->types[type->type]));
+    pack_write_map(out, ROW_KEYS + row->rough + raised + more);
     document_keys(out, KEY("author", AGENCY(engine, author)), KEY("by", sees_readers(client) ? head.by : ""),
                   KEY("cover", bytes_of_buf(&cover)), KEY("group", group ? group_name(group) : ""),
                   KEY("heading", heading.text[0] ? bytes_of_text(heading.text) : bytes_of_buf(&title)), KEY("id", id),
                   KEY("label", tlp_name(row->parts > 0 ? row->tlp : head.source.tlp)), KEY("own", sorting->own),
                   KEY("parts", row->parts), KEY("published", whole && entry->parts > 0 ? entry->parts : row->parts),
                   KEY("reason", bytes_of_buf(&reason)), KEY("recalled_ms", entry ? entry->recalled_ms : 0),
-                  KEY_IF(row->rough, KEY("rough", row->rough)), KEY("time_ms", entry ? head.time_ms : row->time_ms),
-                  KEY("title", bytes_of_buf(&title)), KEY("to", &to), KEY("to_all", head.everybody), KEY("types", &types));
+                  KEY_IF(row->rough, KEY("rough", row->rough)), KEY_IF(raised, KEY("sent_as", raised ? tlp_name(before) : "")),
+                  KEY("time_ms", entry ? head.time_ms : row->time_ms), KEY("title", bytes_of_buf(&title)), KEY("to", &to),
+                  KEY("to_all", head.everybody), KEY("types", &types));
     out->failed |= title.failed || cover.failed || reason.failed;
     buf_free(&reason);
     buf_free(&readers);
@@ -209,8 +220,7 @@ static enum err list_answer(struct engine *engine, struct client *client, const 
         }
         last = position(row);
         rows.count++;
-        pack_write_map(&rows.values, ROW_KEYS + row->rough);
-        row_put(engine, client, &rows.values, row);
+        row_put(engine, client, &rows.values, row, 0);
     }
     shown_record(engine, client, rows.count);
     document_map(&document, KEY("cursor", next), KEY("publications", &rows));
@@ -271,6 +281,8 @@ struct answers {
         const char *sent; /* as why_sent says of the newest part; null: no part is stored */
         bool received, seen;
         const char *through; /* the agency that passed a part on to it, or was permitted to; null: none */
+        uint64_t keeper;     /* a standing publication through which it keeps a part of the recalled one; 0: none */
+        bool emptied;        /* the publication has a stricter label now, and all parts were recalled from it */
     } * by_name;
     bool queued; /* a part is in this node's outbox */
 };
@@ -357,6 +369,53 @@ static enum err earlier_note(struct answers *answers, const struct object_view *
     return err == ERR_NOT_FOUND ? OK : err;
 }
 
+/* The cursor of the version of this part that counts at the agency; 0: it has none. Views end. */
+static uint64_t held_at(struct engine *engine, uint64_t cursor, const uint8_t *agency_id) {
+    struct object_view view;
+    if (object_view_at(engine, &view, cursor) != OK) return 0;
+    const struct stored_version *held = holders_version_at(engine, stored_versions(engine, view.item.id), agency_id);
+    return held ? held->cursor : 0;
+}
+
+/* A reader of a recalled publication erases a shared part, and gets it again (staying.h). So its receipt does not tell all. */
+static void keepers_note(struct answers *answers, const struct client *client, const struct sorting *sorting,
+                         const struct publication_head *recalled) {
+    struct engine *engine = answers->engine;
+    for (size_t name = 0; name < engine->name_count; name++) {
+        const uint8_t *agency_id = engine->names[name].agency_id;
+        if (publication_reaches(recalled, agency_id, publication_grouped(recalled) ? recalled->group_id : NULL) == REACH_NONE)
+            continue;
+        for (size_t at = 0; at < sorting->kept.size && answers->by_name[name].keeper == 0; at += 16) {
+            const struct inclusions found = register_of_mark(engine, get_be64(sorting->kept.data + at));
+            enum publication_reach nearest = REACH_NONE;
+            uint64_t keeper = 0;
+            for (const struct inclusion *each = found.list; each < found.list + found.count; each++) {
+                struct publication_head head;
+                const struct registered *row = register_find(engine, each->id, &head);
+                if (!row || row->recalled_ms != 0 || !secrecy_shown(engine, &client->principal, &head.source)) continue;
+                const enum publication_reach reach =
+                    publication_reaches(&head, agency_id, publication_grouped(&head) ? head.group_id : NULL);
+                if (reach <= nearest) continue;
+                nearest = reach;
+                keeper = row->id;
+            }
+            if (keeper != 0 && held_at(engine, get_be64(sorting->kept.data + at + 8), agency_id) != 0)
+                answers->by_name[name].keeper = keeper;
+        }
+    }
+}
+
+static void emptied_note(struct answers *answers, const struct sorting *sorting) {
+    const struct member *members = (const void *)sorting->members.data;
+    const size_t count = sorting->members.size / sizeof *members;
+    for (size_t name = 0; name < answers->engine->name_count && count <= SIGHTED_PARTS_MAX; name++) {
+        struct answer_of *answer = &answers->by_name[name];
+        answer->emptied = answer->state != NULL;
+        for (size_t i = 0; i < count && answer->emptied; i++)
+            answer->emptied = held_at(answers->engine, members[i].cursor, answers->engine->names[name].agency_id) == 0;
+    }
+}
+
 /* Notes whether the agency of this name has got the part. False: the part cannot be read, or was not sent there. */
 static bool part_note(struct answers *answers, size_t name, uint64_t cursor) {
     struct engine *engine = answers->engine;
@@ -399,7 +458,12 @@ static enum err progress_note(struct answers *answers, const struct sorting *sor
     const bool split = finding_part_is(&view.item);
     const enum err err = earlier_note(answers, &view);
     if (split) split_note(answers, sorting, head);
-    for (size_t i = 0; !split && i < engine->name_count; i++) (void)part_note(answers, i, newest);
+    for (size_t i = 0; !split && i < engine->name_count; i++) {
+        if (part_note(answers, i, newest)) continue;
+        /* The current version may be for the readers of another publication. */
+        const uint64_t held = held_at(engine, newest, engine->names[i].agency_id);
+        if (held != 0) (void)part_note(answers, i, held);
+    }
     return err;
 }
 
@@ -419,6 +483,7 @@ static void permitted_note(struct answers *answers, const struct client *client)
 /* Of a publication that stands. A part may also wait at a sibling. */
 static const char *state_of(const struct answer_of *answer, bool waits) {
     if (waits || (answer->sent && strcmp(answer->sent, "waits") == 0)) return "waits";
+    if (answer->emptied) return answer->state;
     if (answer->state) return "sent"; /* an earlier version of a part was recalled from it; it may have the other parts */
     if (!answer->sent || !answer->sent[0]) return "unknown";
     return strcmp(answer->sent, "yes") == 0 ? "sent" : "unsent";
@@ -434,6 +499,8 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
     enum err err = !answers.by_name ? ERR_MEMORY : recalled ? answers_gather(&answers) : OK;
     if (err == OK && !sorting_head(engine, row, &head, &readers)) err = ERR_CORRUPT;
     if (err == OK && !recalled) err = progress_note(&answers, sorting, &head);
+    if (err == OK && recalled) keepers_note(&answers, client, sorting, &head);
+    if (err == OK && !recalled && label_before(engine, row) != TLP_NONE) emptied_note(&answers, sorting);
     if (err == OK && !recalled && row->id != 0 && row->parts != register_find(engine, row->id, NULL)->parts)
         err = outbox_take_back(engine, NULL, queued_note, &answers, &(uint64_t){0});
     if (err == OK && !recalled && row->id != 0) permitted_note(&answers, client);
@@ -450,8 +517,13 @@ static enum err readers_put(struct engine *engine, const struct client *client, 
         if (!state && through) state = "passed";
         if (!state && recalled) state = whole_recall_awaited(engine, row->id) ? "not reached" : "nothing recalled";
         if (!state) state = state_of(&answers.by_name[i], answers.queued || is_waiting(engine, sorting, agency_id));
+        const bool keeps = answers.by_name[i].keeper != 0;
+        char keeper[REGISTER_ID_CHARS + 1] = "";
+        if (keeps) register_id_text(keeper, answers.by_name[i].keeper);
+        if (keeps && strcmp(state, "erased") == 0) state = "kept: another publication";
         const char *arrival = strcmp(state, "waits") == 0 ? "not yet" : answers.by_name[i].arrival;
         document_row(out, KEY("agency", engine->names[i].name), KEY("arrival", arrival ? arrival : ""),
+                     KEY_IF(keeps, KEY("kept_through", keeper)),
                      KEY("linked", (bool)(gossip_delivery(engine->gossip, agency_id, 0) != DELIVERY_UNLINKED)),
                      KEY("received", answers.by_name[i].received), KEY("seen", answers.by_name[i].seen), KEY("state", state),
                      KEY_IF(through, KEY("through", through ? through : "")));
@@ -490,8 +562,7 @@ static enum err show_answer(struct engine *engine, struct client *client, const 
     enum err err = sorting->own && sees_readers(client) ? readers_put(engine, client, sorting, row, &readers) : OK;
     if (err == OK) {
         objects_put(engine, sorting, ask, &objects);
-        pack_write_map(&document, ROW_KEYS + 3);
-        row_put(engine, client, &document, row);
+        row_put(engine, client, &document, row, 3);
         document_keys(&document, KEY("objects", &objects), KEY("readers", &readers), KEY("shared", row->shared));
         shown_record(engine, client, objects.count);
         err = server_document(client, client->tag, &document);

@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/parts.h"
+#include "node/engine/recall/receipts/recalled.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/affected/finding_part.h"
@@ -33,6 +34,7 @@ void sorting_free(struct sorting *sorting) {
     free(sorting->rows);
     hashtable_free(&sorting->by_id);
     buf_free(&sorting->members);
+    buf_free(&sorting->kept);
     additions_free(&sorting->additions);
     *sorting = (struct sorting){0};
 }
@@ -282,6 +284,16 @@ static enum tlp label_at_readers(struct engine *engine, uint64_t id, const struc
     return tlp != TLP_NONE ? tlp : view->item.tlp;
 }
 
+/* Call for an object that stands in other publications than the wanted one. */
+static void kept_note(struct sorting *sorting, const struct sight *sight, const struct object_view *view) {
+    const struct registered *row = register_find(sorting->engine, sorting->only, NULL);
+    if (!row || row->recalled_ms == 0) return;
+    const uint64_t mark = recalled_mark(sorting->engine, NULL, view->item.id), cursor = view->cursor;
+    if (!register_includes(sorting->engine, sorting->only, mark) || !sight_shows(sight, view)) return;
+    buf_put_u64(&sorting->kept, mark);
+    buf_put_u64(&sorting->kept, cursor);
+}
+
 static enum err object_take(struct sorting *sorting, const struct sight *sight, const struct object_view *view, struct buf *ids) {
     const size_t count = sorting->own ? standing_each(sorting->engine, &view->item, ids) : 0;
     if (count == 0 && (comment_is(&view->item) || finding_part_is(&view->item))) return OK;
@@ -289,6 +301,7 @@ static enum err object_take(struct sorting *sorting, const struct sight *sight, 
     bool wanted = count == 0 ? sorting->only == 0 : !sorting->single;
     for (size_t i = 0; i < count; i++) wanted |= get_be64(ids->data + 8 * i) == sorting->only;
     struct run *run = wanted && count == 0 ? run_of(sorting, &view->head) : NULL;
+    if (!wanted && count > 0 && sorting->only != 0) kept_note(sorting, sight, view);
     if (!wanted || (count == 0 && !run)) return OK;
     const bool shown = count == 0 ? is_placed(sight, view) : sight_shows(sight, view);
     sorting->hidden |= !shown && !sight_allows(sight, view);
@@ -359,7 +372,7 @@ enum err sorting_turn(struct sorting *sorting, struct engine *engine, const stru
     sorting->after = walk.after;
     sorting->done = walk.done;
     while (sorting->done && sorting->run_count > 0) run_close(sorting, 0);
-    if (err == OK && (ids.failed || sorting->members.failed)) err = ERR_MEMORY;
+    if (err == OK && (ids.failed || sorting->members.failed || sorting->kept.failed)) err = ERR_MEMORY;
     buf_free(&ids);
     return err != OK ? err : read;
 }

@@ -72,6 +72,7 @@ struct sorting {
     struct run *runs;       /* that are open */
     size_t run_count, run_capacity;
     struct buf members; /* struct member */
+    struct buf kept;    /* if `only` was recalled: the mark and the cursor of each part that a standing publication has too */
     struct additions additions;
     char types[SORTING_TYPES_MAX][ITEM_TYPE_BYTES_MAX + 1];
     size_t type_count;

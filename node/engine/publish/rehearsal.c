@@ -70,6 +70,35 @@ void rehearsal_ends(struct engine *engine, struct client *client, struct bytes i
     if (!list_kept(publishing_of(client)->publication.list)) holders_note(engine, client, id, bytes_of(NULL, 0), true);
 }
 
+/* Is the item that was just accepted a new version of a stored object? */
+static bool is_successor(struct engine *engine, const struct item_verdict *verdict) {
+    return verdict->err == OK && publisher_of(engine)->hit_count > 0 && publisher_of(engine)->same.size == 0 && !verdict->older;
+}
+
+/* Does that version end the stored one for those whom it leaves out? One of the same date does not (recall/ends/narrow.h). */
+static bool narrows(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags) {
+    const enum address_effect effect = narrow_effect(engine, publication, item, flags);
+    if (effect != EFFECT_NARROWS) return effect != EFFECT_NONE;
+    const struct stored_version *current = stored_current(stored_versions(engine, item->id), engine->agency_id);
+    return !current || current->version.modified_ms != item->modified_ms;
+}
+
+void rehearsal_raised(struct engine *engine, struct client *client, const struct item *item, unsigned flags,
+                      const struct item_verdict *verdict) {
+    struct publishing *publishing = publishing_of(client);
+    /* Then rehearsal_note counts those who are left out. */
+    if (is_successor(engine, verdict) && narrows(engine, &publishing->publication, item, flags)) return;
+    for (size_t i = 1; i < gossip_agency_count(engine->gossip); i++) {
+        const uint8_t *id = gossip_agency(engine->gossip, i)->id;
+        struct object_view view;
+        if (ids_have_agency(bytes_of_buf(&publishing->publication.agencies), id)) continue;
+        const struct stored_version *held = holders_version_at(engine, stored_versions(engine, item->id), id);
+        if (!held || held->version.tlp >= item->tlp || held->version.modified_ms > item->modified_ms) continue;
+        if (object_view_at(engine, &view, held->cursor) == OK && object_shown(engine, &client->principal, &view))
+            fate_add(&publishing->rehearsal, id, FATE_RECALLED, item);
+    }
+}
+
 /* A recipient that the publication goes on without is decided for alone (omitted.h). */
 static bool is_left_out(struct engine *engine, const struct publication *publication, const uint8_t *agency_id,
                         const struct item *item) {
@@ -119,9 +148,9 @@ void rehearsal_note(struct engine *engine, struct client *client, struct bytes e
         rehearsal_ends(engine, client, item.id);
     } else {
         accepted_note(engine, publishing, &item);
-        if (publisher_of(engine)->hit_count == 0 || publisher_of(engine)->same.size > 0 || verdict->older) return;
-        const bool narrows = narrow_effect(engine, publication, &item, flags) != EFFECT_NONE;
-        holders_note(engine, client, item.id, bytes_of_buf(&publication->agencies), narrows);
+        if (!is_successor(engine, verdict)) return;
+        const bool ends = narrows(engine, publication, &item, flags);
+        holders_note(engine, client, item.id, bytes_of_buf(&publication->agencies), ends);
     }
 }
 

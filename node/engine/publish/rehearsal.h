@@ -7,6 +7,7 @@
 
 struct client;
 struct engine;
+struct item;
 struct item_verdict;
 
 #define REHEARSAL_NAMED_MAX 10 /* objects that are named for each agency and fate */
@@ -39,6 +40,9 @@ void rehearsal_free(struct rehearsal *rehearsal);
 /* Call directly after the item was judged. `flags`: CONTROL_ITEM_ bits. Views end. */
 void rehearsal_note(struct engine *engine, struct client *client, struct bytes encoded, unsigned flags,
                     const struct item_verdict *verdict);
+/* The item's weaker forms would end (publications/raising.h). Call before rehearsal_note. Views end. */
+void rehearsal_raised(struct engine *engine, struct client *client, const struct item *item, unsigned flags,
+                      const struct item_verdict *verdict);
 /* This object of the agency would be recalled. Views end, so `id` must not point into one. */
 void rehearsal_ends(struct engine *engine, struct client *client, struct bytes id);
 

@@ -28,6 +28,8 @@
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/recall_rows.h"
 #include "node/engine/ownlog/recipients.h"
+#include "node/engine/passing/corrections.h"
+#include "node/formats/stix/correction.h"
 #include "node/formats/table/generate.h"
 
 #include <stdio.h>
@@ -174,11 +176,22 @@ static enum sent_state block_sent(struct engine *engine, const struct page_head 
     return told ? SENT_NO : SENT_UNKNOWN;
 }
 
+/* A correction has a form of its own for the readers of each older version, dated just before it (passing/correct_ask.c). Returns
+   the date of the agency's form. Views end. */
+static uint64_t form_date(struct engine *engine, const uint8_t *agency_id, struct bytes id, const struct object_view *view) {
+    const uint64_t modified_ms = view->item.modified_ms;
+    struct object_view form;
+    if (!correction_is(view->item.text)) return modified_ms;
+    const struct stored_version *held = holders_version_at(engine, stored_rivals(engine, id), agency_id);
+    if (!held || held->version.modified_ms >= modified_ms || modified_ms - held->version.modified_ms > CORRECTION_FORMS_MAX)
+        return modified_ms;
+    return object_view_at(engine, &form, held->cursor) == OK && correction_is(form.item.text) ? form.item.modified_ms : modified_ms;
+}
+
 /* "waits": one of the agency's nodes will send the object as soon as it can seal to that agency (owed.h). The kinds of keys are
    those that protect the weakest epoch that carries the object. */
 struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES], struct bytes id,
                      const struct object_view *view) {
-    const uint64_t modified_ms = view->item.modified_ms;
     const unsigned shown = 1u << view->item.tlp;
     const bool listed = generate_made(view->author, &view->item); /* each list has a version, dated when it was read */
     struct sent sent = {.state = ""};
@@ -187,6 +200,7 @@ struct sent why_sent(struct engine *engine, const uint8_t agency_id[static AGENC
     uint64_t *cursors = NULL;
     size_t count = 0;
     if (view->via || memcmp(view->author, engine->agency_id, AGENCY_ID_BYTES) != 0) return sent;
+    const uint64_t modified_ms = form_date(engine, agency_id, id, view);
     if (store_find_id_all(engine->store, id, &cursors, &count) != OK) found.best = SENT_UNKNOWN;
     for (size_t i = 0; i < count; i++) {
         struct page_head head;

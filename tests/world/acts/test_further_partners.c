@@ -99,6 +99,19 @@ static void test_each_partner_gets_its_own_version_corrected(void **state) {
     world_close(world);
 }
 
+static void test_a_correction_counts_as_sent_in_each_form(void **state) {
+    struct world *world = *state = world_open(4, 7);
+    const struct talk_id first = publish(world, VALUE "other.example\n", "--tlp green --to b");
+    publish(world, VALUE, "--tlp amber --to c");
+    world_must(world, A, "correct kestrel.example " TO_RIGHT);
+    world_run(world, MINUTE);
+    talk_has(world_must(world, A, "why kestrels.example b"), "Published to b, but only as TLP:GREEN.");
+    talk_has(world_must(world, A, "why kestrels.example c"), "Published to c.");
+    talk_has(world_must(world, A, "why kestrels.example d"), "Not published to d");
+    talk_has(world_must(world, A, "publication show %s --json", first.text), "\"state\":\"sent\"");
+    world_close(world);
+}
+
 static void test_recalled_values_go_to_the_right_partner(void **state) {
     struct world *world = *state = world_open(3, 5);
     const struct talk_id wrong = publish(world, VALUE, "--tlp amber --to b");
@@ -137,6 +150,7 @@ int main(int count, char **words) {
         world_test(test_the_wrong_value_with_a_comment_undoes_no_correction),
         world_test(test_a_further_partner_gets_the_corrected_value),
         world_test(test_each_partner_gets_its_own_version_corrected),
+        world_test(test_a_correction_counts_as_sent_in_each_form),
         world_test(test_recalled_values_go_to_the_right_partner),
         world_test(test_a_corrected_value_is_read_like_a_new_one),
     };

@@ -110,6 +110,41 @@ static void test_an_unchanged_file_asks_about_the_earlier_readers(void **state) 
     }
 }
 
+static void test_the_reports_follow_a_restriction(void **state) {
+    static const char *const files[] = {"osprey.example\nother.example\n", OBJECT("01", "")};
+    for (size_t i = 0; i < 2; i++) {
+        struct world *world = *state = world_open(3, 7);
+        const char *path = world_file(world, "input", files[i]);
+        const struct talk_id first =
+            talk_id_in(world_must(world, A, "publish %s --tlp green --to b,c --json", path), "publication");
+        world_run(world, MINUTE);
+        assert_int_equal(publish(world, files[i], "--tlp amber --to b --earlier-readers keep --dry-run"), 0);
+        talk_lacks(world_said(world), "would be recalled");
+        assert_int_equal(publish(world, files[i], "--tlp amber --to b --earlier-readers recall --dry-run"), 0);
+        talk_has(world_said(world), i == 0 ? "At c, 2 would be recalled" : "At c, 1 would be recalled");
+        has(world, C, "osprey.example", "TLP:GREEN");
+        assert_int_equal(publish(world, files[i], "--tlp amber --to b --earlier-readers recall --json"), 0);
+        const struct talk_id second = talk_id_in(world_said(world), "publication");
+        world_run(world, 10 * MINUTE);
+        talk_has(world_must(world, A, "publication list"), "TLP:AMBER (sent as TLP:GREEN)");
+        talk_has(world_must(world, A, "publication show %s --json", first.text), "\"sent_as\":\"TLP:GREEN\"");
+        talk_has(world_said(world), "\"state\":\"sent\"},{\"agency\":\"c\"");
+        talk_has(world_said(world), "\"state\":\"erased\"}]");
+        world_must(world, A, "publication recall %s --reason mistake", second.text);
+        world_run(world, 10 * MINUTE);
+        has(world, B, "osprey.example", "TLP:AMBER");
+        talk_has(world_must(world, A, "publication show %s", second.text), "b keeps parts through publication");
+        talk_has(world_said(world), first.text);
+        talk_lacks(world_said(world), "erased");
+        world_must(world, A, "publication recall %s --reason mistake", first.text);
+        world_run(world, 10 * MINUTE);
+        has(world, B, "osprey.example", NULL);
+        talk_has(world_must(world, A, "publication show %s", second.text), "erased");
+        talk_lacks(world_said(world), "keeps");
+        world_close(world);
+    }
+}
+
 static void test_nobody_is_asked_without_need(void **state) {
     static const struct {
         const char *text, *how;
@@ -135,6 +170,7 @@ int main(int count, char **words) {
         world_test(test_an_edition_goes_on_under_a_stricter_label),
         world_test(test_an_edition_raises_unchanged_objects),
         world_test(test_an_unchanged_file_asks_about_the_earlier_readers),
+        world_test(test_the_reports_follow_a_restriction),
         world_test(test_nobody_is_asked_without_need),
     };
     if (count > 1) cmocka_set_test_filter(words[1]);

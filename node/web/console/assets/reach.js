@@ -30,6 +30,7 @@ const STATES = {
   "new node: may still have it": ["warn", "solid", 1, "yes"],
   "erased: its reader may still have it": ["warn", "dashed", 3, "yes"],
   "kept: court order": ["warn", "solid", 2, "yes"],
+  "kept: another publication": ["warn", "solid", 2, "yes"],
   withdrawn: ["warn", "dashed", 2, "yes"],
   author: ["", "solid", 0, "author"],
   via: ["", "solid", 0, "author"],
@@ -348,7 +349,8 @@ export function reach_of(object, signal, title = t("reach")) {
 /** The readers of all parts of an own publication. @param {string} id its own, or a part's @param {AbortSignal} signal */
 export function publication_reach(id, signal) {
   const settled = (/** @type {Api["PublicationRecipient"]} */ row) =>
-    ["erased", "nothing recalled", "unsent"].includes(row.state) || (row.state === "sent" && (row.received || !row.linked));
+    ["erased", "kept: another publication", "nothing recalled", "unsent"].includes(row.state) ||
+    (row.state === "sent" && (row.received || !row.linked));
   const load = () => told("publication show", { id, limit: 1 }, signal);
   const probe = async () => {
     await request("reach probe", {}, signal);
