@@ -37,7 +37,7 @@ static void test_why_names_the_label_that_was_sent(void **state) {
     const size_t second = sibling(world);
     publish(world, second, VERSION("1"), "--tlp green --to b,c");
     assert_lacks(world_must(world, A, "why " ID " c --json"), "sent_label");
-    publish(world, A, VERSION("1"), "--tlp red --to b");
+    publish(world, A, VERSION("1"), "--tlp red --to b --earlier-readers keep");
     for (size_t node = A; node <= second; node += second) {
         assert_has(world_must(world, node, "why " ID " c"), "Published to c, but only as TLP:GREEN.");
         assert_has(world_must(world, node, "why " ID " c --json"), "\"sent_label\":\"TLP:GREEN\"");
