@@ -35,8 +35,11 @@ void rehearsal_free(struct rehearsal *rehearsal) {
 static void fate_add(struct rehearsal *rehearsal, const uint8_t *agency_id, enum fate fate, const struct item *item) {
     struct fates *fates = agency_id ? hashtable_put(&rehearsal->agencies, sizeof *fates, get_be64(agency_id)) : &rehearsal->common;
     struct buf value = {0};
-    rehearsal->failed |= !fates;
-    if (!fates || fates->counts[fate]++ >= REHEARSAL_NAMED_MAX) return;
+    if (agency_id && !fates) {
+        rehearsal->failed = true;
+        return;
+    }
+    if (fates->counts[fate]++ >= REHEARSAL_NAMED_MAX) return;
     if (item->observable_count > 0) observable_text(&value, item->observables[0]);
     const bool named = value.size > 0 && value.size <= NAME_BYTES_MAX && pack_utf8_valid(bytes_of_buf(&value));
     pack_write_str(&fates->names[fate], named ? bytes_of_buf(&value) : item->id);
