@@ -27,8 +27,8 @@ def check(condition, text, *details):
 def link(*nodes):
     """Waits for the partners' ML-KEM keys too, as today's lib.py does: until then, copies wait and are sealed together."""
     linked(*nodes)
-    ids = {node.now()["node"] for node in nodes}
     for node in nodes:
+        ids = {other.now()["node"] for other in nodes if other is not node}
         lib.wait_until(lambda: all(log["head"] >= FIRST_ENTRIES for log in node.now()["logs"] if log["node"] in ids), 20)
 
 

@@ -252,7 +252,8 @@ enum err fixture_ask(size_t which, enum frame_type type, const struct buf *body,
         frame_take(which, &got);
         struct pack_reader reader = pack_reader_of(got.body);
         if (got.type == FRAME_ANSWER_ERROR) {
-            assert(pack_read_array(&reader) == 2);
+            const uint32_t fields = pack_read_array(&reader); /* a refusal's id and values may follow */
+            assert(fields >= 2);
             err = (enum err)pack_read_uint(&reader);
             buf_put(&answered, pack_read_str(&reader));
         } else if (got.type == FRAME_ANSWER_DOCUMENT) {
