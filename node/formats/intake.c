@@ -288,7 +288,8 @@ enum err intake_feed(struct intake *intake, struct bytes chunk) {
         struct bytes text = bytes_of(chunk.data, piece);
         buf_put(&intake->head, encoding_read(&intake->encoding, text));
         chunk = bytes_of(chunk.data + piece, chunk.size - piece);
-        intake->error = intake->head.failed ? ERR_MEMORY : start(intake, false);
+        /* The head stays empty while the input may yet begin with a byte order mark, which no reader must get. */
+        intake->error = intake->head.failed ? ERR_MEMORY : intake->head.size == 0 ? OK : start(intake, false);
     }
     if (intake->error == OK && chunk.size > 0) intake->error = forward(intake, encoding_read(&intake->encoding, chunk));
     if (intake->encoding.text.failed) intake->error = ERR_MEMORY;
