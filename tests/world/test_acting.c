@@ -49,6 +49,7 @@ static const struct {
                     "case record,case timeline,case having,"},
     {RIGHT_SHARE, ",publish,lint,publish items,publish commit,recall,publication recall,correct,sighting,reach planned,"
                   "comment plan,comment add,comment accept,comment close,topic start,topic reply,publication whole,group terms,"
+                  "publication torn,publication rehearsal,publication event,publication draft,publication gone,publication settle,"
                   "notify begin,notify send,notify end,notify mark,objection accept,objection decline,"},
     {RIGHT_REQUESTS, ",hit ask,request send,request asker,request tell,request show,request extend,alert seen,"},
     {RIGHT_DECIDE, ",permission grant,permission deny,permission withdraw,held release,held refuse,held undo,matter acknowledge,"
