@@ -237,7 +237,7 @@ def removed_stay_out(place):
     place.start(hub, link=False)
     place.start(guest, link=False)
     code = hub("invite", "--introduce", "all", "--yes").text.strip()
-    check_equal(guest("join", code, "--yes").code, OK, "the guest joins")
+    check_equal(guest("join", code, "--yes", "--as", "hub.example").code, OK, "the guest joins")
     limited = {each["name"]: each["accepted_by_policy"] for each in guest("trust", "list", "--json").value}
     check_equal(limited, {"hub.example": False, "fresh.example": True}, "the removed one stays out, and the other one is limited")
     code = guest("invite", "--yes").text.strip()

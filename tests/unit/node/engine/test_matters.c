@@ -17,6 +17,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/exchange/exchange.h"
 #include "node/engine/exchange/dialogue.h"
+#include "gossip/statements/alert.h"
 
 #include <setjmp.h>
 #include <stdarg.h>
@@ -37,8 +38,8 @@ static const uint8_t own[AGENCY_ID_BYTES] = {9}, partner[AGENCY_ID_BYTES] = {7},
 static struct module list[2];
 static const struct dialogue *const dialogues[] = {&dialogue_alerts, NULL};
 static const struct module *const levels[] = {list, NULL};
-static const struct message_type no_messages[1];
-static const struct modules modules = {.levels = levels, .messages = no_messages, .dialogues = dialogues};
+static const struct message_type messages[2] = {{.type = ALERT_RECEIPT_TYPE, .reach = GOES_TO_ALL}};
+static const struct modules modules = {.levels = levels, .messages = messages, .dialogues = dialogues};
 
 static int setup(void **state) {
     (void)state;
