@@ -123,7 +123,7 @@ def stricter_ones(place):
 def who_may_not_read(place):
     """To a writer who may not read an object, its value answers like any other; one who may read it is told."""
     a, b = web_mesh(place, "agency.a", "agency.b")
-    published(a, [of_domain("secret.test")], "amber", "agency.b")
+    published(a, [of_domain("secret.test"), of_domain("hidden.test")], "amber", "agency.b")
     must(b.feed, 30, "B has A's object", b.log_tail)
 
     def posted(name, label, *objects):
@@ -135,7 +135,7 @@ def who_may_not_read(place):
     status = posted("low", "TLP:GREEN", of_domain("secret.test"), of_domain("unheard.test"),
                     related(id_of("secret.test"), id_of("unheard.test")))
     check_equal((status["success_count"], status["failure_count"]), (3, 0), "who may read up to TLP:GREEN hears nothing", status)
-    status = posted("high", "TLP:AMBER", of_domain("secret.test"), of_domain("unheard.test"))
+    status = posted("high", "TLP:AMBER", of_domain("hidden.test"), of_domain("unheard.test"))
     check_equal((status["success_count"], "derived.held" in status["failures"][0]["message"]), (1, True), "who may read it does",
                 status)
 

@@ -85,7 +85,7 @@ static void test_crashes(void **state) {
     }
 }
 
-/* A search and a recall straight after the acknowledgement meet the object. */
+/* A search, a repeat and a recall straight after the acknowledgement meet the object. */
 static void test_read_and_recall(void **state) {
     static const char id[] = "malware--0c7b5b88-8ff7-4a4d-aa9d-feb398cd0061";
     struct world *world = paced(state, 3);
@@ -97,9 +97,10 @@ static void test_read_and_recall(void **state) {
              "{\"type\":\"malware\",\"spec_version\":\"2.1\",\"id\":\"%s\",\"created\":\"2026-01-01T00:00:00.000Z\","
              "\"modified\":\"2026-01-01T00:00:00.000Z\",\"name\":\"Mistaken\",\"is_family\":true}",
              id);
-    const char *file = world_file(world, "malware.json", text);
-    world_must(world, A, "publish %s --tlp amber --to b", file);
-    assert_non_null(strstr(world_must(world, A, "publish %s --tlp amber --to b --json", file), "\"known\":1"));
+    world_publish(world, A, "twice.example", "amber", "b");
+    assert_int_equal(outbox(world)->items, 1);
+    assert_non_null(strstr(world_must(world, A, "publish --value twice.example --tlp amber --to b --json"), "\"known\":1"));
+    world_must(world, A, "publish %s --tlp amber --to b", world_file(world, "malware.json", text));
     assert_int_equal(outbox(world)->items, 1);
     world_must(world, A, "recall %s --reason wrong", id);
     world_run(world, MINUTE);

@@ -35,6 +35,7 @@ struct input {
 static bool item_compare(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                          struct input *input) {
     const bool waits = outbox_has(engine, item->id);
+    if (waits && item->revoked) return false; /* an ending always goes */
     if (!waits && versions_none(engine, item->id)) return ends_bar(engine, item, flags & CONTROL_ITEM_GENERATED);
     const struct stored_versions stored = stored_versions(engine, item->id);
     bool any = false, same = false, weaker = false, labelled = false;

@@ -192,6 +192,7 @@ def objection(place):
     must(lambda: all(web.listens(node) for node in nodes), 20, "the web processes listen")
     report, value = founded(place, cert, police, energy), "harbour-login.example"
     police("group", "profile", "ports", "--domains", value)
+    must(lambda: police("held", "release", "1").code == 0, 30, "the report on its own name waits, until the owner releases it")
     must(lambda: all(blocks(node, value) and police.name in node("who", value).text for node in nodes), 30, "all know the claim")
     page = Browser()
     try:

@@ -75,9 +75,11 @@ def read(page, node, address):
     # An object's own pattern stands under that heading, for analysts.
     page.driver.execute_script("""for (const name of document.querySelectorAll("dt"))
         if (name.textContent === "Pattern") name.parentElement.remove()""")
-    if address == "#node":  # An operator's page gives the commands for what only the shell can do.
+    text = page.text()
+    if address == "#node":  # An operator's page gives the commands for what only the shell can do. It may redraw itself meanwhile.
         page.driver.execute_script("document.querySelectorAll('main code').forEach((each) => each.remove())")
-    return page.text(), page.driver.execute_script(
+        text = re.sub(r"(?m)^copy\n.*$", "", page.text())
+    return text, page.driver.execute_script(
         "return [...document.querySelectorAll('a[href^=\"#\"]')].map((each) => each.getAttribute('href'))")
 
 

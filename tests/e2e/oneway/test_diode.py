@@ -183,8 +183,10 @@ def console(place):
         page.open(inner, "#partners")
         page.sees("One-way links that lead in", "incomplete")
         page.judge("one-way-link")
+        check_equal(page.wrong(), [], "the operator's pages are in order")
         page.driver.delete_all_cookies()
         page.enter(inner, "anna", "analyst")
+        page.wrong()  # the earlier page may have asked once more, without its cookie
         page.open(inner, "#search?value=evil.example")
         page.sees("the one-way link diode; the author is the outer node's word")
         page.judge("one-way-object")

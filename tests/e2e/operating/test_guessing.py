@@ -59,8 +59,7 @@ def near_misses(place):
 
 @story
 def one_of_a_list(place):
-    node, partner = place.alone("cert.example"), place.node("police.example", relayed=False)
-    node.trust(partner)
+    node, _ = place.mesh("cert.example", "police.example")
     node("token", "add", "wall")
     node("publish", "--value", "one-host.net", "--value", "two-host.net", "--value", "late-host.net", "--tlp", "amber", "--to-all")
     path = node.dir + ".lines"

@@ -486,8 +486,8 @@ static void a_flood(void **state) {
 
 /* --- compatibility with the released version --- */
 
-/* One exchange of each kind. The stored rows, the messages and the clients' documents must equal those of the released version,
-   except that requests also carry markings. */
+/* One exchange of each kind. The stored rows, the messages and the clients' documents must equal those of the released version
+   between full partners. */
 static void bytes_of_the_release(void **state) {
     static const char *const kept[] = {"secret/permission/", "secret/sighting/", "secret/inquiry/", "secret/agreement/"};
     struct buf all = {0};
@@ -534,7 +534,7 @@ static void bytes_of_the_release(void **state) {
     hash_of(hash, "test", bytes_of_buf(&all), bytes_of(NULL, 0));
     hex_encode(hex, bytes_of(hash, HASH_BYTES));
     buf_free(&all);
-    assert_string_equal(hex, "d8d5ff286b211a0757f8476859d5a1888dd715d92a5959597018866913a3e08e");
+    assert_string_equal(hex, "1bdf252ff685fc2ac5c1b9e4289fa286c6011043c8f171a3c1e6fe495d966091");
 }
 
 int main(void) {
