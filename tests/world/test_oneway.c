@@ -386,7 +386,7 @@ static void test_four_hundred_days(void **unused) {
     }
     assert_int_equal(chmod(diode.in, 0700), 0);
     diode_pass(&diode, false);
-    assert_says(world, diode.inner, LIST, "v1.example");
+    assert_true(world_finds(world, diode.inner, "v1.example")); /* by now it is too old to block */
     assert_silent(world, diode.inner, "matter list", "one-way");
     world_must(world, diode.inner, "ledger verify");
     world_close(world);
