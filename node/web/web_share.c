@@ -222,6 +222,9 @@ static void input_read(struct web_sharing *share) {
     text_cut_copy(share->file_name, sizeof share->file_name, share->name);
     share->choices.file = share->archive.name[0] ? share->archive.name : share->file_name[0] ? share->file_name : NULL;
     outer_label_path(&share->archive.label, share->name);
+    /* The user should know that the label cannot be lowered, even if it is the chosen one. */
+    if (share->archive.label.label.tlp != TLP_NONE && share->archive.label.label.tlp == send->options.tlp)
+        outer_label_tell(&share->archive.label, &(struct intake_options){.context = send, .note = on_note});
     struct bytes input = share->text;
     if (share->prose && !prose_read(share, &input)) return;
     if (!archive_apply(&share->archive, &send->options, &share->marks, reason)) {
