@@ -126,7 +126,8 @@ def go_on(a, b, c):
 PASSING = {"cause", "command", "why", "problem", "unreachable", "linked", "unlinked_reason", "card", "idle", "used", "last_used"}
 # The stored part of answers that also hold what the program computes or ships.
 STORED = {
-    "held": lambda said: [dict(each, examples=None) for each in said["entries"]],
+    # The upgrade holds back a partner's wide network.
+    "held": lambda said: [dict(each, examples=None) for each in said["entries"] if each["reason"] != "wide"],
     "look": lambda said: dict(said, seen=None),
     "matter": lambda said: [{key: each[key] for key in ("kind", "acknowledged", "acknowledged_by", "note", "deadline")}
                             for each in said["matters"]],
