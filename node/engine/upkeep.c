@@ -257,7 +257,9 @@ static bool prekey_look(struct engine *engine, uint64_t now_ms) {
     uint8_t body[8];
     if (newest) now_ms = clocks_date_ms(&clock_check(engine)->clocks, now_ms);
     if (now_ms == 0) return false;
-    if (engine->prekey_asked || !prekeys_due(engine, newest, now_ms)) return true;
+    /* A prekey of the first release has no ML-KEM key, for which partners' copies wait. */
+    const bool plain = newest && newest->id == pairs_of(engine)->without && newest->created_ms < engine->started_ms;
+    if (engine->prekey_asked || !(plain || prekeys_due(engine, newest, now_ms))) return true;
     if (gossip_own_ready(engine->gossip) != GOSSIP_OWN_READY || (newest && !publisher_open(engine, &why))) return false;
     put_be64(body, now_ms);
     engine->prekey_asked = true;

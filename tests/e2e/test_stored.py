@@ -97,7 +97,9 @@ def what_the_released_version_stored(place):
                 said = is_now.value
                 for old, new in zip(was["subscriptions"], said["subscriptions"]) if what == "subscriptions" else ():
                     new["behind"] = min(new["behind"], old["behind"])
-                check_equal(differs(was, said), [], "%s: comity %s answers as before" % (name, " ".join(words)))
+                # Each node replaces its prekey at once, since those of the first release have no ML-KEM key.
+                changes = [each for each in differs(was, said) if "/prekey/" not in each]
+                check_equal(changes, [], "%s: comity %s answers as before" % (name, " ".join(words)))
     a, b, c = nodes
     with open(os.path.join(place.dir, "expected", "recalled.id"), encoding="ascii") as file:
         recalled = file.read().strip()

@@ -224,6 +224,7 @@ void pairs_key(struct engine *engine, uint32_t prekey_id, struct bytes body) {
     pairs->asked = false;
     if (body.size != 4 + MLKEM_PUBLIC_BYTES + sizeof own->secret) {
         pairs->without = prekey_id;
+        engine->upkeep_due_ms = 0; /* which replaces that prekey */
         return;
     }
     own->prekey_id = prekey_id;
