@@ -29,8 +29,8 @@ ONLY_PLAIN = {
     "e2e/test_guide", "e2e/test_tutorials", "e2e/test_versions", "e2e/test_stored",
     "e2e/clusters/test_sink_package", "e2e/released/test_old_stories",
     "e2e/backups/test_lost_disk", "e2e/oneway/test_diode", "e2e/api/test_automate",
-    # A hook starts the program in a sandbox, in which LeakSanitizer cannot end.
-    "e2e/tools/test_webhook",
+    # A hook, or a fetch that reads a workbook, starts the program in a sandbox, in which LeakSanitizer cannot end.
+    "e2e/tools/test_webhook", "e2e/console/test_every_door",
     # Time and memory, which the sanitizers change, and code for wide registers, which they leave out.
     "unit/node/formats/test_prescan", "unit/crypto/test_mlkem_time", "e2e/test_doors",
     # Long stories. The sanitizers see their subjects in unit tests, world tests and shorter stories.
