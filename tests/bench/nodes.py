@@ -221,6 +221,8 @@ class Pair:
     def link(self, seconds=45):
         if not wait_until(lambda: self.a.linked() and self.b.linked(), seconds, 0.05):
             raise RuntimeError("the nodes do not find each other: %s" % self.b.log_tail())
+        # Copies wait for the reader's ML-KEM key, which is among its first four entries. An earlier release writes only three.
+        wait_until(lambda: self.a.log_of(self.b.name)["head"] >= 4, 3, 0.05)
 
     def caught_up(self):
         """Has B on its disk what A has?"""
