@@ -41,8 +41,8 @@ enum err keyfile_kem_seed(uint8_t out[static MLKEM_SEED_BYTES], const struct key
    not be opened again: fields of the other kind, prekeys out of order or with a wrong half. */
 enum err keyfile_seal(struct buf *out, const struct keyfile *keyfile, struct bytes passphrase, struct random *random) MUST_USE;
 
-/* The same for a root key under a phrase of at least 128 random bits, which needs no slow function. keyfile_open takes the phrase as
-   its passphrase. */
+/* The same for a root key under a phrase of at least 128 random bits, which needs no slow function. keyfile_open takes the phrase
+   as its passphrase. */
 enum err keyfile_seal_recovery(struct buf *out, const struct keyfile *keyfile, struct bytes phrase, struct random *random) MUST_USE;
 
 /* ERR_PASSPHRASE (also for a file altered in any place), ERR_FORMAT, ERR_VERSION, ERR_MEMORY. A passphrase that the file does not

@@ -260,8 +260,8 @@ static bool led_alone_from(const struct group *group, uint64_t number, const uin
     return true;
 }
 
-/* `side` has lost, but dismisses an admin in force. If its signers are no admins, it is a fork. If they are, and all that is in force
-   since is that admin's own work, then this is the fork, and has only arrived first. Returns the fork's first version. */
+/* `side` has lost, but dismisses an admin in force. If its signers are no admins, it is a fork. If they are, and all that is in
+   force since is that admin's own work, then this is the fork, and has only arrived first. Returns the fork's first version. */
 static struct group_version *fork_beside(const struct group *group, struct group_version *side) {
     struct roster roster, before;
     struct group_version *root = side;

@@ -2,8 +2,8 @@
    took the same versions, in whatever order, holds the same roster. PROTOCOL.md 5.7
 
    That alone would let an expelled admin return: it signs a rival of an earlier version, and wins because it is listed first. The
-   versions do not say which of two admins who expel each other was right. So a group that `guards` sets such a fork aside, and keeps
-   what it knew until a person chooses. */
+   versions do not say which of two admins who expel each other was right. So a group that `guards` sets such a fork aside, and
+   keeps what it knew until a person chooses. */
 #ifndef GOSSIP_GROUP_H
 #define GOSSIP_GROUP_H
 
@@ -99,8 +99,8 @@ uint64_t group_removed_ms(const struct group *group, const uint8_t agency_id[sta
 /* How many admins published a version that is not in force yet; `needed` is the threshold. 0: unknown. */
 size_t group_votes(const struct group *group, const uint8_t hash[static HASH_BYTES], size_t *needed);
 
-/* The versions that an agency has signed, but the one in force and the barred ones: what its node says again to newcomers, so that they hold what all hold.
-   Borrowed; returns how many. */
+/* The versions that an agency has signed, but the one in force and the barred ones: what its node says again to newcomers, so that
+   they hold what all hold. Borrowed; returns how many. */
 size_t group_signed(const struct group *group, const uint8_t agency_id[static AGENCY_ID_BYTES],
                     const struct group_version *out[static LIMIT_GROUP_VERSIONS]);
 

@@ -4,7 +4,8 @@
    (comma-separated names, or "*" for all). Lines that begin with "# " are comments.
 
    A further field would make the whole file invalid at a sibling of release 0.6.0. So what a client gets by name (gets.h) stands
-   among its subscriptions, as "_gets.tasks", and "_all" then replaces "*". To such a sibling these are subscriptions that it lacks. */
+   among its subscriptions, as "_gets.tasks", and "_all" then replaces "*". To such a sibling these are subscriptions that it
+   lacks. */
 #ifndef NODE_CLIENTS_H
 #define NODE_CLIENTS_H
 
@@ -49,7 +50,8 @@ bool live_subscriptions_valid(struct bytes text);
 bool live_client_follows(const struct live_client *client, struct bytes subscription);
 
 unsigned live_client_gets(const struct live_client *client);
-/* Appends the field `subscriptions` with `gets` in place of those that it has. With 0, that is the list as an operator writes it. */
+/* Appends the field `subscriptions` with `gets` in place of those that it has. With 0, that is the list as an operator writes
+   it. */
 void live_subscriptions_put(struct buf *out, struct bytes subscriptions, unsigned gets);
 /* The kind that this name of the field gives; 0: it is a subscription. */
 unsigned live_gets_named(struct bytes name);

@@ -1,10 +1,10 @@
 /* tokens: the clients that may use the web process: names, token hashes and permissions, as the lines of DIR/web.tokens. Pure. A
    token is 32 random bytes as text. Only its hash is stored, so the token is shown once. A line has these tab-separated fields:
-   name, hash, label, rights (letters: r read, w write, p --misp-published, s --sightings; capitals for --may and --gets), expiry (milliseconds, 0: none),
-   requests per second, collections ("all,green,group:nightfall" or "*"), recipients (names, "*" for all pinned agencies, "-" for
-   none) and, if the token is bound to a client certificate, the certificate's fingerprint (SHA-256, hexadecimal).
-   Every release passes over letters that it does not know, so a letter only ever gives something. A token for one tool has the
-   letters of its routes in place of r, and reads nothing at a node that does not know them.
+   name, hash, label, rights (letters: r read, w write, p --misp-published, s --sightings; capitals for --may and --gets), expiry
+   (milliseconds, 0: none), requests per second, collections ("all,green,group:nightfall" or "*"), recipients (names, "*" for all
+   pinned agencies, "-" for none) and, if the token is bound to a client certificate, the certificate's fingerprint (SHA-256,
+   hexadecimal). Every release passes over letters that it does not know, so a letter only ever gives something. A token for one
+   tool has the letters of its routes in place of r, and reads nothing at a node that does not know them.
 
    A *constituent's* token gets the findings about some networks and domains, and nothing else. Its only letter is C, and those stand
    in the place of the recipients. Its line is in a file of its own, which nodes of earlier releases neither take nor read. */

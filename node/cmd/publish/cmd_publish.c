@@ -1,5 +1,5 @@
-/* comity publish: the command's door to node/client/publish_send.h. It opens files and feeds, and hears the verdicts for its report.
-   Foreign JSON is parsed in this process and nowhere near keys or store. comity lint: the same, as a dry run. */
+/* comity publish: the command's door to node/client/publish_send.h. It opens files and feeds, and hears the verdicts for its
+   report. Foreign JSON is parsed in this process and nowhere near keys or store. comity lint: the same, as a dry run. */
 #include "node/cmd/publish/cmd_publish.h"
 
 #include "gossip/codec/pack.h"
