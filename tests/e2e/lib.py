@@ -678,7 +678,11 @@ class Place:
         for node in nodes:
             if not wait_until(node.writes, 20):
                 raise RuntimeError("%s does not write its log: %s\n%s" % (node.name, node.status(), node.log_tail()))
-        # Until a new partner's ML-KEM key has come, its copies wait and are sealed apart. A story counts on one block for all.
+        Place.keyed(*nodes)
+
+    @staticmethod
+    def keyed(*nodes):
+        """Until a new partner's ML-KEM key has come, its copies wait and are sealed apart. A story counts on one block for all."""
         current = [node for node in nodes if node.program == COMITY]
         for node in current:
             ids = {other.now()["node"] for other in current if other is not node}

@@ -153,6 +153,7 @@ def mesh(place):
     nodes = all_of.nodes
     must(all_of.linked, 60, "%d nodes are linked through their relays" % NODES, all_of.state)
     note("%d nodes, %d processes, linked after %.1f s" % (NODES, sum(len(node.pids()) for node in nodes), time.monotonic() - started))
+    place.keyed(*nodes)
 
     phase = Phase(all_of, "80 ms +-20, one after the other")
     all_of.publish(nodes[:3], ENTRIES, rate=max(5, ENTRIES // 30))

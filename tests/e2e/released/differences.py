@@ -45,6 +45,7 @@ STEPS: list[tuple[str, str, str]] = [
      'a("recall", indicator("one.example")["id"], "--reason", "x").code, 0'),
     ("test_match.py", 'a("extract", path, "--json")', 'a("extract", path, "--json", *["--encoding=utf-16be"] * ("-be" in name))'),
     ("test_match.py", 'a("lint", path, "--json")', 'a("lint", path, "--json", *["--encoding=utf-16be"] * ("-be" in name))'),
+    ("clusters/sinking.py", 'name).admit(nodes[0],', 'name).admit(nodes[0], "--gets", "personal-data",'),
     ("misp/test_api.py", "for tool in tools:", 'for tool in sorted(tools, key="pymisp".__eq__):'),  # the last one asks the MISP API
     # These asked for more than the manual promises: that no answer gains a member, that no tool's name has a hyphen, and that the
     # API never learns to unpack.
