@@ -115,6 +115,7 @@ struct fetcher_job {
     struct fetcher_seen seen;
     bool certain;
     bool afresh; /* the list is published even if it is as `seen` */
+    bool keeps;  /* a table that does not say who is hostile is read as before the upgrade (node/formats/table/events.h) */
 };
 SCHEMA_FOR(fetcher_job);
 
@@ -129,6 +130,7 @@ struct ask_fetch_done {
     bool same;    /* the server says that nothing has changed */
     bool resumes; /* it failed at a rate limit, and the next attempt goes on from there */
     struct fetcher_remarks downloading, reading;
+    struct bytes layout; /* the file that keeps this reading, if the job's `keeps` was needed */
 };
 SCHEMA_FOR(ask_fetch_done);
 

@@ -34,6 +34,8 @@ struct fetched_list {
     char refusal[FETCHER_ERROR_BYTES];
     uint64_t ended;
     struct fetcher_remarks downloading, reading;
+    /* A list that an earlier release has read by a guess keeps that reading as a layout. A matter says so while it is KEPT. */
+    enum { FETCHED_GUESSED, FETCHED_KEPT, FETCHED_SETTLED } columns;
 };
 SCHEMA_FOR(fetched_list);
 
