@@ -21,11 +21,16 @@ enum err police_seen_load(struct engine *engine) {
     return rows_get_numbers(engine->store, ROW_KEY(ROW_POLICE_SEEN), &police_seen_of(engine)->labels, 1, NULL);
 }
 
+static uint64_t bit_of_share(const struct item *share) {
+    struct object_view view = {.item = *share};
+    return walk_unwrap(&view) ? bit_of(view.item.tlp, view.item.marks) : 0;
+}
+
 void police_seen_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object) {
     struct police_seen *seen = police_seen_of(engine);
     if (engine->policy.own.police) return;
-    struct object_view view = {.item = *object->item};
-    const uint64_t bit = walk_unwrap(&view) ? bit_of(view.item.tlp, view.item.marks) : 0;
+    const struct item *item = object->item;
+    const uint64_t bit = bytes_equal_text(item->type, SHARE_TYPE) ? bit_of_share(item) : bit_of(item->tlp, item->marks);
     if ((bit & ~seen->labels) == 0) return;
     seen->labels |= bit;
     rows_put_numbers(batch, ROW_KEY(ROW_POLICE_SEEN), &seen->labels, 1);

@@ -13,8 +13,8 @@ static bool begins_line(struct bytes text, const uint8_t *at) {
 
 enum tlp typed_label(struct bytes text) {
     static const char head[] = "TLP:";
+    if (text.size == 0 || !memmem(text.data, text.size, head, sizeof head - 1)) return TLP_NONE;
     struct textlabel label = {0};
-    if (text.size == 0) return TLP_NONE;
     const uint8_t *const end = text.data + text.size;
     for (const uint8_t *at = text.data, *next; (at = memmem(at, (size_t)(end - at), head, sizeof head - 1)); at = next) {
         for (next = at + sizeof head - 1; next < end && (isupper(*next) || *next == '+');) next++;

@@ -39,8 +39,9 @@ static void particular_choose(void *context, const struct particular *particular
 }
 
 void about_particulars(const struct item *item, particular_visit *visit, void *context) {
+    if (!about_is_notice(item->type)) return;
     uint8_t room[ITEM_VALUE_BYTES_MAX];
-    const struct bytes about = about_is_notice(item->type) ? about_text(item, room) : bytes_of(NULL, 0);
+    const struct bytes about = about_text(item, room);
     if (about.size > 0 && !references_is_id(about))
         (void)!particulars_of_text(about, particular_choose, &(struct choosing){visit, context});
 }
@@ -62,6 +63,7 @@ static void born_note(void *found, const struct particular *particular) {
 }
 
 bool about_person(struct bytes type, struct bytes text) {
+    if (!about_type_may_be_person(type)) return false;
     const struct item item = {.type = type, .text = text};
     bool found = about_alert_of_person(&item);
     about_particulars(&item, born_note, &found);

@@ -17,8 +17,9 @@
 static bool is_a(const struct item *item, const char *type) { return bytes_equal_text(item->type, type); }
 
 static bool marked_personal(const struct item *item) {
+    if (item->marks.size == 0) return false;
     struct marks marks;
-    return item->marks.size > 0 && (marks_decode(&marks, item->marks) != OK || marks.personal || marks.police);
+    return marks_decode(&marks, item->marks) != OK || marks.personal || marks.police;
 }
 
 bool personal_itself(const struct item *item) {

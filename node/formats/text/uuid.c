@@ -2,6 +2,9 @@
 
 #include "node/base/texts.h"
 
+#include <ctype.h>
+#include <string.h>
+
 /* libuuid declares a function of this name too, for C strings. */
 #define uuid_parse libuuid_parse
 #include <uuid/uuid.h>
@@ -13,16 +16,17 @@ void uuid_v5(uint8_t out[static UUID_BYTES], const uint8_t space[static UUID_BYT
 
 void uuid_text(char out[static UUID_CHARS + 1], const uint8_t uuid[static UUID_BYTES]) { uuid_unparse_lower(uuid, out); }
 
-bool uuid_parse(uint8_t out[static UUID_BYTES], struct bytes text) {
-    uuid_t uuid;
-    if (text.size != UUID_CHARS || uuid_parse_range((const char *)text.data, (const char *)text.data + UUID_CHARS, uuid) != 0)
-        return false;
-    if (uuid_variant(uuid) != UUID_VARIANT_DCE || uuid_type(uuid) < 1 || uuid_type(uuid) > 8) return false;
-    uuid_copy(out, uuid);
-    return true;
+/* RFC 9562: the versions 1 to 8 of its own variant. libuuid's parser would take a tenth of a publishing command's time. */
+bool uuid_valid(struct bytes text) {
+    static const char form[] = "xxxxxxxx-xxxx-Vxxx-Nxxx-xxxxxxxxxxxx";
+    bool valid = text.size == UUID_CHARS;
+    for (size_t i = 0; valid && i < UUID_CHARS; i++) valid = form[i] == '-' ? text.data[i] == '-' : isxdigit(text.data[i]) != 0;
+    return valid && text.data[14] >= '1' && text.data[14] <= '8' && strchr("89abAB", text.data[19]);
 }
 
-bool uuid_valid(struct bytes text) { return uuid_parse((uuid_t){0}, text); }
+bool uuid_parse(uint8_t out[static UUID_BYTES], struct bytes text) {
+    return uuid_valid(text) && uuid_parse_range((const char *)text.data, (const char *)text.data + UUID_CHARS, out) == 0;
+}
 
 void uuid_lower(char out[static UUID_CHARS + 1], struct bytes uuid) {
     (void)bytes_lowered((uint8_t *)out, bytes_of(uuid.data, UUID_CHARS));

@@ -18,8 +18,8 @@ struct bytes stixid_uuid(struct bytes id) {
 }
 
 bool stixid_named(struct bytes id) {
-    struct bytes uuid = stixid_uuid(id);
-    return uuid.size > 0 && (uuid.data[VERSION_AT] == '3' || uuid.data[VERSION_AT] == '5');
+    const uint8_t version = id.size >= UUID_CHARS ? id.data[id.size - UUID_CHARS + VERSION_AT] : 0;
+    return (version == '3' || version == '5') && stixid_uuid(id).size > 0;
 }
 
 bool stixid_observable(struct bytes type) {
