@@ -195,6 +195,7 @@ struct policy_agreement {
     bool signed_by_all, terminated;
     const struct agreement *text;
     int own, other; /* the two among its parties */
+    bool suspended; /* a stolen node has signed or ended it: it permits nothing, and binds like one that is over */
 };
 
 /* An author's signed permission to pass one object on. */

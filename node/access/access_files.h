@@ -18,6 +18,10 @@ enum access_file {
     ACCESS_RIGHTS = 4,
     ACCESS_CONSTITUENTS = 5,
     ACCESS_FILE_END,
+    /* not files: this agency's word on an agreement, its place in a group, and a group's link (node/engine/siblings/bonds.h) */
+    ACCESS_AGREEMENT = 120,
+    ACCESS_GROUP = 121,
+    ACCESS_GROUP_LINK = 122,
     ACCESS_PROFILE = 123,    /* not a file: this agency's profile in a group (node/engine/siblings/profile_grants.h) */
     ACCESS_CASE_LABEL = 124, /* not a file: the lowered label of a case or record (node/engine/siblings/case_grants.h) */
     ACCESS_DEED =

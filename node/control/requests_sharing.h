@@ -128,6 +128,7 @@ struct ask_group_create {
     enum roster_history history;
     struct schema_list admins;
     uint8_t threshold;
+    struct bytes own_source; /* as in struct ask_publish */
 };
 SCHEMA_FOR(ask_group_create);
 
@@ -175,6 +176,7 @@ struct ask_group_profile {
     struct bytes name;
     bool anew; /* begin with an empty profile */
     struct bytes team, country, email, phone, release, networks, asns, domains;
+    struct bytes own_source; /* as in struct ask_publish */
 };
 SCHEMA_FOR(ask_group_profile);
 

@@ -39,7 +39,9 @@ enum fact_kind {
     /* publication: a node that lacks parts has recalled it (1 byte: 1 as an erasure, otherwise 0). publication, node: that node has
        taken the recall up (no value). */
     FACT_PUBLICATION_HANDED = 64,
-    FACT_NEWS_READ = 70, /* keyed hashes of a reader, and of the reader with the news: the key of the news (8 bytes) */
+    FACT_RESTRICTED = 66, /* keyed hashes of a value and of an object: a struct restriction, for a node that lacks the object */
+    FACT_RESTRICTED_TOLD = 67, /* two own nodes: the first has told the second all restrictions (no value) */
+    FACT_NEWS_READ = 70,       /* keyed hashes of a reader, and of the reader with the news: the key of the news (8 bytes) */
 };
 
 #endif

@@ -15,8 +15,17 @@
 struct suspended_partners {
     struct buf rows;  /* each an agency's id and one byte of bits; an agency may have several */
     struct buf since; /* each a suspended agency's id and the time of its suspension (8 bytes) */
+    struct buf bonds; /* the ids of agreements and groups that are suspended (node/engine/siblings/bonds.h) */
 };
 MODULE_STATE(suspended_partners);
+
+/* Has a stolen node bound the agency by this agreement or group, and no person has confirmed that? */
+static inline bool bond_suspended(const struct engine *engine, const uint8_t id[static HASH_BYTES]) {
+    const struct buf *bonds = &suspended_partners_of(engine)->bonds;
+    for (size_t at = 0; at < bonds->size; at += HASH_BYTES)
+        if (memcmp(bonds->data + at, id, HASH_BYTES) == 0) return true;
+    return false;
+}
 
 static inline unsigned partner_bits(const struct engine *engine, const uint8_t agency_id[static AGENCY_ID_BYTES]) {
     const struct buf *rows = &suspended_partners_of(engine)->rows;

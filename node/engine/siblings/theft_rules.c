@@ -37,6 +37,8 @@ struct theft_rule theft_rule_of_fact(unsigned kind) {
     case FACT_ENDED_ITEM:
     case FACT_RECEIPT:
     case FACT_SOURCE_ENDED:
+    case FACT_RESTRICTED:
+    case FACT_RESTRICTED_TOLD:
     /* What was published, and to whom. Recalls need it, and each copy that it leads to passes the policy. */
     case FACT_EPOCH:
     case FACT_AUDIENCE:
@@ -84,6 +86,9 @@ struct theft_rule theft_rule_of_setting(unsigned kind) {
     case ACCESS_DEED:
     case ACCESS_LISTING:
     case ACCESS_CASE_LABEL:
+    case ACCESS_AGREEMENT:
+    case ACCESS_GROUP:
+    case ACCESS_GROUP_LINK:
     case ACCESS_PROFILE:
     case ACCESS_PIN:
     case ACCESS_POLICY:
