@@ -30,9 +30,9 @@ enum role {
 
 static inline bool role_outer(int role) { return role >= ROLE_WEB && role <= ROLE_LAST; }
 /* Connections of an outer role to the engine. */
-#define ROLE_LINKS_MAX 6
+#define ROLE_LINKS_MAX 18
 static inline int role_links(int role) {
-    return role == ROLE_WEB ? 6 : role == ROLE_SSO ? 2 : role == ROLE_FETCH ? 1 : role_outer(role) ? 4 : 0;
+    return role == ROLE_WEB ? ROLE_LINKS_MAX : role == ROLE_SSO ? 2 : role == ROLE_FETCH ? 1 : role_outer(role) ? 4 : 0;
 }
 
 /* "net", "engine", "key", "web", "live", "hook", "sso", "fetch", "resolve", "token", "backup"; null outside the enum. */

@@ -11,7 +11,7 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#define LINK_POOL_MAX 4
+#define LINK_POOL_MAX 16
 struct link_pool {
     struct link watch; /* the connection on which the main thread receives change notifications */
     struct link links[LINK_POOL_MAX];

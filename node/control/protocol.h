@@ -12,7 +12,7 @@
 #include "node/control/frame.h"
 
 #define CONTROL_SOCKET_NAME "control.sock"
-#define CONTROL_CLIENTS_MAX 64
+#define CONTROL_CLIENTS_MAX 76 /* with those of the node's own processes (node/base/role.h) */
 /* flag of an item to publish: the object was generated from a value in a list or table, so it counts as already published if a
    stored object with the same id differs from it only in timestamps */
 #define CONTROL_ITEM_GENERATED 1

@@ -126,21 +126,19 @@ static void flush(struct channel *channel) {
     if (channel->fd >= 0 && channel_backlog(channel) > 0 && channel_flush(channel) != OK) channel_close(channel);
 }
 
-/* Returns true if a client's full backlog was sent in one go. Its handler may have paused for that backlog, and nothing would wake
-   it, because a channel with nothing to send is not polled for writing. */
+/* True: a client has room again. Its reply may have paused for want of it, and no event would wake that reply. */
 static bool flush_all(struct engine *engine) {
-    bool emptied = false;
+    bool again = false;
     flush(&engine->child.parent);
     flush(&engine->child.peers[ROLE_KEY]);
     flush(&engine->child.peers[ROLE_NET]);
-    for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
-        struct channel *channel = &engine->clients[i].channel;
-        if (!engine->clients[i].used || ledger_access_holds(engine, &engine->clients[i])) continue;
-        bool full = channel_backlog(channel) >= CLIENT_FULL_BYTES;
-        flush(channel);
-        emptied = emptied || (full && channel_backlog(channel) == 0);
+    for (struct client *client = engine->clients; client < engine->clients + CONTROL_CLIENTS_MAX; client++) {
+        if (!client->used || ledger_access_holds(engine, client)) continue;
+        const bool full = !client_has_room(client);
+        flush(&client->channel);
+        again = again || (full && client_has_room(client));
     }
-    return emptied;
+    return again;
 }
 
 static void poll_handle(struct engine *engine, struct pollfd *fds) {
@@ -161,7 +159,7 @@ static void poll_handle(struct engine *engine, struct pollfd *fds) {
 }
 
 uint64_t engine_due_ms(const struct engine *engine) {
-    if (engine->emptied || valueids_of(engine)->going_on) return 0;
+    if (engine->again || valueids_of(engine)->going_on) return 0;
     uint64_t due_ms = modules_due_ms(engine), core_ms = gossip_deadline(engine->gossip);
     if (core_ms < due_ms) due_ms = core_ms;
     return engine->upkeep_due_ms < due_ms ? engine->upkeep_due_ms : due_ms;
@@ -178,9 +176,10 @@ bool engine_round(struct engine *engine, int wait_ms) {
         wait_ms = (int)(due_ms - now_ms);
     int ready = poll(fds, sizeof fds / sizeof *fds, wait_ms);
     if (ready < 0) return false;
+    modules_round_begin(engine);
     poll_handle(engine, fds);
     server_progress(engine);
-    const bool emptied = flush_all(engine); /* the other processes need not wait for the modules' work */
+    const bool again = flush_all(engine); /* the other processes need not wait for the modules' work */
     if (!engine->stopping && gossip_deadline(engine->gossip) <= engine_monotonic_ms(engine)) {
         struct event event = {.kind = EVENT_TICK};
         engine_must_step(engine, &event);
@@ -189,7 +188,7 @@ bool engine_round(struct engine *engine, int wait_ms) {
     if (!engine->stopping) epochs_resume(engine);
     if (!engine->stopping) upkeep_tick(engine);
     modules_work(engine);
-    engine->emptied = flush_all(engine) || emptied;
+    engine->again = flush_all(engine) || again;
     return ready > 0 || due_ms <= now_ms;
 }
 
@@ -217,7 +216,7 @@ void engine_commands_serve(struct engine *engine, uint64_t round_ms, uint64_t *n
         poll_handle(engine, fds);
         follow_ups(engine);
         (void)flush_all(engine);
-        engine->emptied = true; /* the modules have not seen these events, so the next round must not sleep */
+        engine->again = true; /* the modules have not seen these events, so the next round must not sleep */
     }
 }
 

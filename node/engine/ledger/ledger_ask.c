@@ -11,8 +11,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#define BACKLOG_BYTES (2 * CLIENT_FULL_BYTES)
-#define HITS_MAX      4096
+#define HITS_MAX 4096
 
 /* --- rows, signed ends, own blocks --- */
 
@@ -93,7 +92,7 @@ void ledger_ask_pump(struct engine *engine, struct client *client) {
     struct blocks_walk blocks = {.client = client};
     enum err err = OK;
     bool more = true;
-    while (more && err == OK && channel_backlog(&client->channel) < BACKLOG_BYTES) {
+    while (more && err == OK && client_has_room(client)) {
         blocks.seen = 0, blocks.more = false;
         if (walk->part == LEDGER_ROWS) err = rows_pump(engine, client);
         if (walk->part == LEDGER_HEADS) err = store_disclosure_heads(engine->store, walk->next, head_answer, client);

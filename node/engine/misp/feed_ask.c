@@ -198,7 +198,7 @@ static enum err turn(struct engine *engine, struct client *client) {
     struct misp_catalogue *catalogue = catalogue_find(engine, asking->key);
     bool ready = asking->offer != NULL, done = false;
     if (!catalogue) return server_refuse(client, ERR_BUSY, "the feed's catalogue was closed meanwhile: ask again");
-    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return OK;
+    if (!client_has_room(client)) return OK;
     enum err err = ready ? OK : catalogue_await(engine, asking, catalogue, &ready);
     if (err == OK && ready && !asking->offer) err = reply_begin(engine, client, catalogue, &done);
     if (err != OK || !ready) return err;

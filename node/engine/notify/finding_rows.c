@@ -16,6 +16,7 @@
 #include <sys/param.h>
 
 #define TURN_PARTS 160 /* their marks fit into one statement */
+#define TURN_MS    8
 #define PAGE_BYTES (512 * 1024)
 #define PLACE_BITS 8 /* a place is a cursor, and the number of its part's rows that are done */
 
@@ -118,9 +119,15 @@ static enum err scan_turn(struct scan *scan, uint64_t place) {
     if (err != OK || scan->count == 0) return err;
     const struct found found = {scan->cursors, scan->count};
     struct walk walk = {.engine = scan->engine, .depth = WALK_CURRENT, .among = &found};
-    while (err == OK && walk_next(&walk, &scan->view))
-        if (finding_sight_part(&scan->sight, &scan->view))
-            err = part_scan(scan, scan->view.cursor == cursor ? place & ((1u << PLACE_BITS) - 1) : 0);
+    const uint64_t end_ms = engine_monotonic_ms(scan->engine) + TURN_MS;
+    while (err == OK && walk_next(&walk, &scan->view)) {
+        if (!finding_sight_part(&scan->sight, &scan->view)) continue;
+        err = part_scan(scan, scan->view.cursor == cursor ? place & ((1u << PLACE_BITS) - 1) : 0);
+        if (err != OK || scan->view.cursor == scan->cursors[scan->count - 1] || engine_monotonic_ms(scan->engine) < end_ms)
+            continue;
+        scan->next = (scan->view.cursor + 1) << PLACE_BITS;
+        break;
+    }
     const enum err walked = walk_end(&walk);
     return err == OK || err == ERR_BUSY ? walked : err;
 }

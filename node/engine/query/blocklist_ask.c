@@ -80,7 +80,7 @@ static enum err values_send(struct engine *engine, struct client *client) {
     struct claims *claims = &blocklists_of(engine)->claims;
     for (; reply->next < reply->count && reply->changes[reply->next].cursor == 0; reply->next++) {
         const struct blockset_value *gone = &reply->changes[reply->next];
-        if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return ERR_BUSY;
+        if (!client_has_room(client)) return ERR_BUSY;
         change_put(client, gone->key, (struct observable){.kind = (enum observable_kind)gone->kind});
     }
     for (int i = 0; i < STEP_SPANS; i++) {
@@ -119,7 +119,7 @@ static enum err go_on(struct engine *engine, struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     enum err err = OK;
-    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return OK;
+    if (!client_has_room(client)) return OK;
     if (!reply->sending && !blocklist_current(engine, reply->list))
         err = now_ms < waits_until_ms(reply) ? ERR_BUSY : blocklist_refresh(engine, reply->list, reply->goal);
     if (err == OK && !reply->sending) err = sending_begin(engine, reply);
@@ -165,7 +165,7 @@ uint64_t blocklist_ask_due_ms(const struct engine *engine) {
     uint64_t due_ms = UINT64_MAX;
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         const struct client *client = &engine->clients[i];
-        if (!client->used || client->go_on != go_on || channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) continue;
+        if (!client->used || client->go_on != go_on || !client_has_room(client)) continue;
         const uint64_t until_ms = waits_until_ms(blocklist_reply_of(client));
         if (until_ms < due_ms) due_ms = until_ms;
     }

@@ -282,7 +282,7 @@ static bool objects_take(struct verdict_reader *reader, struct client *client, u
     struct object_view view;
     struct sight sight;
     sight_open(&sight, engine, take->exit, take->selection.labels, &take->scope);
-    while (!take->more && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES && walk_next(&walk, &view)) {
+    while (!take->more && client_has_room(client) && walk_next(&walk, &view)) {
         take->more = !take->test && full(take);
         if (take->more)
             walk_back(&walk);
@@ -415,7 +415,7 @@ void fetch_pump(struct engine *engine, struct client *client) {
     struct verdict_reader reader;
     const struct verdict_turn verdicts = {take->exit, take->selection.labels, &take->scope, take->at.cursor, &take->claims_goal};
     uint64_t turn = take->looked + TURN_ITEMS;
-    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
+    if (!client_has_room(client)) return;
     if (!verdict_reader_turn(&reader, engine, &client->principal, &verdicts)) return;
     if (!take->placed && (!visibility_settle(engine) || !terms_stand(engine, take) || !place_take(engine, client))) return;
     if (take->at.gone < take->tombstone_last) tombstone_go_on(engine, client, turn);

@@ -26,7 +26,6 @@
 
 /* Local clients' queries on the stored pages. */
 
-#define FEED_BACKLOG_BYTES CLIENT_FULL_BYTES
 /* a feed with at least this many items left to read first waits for the background scan of all ids */
 #define FEED_LONG_ITEMS 20000
 /* items scanned before the feed yields to other work; needed because withheld items never fill the output queue */
@@ -194,17 +193,17 @@ static bool feed_turn(struct verdict_reader *reader, struct client *client) {
         .engine = engine, .depth = WALK_OBJECTS, .after = feed->after, .past_damage = true, .items_max = FEED_TURN_ITEMS};
     struct object_view view;
     struct sight sight;
-    bool room = channel_backlog(&client->channel) < FEED_BACKLOG_BYTES;
+    bool room = client_has_room(client);
     sight_open(&sight, engine, feed->exit, feed->selection.labels, NULL);
     while (room && walk_next(&walk, &view)) {
         if (!feed_takes(feed, &sight, &view)) continue;
         verdict_attach(reader, feed->exit, &view, &feed->stopped);
         query_object_answer(engine, client, feed->tag, &view);
-        room = ++feed->count != feed->limit && channel_backlog(&client->channel) < FEED_BACKLOG_BYTES;
+        room = ++feed->count != feed->limit && client_has_room(client);
     }
     walk_leave(&walk);
     feed->after = walk.after;
-    feed->going = room && !walk.done; /* without room, it continues when the client has read its backlog */
+    feed->going = !walk.done;
     /* A feed that follows new objects stays open, unless it has to say that it missed some. */
     return (feed->limit != 0 && feed->count == feed->limit) || (walk.done && (!feed->follow || server_missed(client) != OK));
 }

@@ -36,7 +36,7 @@ struct feed_state {
     /* before this feed continues, the node must have read what the indicators up to this cursor say about their values, so that the
        feed's verdicts are current; set by verdict_reader_turn */
     uint64_t claims_goal;
-    bool going; /* the feed only paused to let other work run, and can continue at once */
+    bool going; /* the feed has more to send; otherwise it waits for new objects, or for the scan of ids */
 };
 
 /* The state of an unfinished reply to an ASK_PAGE. */

@@ -252,8 +252,7 @@ void query_page_pump(struct engine *engine, struct client *client) {
                         .items_max = TURN_ITEMS,
                         .skip = cursor_worth,
                         .context = &deciding};
-    while (fits && server_missed(client) == OK && channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES &&
-           walk_next(&walk, &view))
+    while (fits && server_missed(client) == OK && client_has_room(client) && walk_next(&walk, &view))
         fits = item_take(engine, client, &deciding, &view);
     if (!fits) walk_back(&walk);
     const enum err err = walk_end(&walk);

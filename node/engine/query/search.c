@@ -78,7 +78,7 @@ void search_pump(struct engine *engine, struct client *client) {
     const struct search_reply *reply = search_reply_of(client);
     struct pack_reader kept = pack_reader_of(bytes_of_buf(&reply->terms));
     struct terms terms = {0};
-    if (channel_backlog(&client->channel) >= TURNS_BACKLOG_BYTES) return;
+    if (!client_has_room(client)) return;
     while (terms.count < reply->term_count && ledger_asked_read(&terms.list[terms.count], &kept)) terms.count++;
     const uint64_t shown = turn_take(engine, client, &terms);
     if (shown > 0) {

@@ -6,10 +6,16 @@
 #include "node/engine/query/fetch.h"
 #include "node/engine/query/query.h"
 
+/* Has the client a long reply that has more to send? */
+static bool has_more(const struct client *client) {
+    const struct query_client *query = query_client_of(client);
+    return (query->feed.active && query->feed.going) || query->page.active || ledger_client_of(client)->walk.active ||
+           fetch_client_of(client)->take.active || search_reply_of(client)->active;
+}
+
+/* A feed that waits looks in each round whether its wait is over. */
 static bool asks_long(const struct client *client) {
-    return client->used &&
-           (query_client_of(client)->feed.active || ledger_client_of(client)->walk.active || query_client_of(client)->page.active ||
-            fetch_client_of(client)->take.active || search_reply_of(client)->active);
+    return client->used && (query_client_of(client)->feed.active || has_more(client));
 }
 
 static void turn_take(struct engine *engine, struct client *client) {
@@ -39,15 +45,7 @@ void turns_take(struct engine *engine) {
 }
 
 bool turns_busy(const struct engine *engine) {
-    bool busy = turns_of(engine)->left;
-    for (size_t i = 0; i < CONTROL_CLIENTS_MAX && !busy; i++) {
-        const struct client *client = &engine->clients[i];
-        bool reads = channel_backlog(&client->channel) < TURNS_BACKLOG_BYTES;
-        busy =
-            client->used &&
-            ((query_client_of(client)->feed.active && query_client_of(client)->feed.going) ||
-             ((query_client_of(client)->page.active || fetch_client_of(client)->take.active || search_reply_of(client)->active) &&
-              reads));
-    }
-    return busy;
+    for (const struct client *client = engine->clients; client < engine->clients + CONTROL_CLIENTS_MAX; client++)
+        if (client->used && has_more(client) && client_has_room(client)) return true;
+    return turns_of(engine)->left;
 }

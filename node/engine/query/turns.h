@@ -9,8 +9,7 @@
 #include <stdbool.h>
 #include <stddef.h>
 
-#define TURNS_MS            4
-#define TURNS_BACKLOG_BYTES (512 * 1024) /* a long reply pauses while this many bytes wait for its client to read them */
+#define TURNS_MS 4
 
 struct engine;
 

@@ -10,8 +10,7 @@
 
 struct engine;
 
-/* A handler that replies in parts pauses when at least this many bytes are queued, and continues when the client has read. */
-#define CLIENT_FULL_BYTES  (256 * 1024)
+#define CLIENT_FULL_BYTES  (512 * 1024)        /* see client_has_room */
 #define CLIENT_WORDS_BYTES REFUSAL_WORDS_BYTES /* size of the message in an ERROR reply */
 
 struct client {
@@ -39,5 +38,8 @@ struct client {
     bool closing;
 };
 static_assert(offsetof(struct client, states) == 0, "state.h finds the states there");
+
+/* A handler that replies in parts pauses while this is false. The loop runs another round as soon as the client has read enough. */
+static inline bool client_has_room(const struct client *client) { return channel_backlog(&client->channel) < CLIENT_FULL_BYTES; }
 
 #endif

@@ -67,8 +67,9 @@ void modules_client_left(struct engine *engine, struct client *client) {
         if (module->left) module->left(engine, client);
 }
 
+void modules_round_begin(struct engine *engine) { engine->wake_ms = UINT64_MAX; }
+
 void modules_work(struct engine *engine) {
-    engine->wake_ms = UINT64_MAX;
     EACH_MODULE (module, engine->modules)
         if (module->work && !engine->stopping) module->work(engine);
 }

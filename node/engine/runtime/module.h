@@ -146,7 +146,8 @@ void modules_end(struct engine *engine, const struct modules *modules); /* frees
 enum err modules_client_new(const struct modules *modules, struct client *client) MUST_USE;
 void modules_client_end(const struct modules *modules, struct client *client);
 void modules_client_left(struct engine *engine, struct client *client);
-void modules_work(struct engine *engine); /* calls each module's `work`; stops early if the engine is stopping */
+void modules_round_begin(struct engine *engine); /* forgets what engine_wake_at was told in the round before */
+void modules_work(struct engine *engine);        /* calls each module's `work`; stops early if the engine is stopping */
 /* the earliest monotonic time at which a module has work due; 0 if a module is busy */
 uint64_t modules_due_ms(const struct engine *engine);
 void modules_stored(struct engine *engine, uint64_t ticket);

@@ -155,9 +155,7 @@ struct engine {
     bool unbriefed;          /* for at least as long: no objects are disclosed (restoring/briefing.h) */
     uint64_t verify_numbers; /* counter that numbers the consistency checks with partners */
     bool stopping;
-    /* a client's full queue of replies was sent in one go; its request's handler may have paused because of that queue, so the
-       engine's loop must start the next round without sleeping */
-    bool emptied;
+    bool again;       /* a reply that had paused has room again, or the modules have not seen an event: the loop must not sleep */
     int landlock_abi; /* the kernel's Landlock version, queried before entering the sandbox */
     int exit_code;
 };
@@ -168,8 +166,8 @@ static inline uint64_t engine_wall_ms(const struct engine *engine) { return cloc
 static inline uint64_t engine_monotonic_ns(const struct engine *engine) { return clock_monotonic_ns_of(engine->clock); }
 static inline uint64_t engine_monotonic_ms(const struct engine *engine) { return engine_monotonic_ns(engine) / 1000000u; }
 
-/* For a module's `work`: the loop runs its next round at this monotonic time at the latest. The request lasts for one round, so a
-   module that is still waiting repeats it each time. */
+/* The loop runs its next round at this monotonic time at the latest. The request lasts for one round, so a module's `work` or a
+   deferred reply (server_later) that is still waiting repeats it each time. */
 static inline void engine_wake_at(struct engine *engine, uint64_t monotonic_ms) {
     if (monotonic_ms < engine->wake_ms) engine->wake_ms = monotonic_ms;
 }

@@ -92,6 +92,7 @@ static void the_earliest_module_wakes_the_loop(void **state) {
     (void)state;
     struct engine *engine = engine_make();
     timer_of(engine)->due_ms = other_timer_of(engine)->due_ms = UINT64_MAX;
+    modules_round_begin(engine);
     modules_work(engine);
     assert_int_equal(modules_due_ms(engine), UINT64_MAX);
     timer_of(engine)->due_ms = 500;
@@ -112,9 +113,14 @@ static void a_request_to_wake_lasts_one_round_whichever_module_makes_it(void **s
     for (size_t i = 0; i < sizeof rounds / sizeof *rounds; i++) {
         timer_of(engine)->wake_ms = rounds[i][0];
         other_timer_of(engine)->wake_ms = rounds[i][1];
+        modules_round_begin(engine);
         modules_work(engine);
         assert_int_equal(modules_due_ms(engine), rounds[i][2]);
     }
+    modules_round_begin(engine);
+    engine_wake_at(engine, 200); /* as a deferred reply does, before the modules work */
+    modules_work(engine);
+    assert_int_equal(modules_due_ms(engine), 200);
     engine_drop(engine);
 }
 
