@@ -90,6 +90,7 @@ static const struct {
     [FATE_PERSONAL] = {"personal", "an account is personal data"},
     [FATE_STRICTER] = {"stricter", "the words for its member name a restricted value"},
     [FATE_REFUSED] = {"refused", "its member may not get it"},
+    [FATE_UNREAD] = {"unread", "its AS number or name cannot be read, and could choose another member"},
 };
 
 const char *finding_fate_name(enum finding_fate fate) { return fates[fate].name; }

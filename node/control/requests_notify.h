@@ -48,6 +48,7 @@ enum finding_fate {
     FATE_PERSONAL,
     FATE_STRICTER,
     FATE_REFUSED,
+    FATE_UNREAD,
     FATE_COUNT
 };
 const char *finding_fate_name(enum finding_fate fate); /* "unrouted" */

@@ -35,6 +35,7 @@
 
 #include "node/access/access_files.h"
 #include "node/base/dir.h"
+#include "node/base/zone.h"
 #include "node/formats/text/encoding.h"
 #include "node/process/landlock.h"
 
@@ -415,6 +416,7 @@ enum err sandbox_enter_mixed(enum role role, const char *const *folders, size_t 
             (struct landlock_path){folders[i], LANDLOCK_READ | (read_only >> i & 1 ? 0 : LANDLOCK_WRITE), role != ROLE_ENGINE};
     if (role == ROLE_ENGINE && count == 1) count = engine_paths(paths);
     if (role == ROLE_ENGINE || role == ROLE_WEB) encoding_load(role == ROLE_WEB);
+    if (role == ROLE_WEB) zones_load();
     limits_set(role);
     if (prctl(PR_SET_DUMPABLE, 0) != 0 || prctl(PR_SET_NO_NEW_PRIVS, 1, 0, 0, 0) != 0) {
         snprintf(why, 256, "prctl: %s", strerror(errno));

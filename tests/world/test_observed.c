@@ -1,5 +1,6 @@
 /* Values seen in an agency's own logs: what happens when an indicator arrives later, and how authors learn how often theirs
    matched. */
+#include "node/base/moment.h"
 #include "tests/world/world.h"
 
 #include <dirent.h>
@@ -166,8 +167,29 @@ static void told(void **state) {
     world_close(world);
 }
 
+/* Lines of several days, in any order. One without a date goes on with the day of the one before. */
+static void own_days(void **state) {
+    (void)state;
+    struct world *world = world_open(1, 4);
+    const unsigned long long now = world_now_ms(world) / SECOND, day = DAY / SECOND;
+    char log[400];
+    world_must(world, A, "observed start --purpose 'find break-ins' --days 30");
+    snprintf(log, sizeof log, "%llu both.example\n%llu ancient.example\n%llu both.example\n next.example\n%llu first.example\n",
+             now - 9 * day, now - 40 * day, now - 3 * day, now - 9 * day);
+    assert_int_equal(world_ask(world, A, "match --remember %s", world_file(world, "log", log)), 1);
+    assert_non_null(strstr(world_blamed(world), "not remembered"));
+    assert_non_null(strstr(world_must(world, A, "observed look both.example --json"), "\"days\":2"));
+    assert_int_equal(world_ask(world, A, "observed look ancient.example"), 1);
+    char erased[MOMENT_TEXT_BYTES];
+    moment_text(erased, (now - 3 * day) * SECOND);
+    world_must(world, A, "observed erase %.10s", erased);
+    assert_int_equal(world_ask(world, A, "observed look next.example"), 1);
+    world_must(world, A, "observed look first.example");
+    world_close(world);
+}
+
 int main(void) {
-    const struct CMUnitTest tests[] = {world_test(seen_before), world_test(ends), world_test(joined), world_test(read_again),
-                                       world_test(told)};
+    const struct CMUnitTest tests[] = {world_test(seen_before), world_test(ends), world_test(joined),
+                                       world_test(read_again),  world_test(told), world_test(own_days)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

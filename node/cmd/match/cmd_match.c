@@ -245,9 +245,8 @@ static bool node_back(struct matching *matching, enum outcome *outcome) {
    report to authors (--tell). */
 static enum outcome hand_in(struct matching *matching, bool now) {
     enum outcome outcome = OUTCOME_SUCCESS;
-    bool fresh = false;
-    if (matching->remembers) outcome = match_remember_hand(&matching->remember, now, &fresh);
-    for (size_t i = 0; i < matching->logs.count && matching->remembers && matching->remember.counts.count == 0; i++) {
+    if (matching->remembers) outcome = match_remember_hand(&matching->remember, now);
+    for (size_t i = 0; i < matching->logs.count && matching->remembers && matching->remember.kept == 0; i++) {
         struct match_log *log = matching->logs.list[i];
         if (outcome == OUTCOME_SUCCESS) outcome = match_place_keep(&log->place, &matching->remember, &log->input);
     }
@@ -260,21 +259,32 @@ static enum outcome hand_in(struct matching *matching, bool now) {
 
 /* Searches complete lines of a log for stored values, and prints the matches. `again`: an earlier run with --remember has already
    recorded the values in these lines, so they are not recorded twice. */
-static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
+static enum outcome run_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
     enum outcome outcome;
     uint64_t count;
-    if (lines.size == 0) return OUTCOME_SUCCESS;
+    const struct match_day *day = again ? NULL : matching->remember.current;
     matching->again = again;
-    match_scan_remember(matching->scan, matching->remembers && !again ? matching->remember.key : NULL);
+    match_scan_remember(matching->scan, day ? day->key : NULL);
+    if (day) log->place.day = MAX(log->place.day, day->day);
     do {
         if (!match_scan_run(matching->scan, lines, &count)) return open_fail(matching, log->name, ERR_MEMORY);
         outcome = hits_print(matching, log);
         if (outcome == OUTCOME_SUCCESS && matching->own_scan) outcome = own_print(matching, log, lines);
     } while (node_back(matching, &outcome));
-    for (size_t i = 0; i < MATCH_PARTS_MAX && matching->remembers && !again && outcome == OUTCOME_SUCCESS; i++)
+    for (size_t i = 0; i < MATCH_PARTS_MAX && day && outcome == OUTCOME_SUCCESS; i++)
         outcome = match_remember_add(&matching->remember, match_scan_met(matching->scan, i));
     /* do not count an unterminated last line: its rest comes in the next chunk, under the same number */
     log->input.lines += count - (lines.data[lines.size - 1] != '\n');
+    return outcome;
+}
+
+static enum outcome lines_look(struct matching *matching, struct match_log *log, struct bytes lines, bool again) {
+    enum outcome outcome = OUTCOME_SUCCESS;
+    for (size_t size = lines.size; outcome == OUTCOME_SUCCESS && lines.size > 0;
+         lines = bytes_of(lines.data + size, lines.size - size)) {
+        if (matching->remembers && !again) outcome = match_remember_lines(&matching->remember, lines, &log->place.dated, &size);
+        if (outcome == OUTCOME_SUCCESS) outcome = run_look(matching, log, bytes_of(lines.data, size), again);
+    }
     return outcome;
 }
 
@@ -344,6 +354,10 @@ static enum outcome match(struct matching *matching) {
     if (matching->quiet > 0)
         (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
                            "hits left out as context only or harmless: %" PRIu64 "; --all shows them", matching->quiet);
+    if (matching->remember.too_old_lines > 0)
+        (void)command_fail(matching->invocation, OUTCOME_SUCCESS,
+                           "lines not remembered, because they are older than the days that `comity observed show` names: %" PRIu64,
+                           matching->remember.too_old_lines);
     if (failed != OUTCOME_SUCCESS) return failed;
     return matching->found > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
@@ -415,7 +429,7 @@ static const struct command_option options[] = {
     {"all", NULL, "also match values that are context only or harmless: revoked, benign, never to be blocked, or in no indicator"},
     {"remember", NULL,
      "let the node remember all values in the lines, for indicators that arrive later (`comity observed --help`)"},
-    {"day", "DAY", "remember: the date of the lines, such as 2031-01-31; today by default"},
+    {"day", "DAY", "remember: the date of all lines, such as 2031-01-31; by default each line's own, or else today"},
     {"tell", NULL,
      "send authors an approximate count of matches, for indicators confirmed here (`comity sighting ID --opinion agree`) or whose "
      "author the policy file lists under tell_sightings; never for popular names"},

@@ -65,8 +65,8 @@ enum outcome match_place_keep(struct match_place *place, struct match_remember *
     enum outcome outcome;
     do {
         outcome = client_exchange(&remember->client,
-                                  QUESTION(OBSERVED, ask_observed_read, remember->day, bytes_of(start, sizeof start), place->at),
-                                  NULL, NULL, NULL);
+                                  QUESTION(OBSERVED, ask_observed_read, place->day, bytes_of(start, sizeof start), place->at), NULL,
+                                  NULL, NULL);
     } while (match_logs_await(remember->logs, &remember->client, outcome));
     return outcome;
 }

@@ -17,6 +17,8 @@ struct match_place {
     size_t head_size;
     /* number of bytes at the start of the log whose values an earlier run of `comity match --remember` has already recorded */
     uint64_t known;
+    uint32_t dated;    /* as for match_remember_lines */
+    uint32_t day;      /* the latest that has its lines; the node forgets the offset with that day */
     uint64_t at, kept; /* at: the offset up to which the log file has been read. kept: the offset that the node has stored for it */
 };
 

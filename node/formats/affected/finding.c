@@ -102,10 +102,20 @@ void finding_essence(struct buf *out, const struct finding *row) {
     buf_put_u64(out, columns);
 }
 
+struct bytes finding_cell(const struct finding *row, const char *name) {
+    for (size_t i = 0; i < row->column_count; i++)
+        if (bytes_equal_text(row->columns[i].name, name)) return row->columns[i].value;
+    return bytes_of(NULL, 0);
+}
+
+struct bytes finding_own_name(const struct finding *row) {
+    return bytes_equal(finding_cell(row, FINDING_REVERSE), row->name) ? bytes_of(NULL, 0) : row->name;
+}
+
 struct bytes finding_domain(const struct finding *row, uint8_t room[static FINDING_DOMAIN_BYTES]) {
     struct arena arena = {0};
     struct observable domain;
-    struct bytes found = row->name;
+    struct bytes found = finding_own_name(row);
     const char *why;
     size_t at = row->account.size;
     while (at > 0 && row->account.data[at - 1] != '@') at--;

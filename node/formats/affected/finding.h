@@ -47,7 +47,16 @@ void finding_place(struct finding *row, uint8_t room[static ADDRESS_IPV6_BYTES],
 bool finding_valid(const struct finding *row);
 /* Appends bytes that are equal for two rows if they say the same, in whichever order of columns. */
 void finding_essence(struct buf *out, const struct finding *row);
-/* The domain that answers for the row: that of an e-mail address, or else the host's name. May be empty, or lie in `room`. */
+
+/* Three cells say something about the row's own fields, and so keep their meaning in every export. */
+#define FINDING_REVERSE     "reverse_dns" /* if it repeats `name`, whoever holds the address has chosen that name */
+#define FINDING_UNREAD_ASN  "unread_asn"  /* what the report has in the place of an AS number */
+#define FINDING_UNREAD_NAME "unread_name"
+/* Empty: the row has no such cell. */
+struct bytes finding_cell(const struct finding *row, const char *name);
+/* The name whose owner is affected: empty for a reverse name. */
+struct bytes finding_own_name(const struct finding *row);
+/* The domain that answers for the row: that of an e-mail address, or else its own name. May be empty, or lie in `room`. */
 #define FINDING_DOMAIN_BYTES 256
 struct bytes finding_domain(const struct finding *row, uint8_t room[static FINDING_DOMAIN_BYTES]);
 

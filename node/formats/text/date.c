@@ -7,13 +7,14 @@
 #include "node/base/moment.h"
 #include "node/formats/text/month_words.h"
 #include "node/formats/text/passport.h"
+#include "node/formats/text/zone_words.h"
 
 #include <stdio.h>
 #include <string.h>
 #include <time.h>
 #include <unistr.h>
 
-#define TEXT_BYTES_MAX 64
+#define TEXT_BYTES_MAX 96
 
 /* The unread part of a text. */
 struct reader {
@@ -65,7 +66,18 @@ static unsigned month_word(struct reader *reader) {
 
 static unsigned whole_year(unsigned year, unsigned digits) { return digits > 2 ? year : year + (year < 70 ? 2000 : 1900); }
 
-/* Reads a date whose month is a word: "Wed, 02 Dec 2026", "31-Jan-2031", "January 31st, 2031". */
+/* `date` writes the year last, behind the time and the zone. */
+static unsigned year_read(struct reader *reader, unsigned *out) {
+    struct reader trial = *reader;
+    const unsigned digits = number(&trial, 4, out);
+    if (digits > 2 || !take(&trial, ':')) return number(reader, 4, out);
+    if (reader->end - trial.at < 7 || reader->end[-5] != ' ') return 0;
+    trial.at = reader->end - 4;
+    reader->end -= 5;
+    return number(&trial, 4, out) == 4 ? 4 : 0;
+}
+
+/* Reads a date whose month is a word: "Wed, 02 Dec 2026", "31-Jan-2031", "31/Jan/2031", "January 31st, 2031". */
 static bool worded(struct reader *reader, struct day *out) {
     static const char *const endings[] = {"st", "nd", "rd", "th", "er"};
     struct reader trial = *reader;
@@ -82,11 +94,11 @@ static bool worded(struct reader *reader, struct day *out) {
         if (trial.end - trial.at >= 2 && memcmp(trial.at, endings[i], 2) == 0) trial.at += 2;
     (void)take(&trial, '.');
     blanks(&trial);
-    (void)take(&trial, '-');
+    if (!take(&trial, '-')) (void)take(&trial, '/');
     if (!month_first && (out->month = month_word(&trial)) == 0) return false;
     blanks(&trial);
-    (void)take(&trial, '-');
-    digits = number(&trial, 4, &out->year);
+    if (!take(&trial, '-')) (void)take(&trial, '/');
+    digits = year_read(&trial, &out->year);
     if (digits != 2 && digits != 4) return false;
     out->year = whole_year(out->year, digits);
     *reader = trial;
@@ -117,67 +129,86 @@ static enum date_said numbered(struct reader *reader, enum date_order order, str
     return order != DATE_ORDER_UNKNOWN || parts[0] == parts[1] ? DATE_GOOD : DATE_UNCLEAR;
 }
 
-/* Reads a time zone ("+02:00", "-0600", "Z", "UTC", "GMT", also in brackets) as seconds east of Greenwich. */
-static bool zone(struct reader *reader, long *east) {
-    unsigned hours, minutes = 0;
-    bool bracket = take(reader, '(');
-    *east = 0;
-    for (size_t i = 0; i < 3; i++) {
-        static const char *const names[] = {"utc", "gmt", "z"};
-        size_t size = strlen(names[i]), same = 0;
-        while (same < size && reader->at + same < reader->end && ascii_lower(reader->at[same]) == (uint8_t)names[i][same]) same++;
-        if (same < size) continue;
-        reader->at += size;
-        return !bracket || take(reader, ')');
-    }
-    bool minus = take(reader, '-');
-    if (!minus && !take(reader, '+')) return !left(reader) && !bracket;
-    unsigned digits = number(reader, 4, &hours);
-    if (digits == 4) {
-        minutes = hours % 100;
-        hours /= 100;
-    }
-    if (digits == 2 && take(reader, ':') && number(reader, 2, &minutes) != 2) return false;
-    *east = (minus ? -1 : 1) * (long)(hours * 3600 + minutes * 60);
-    return (digits == 2 || digits == 4) && hours <= 14 && minutes < 60;
+/* Reads the rest as a zone. Without one, *zone stays. */
+static bool zone_read(struct reader *reader, struct zone *zone) {
+    const struct bytes rest = bytes_of(reader->at, (size_t)(reader->end - reader->at));
+    struct zone stated = {0};
+    reader->at = reader->end;
+    if (rest.size > 0 && !zone_words_read(&stated, rest)) return false;
+    if (stated.known) *zone = stated;
+    return true;
 }
 
-/* Reads the time after a date, if there is one, and the zone after that. */
-static bool clock_time(struct reader *reader, struct tm *out, unsigned *ms, long *east) {
-    unsigned hour, minute, second = 0, weight = 100;
-    *ms = 0;
-    *east = 0;
-    if (!take(reader, 'T')) blanks(reader);
-    if (!left(reader)) return true;
-    if (!digit(*reader->at)) return zone(reader, east);
-    if (number(reader, 2, &hour) == 0 || !take(reader, ':') || number(reader, 2, &minute) != 2) return false;
-    if (take(reader, ':') && number(reader, 2, &second) != 2) return false;
-    if (take(reader, '.') || take(reader, ','))
-        for (; left(reader) && digit(*reader->at); weight /= 10) *ms += weight * (unsigned)(*reader->at++ - '0');
-    blanks(reader);
-    if (reader->end - reader->at >= 2 && ascii_lower(reader->at[1]) == 'm' &&
-        (ascii_lower(*reader->at) == 'a' || ascii_lower(*reader->at) == 'p')) {
-        if (hour < 1 || hour > 12) return false;
-        hour = hour % 12 + (ascii_lower(*reader->at) == 'p' ? 12 : 0);
-        reader->at += 2;
-        blanks(reader);
+/* Reads "9:41", "09:41:07" or "094107". */
+static bool clock_digits(struct reader *reader, struct tm *out) {
+    unsigned hour, minute = 0, second = 0;
+    const unsigned digits = number(reader, 6, &hour);
+    if (digits == 6) {
+        second = hour % 100;
+        minute = hour / 100 % 100;
+        hour /= 10000;
+    } else if (digits == 0 || digits > 2 || !take(reader, ':') || number(reader, 2, &minute) != 2 ||
+               (take(reader, ':') && number(reader, 2, &second) != 2)) {
+        return false;
     }
     out->tm_hour = (int)hour;
     out->tm_min = (int)minute;
     out->tm_sec = (int)second;
-    return hour < 24 && minute < 60 && second <= 60 && zone(reader, east);
+    return hour < 24 && minute < 60 && second <= 60;
 }
 
-/* Parses a Unix time: seconds or milliseconds since 1970, as ten or thirteen digits. A spreadsheet may have added a ".0". */
-static bool epoch(struct bytes text, uint64_t *out_ms) {
-    size_t size = 0;
+static unsigned fraction_ms(struct reader *reader) {
+    unsigned ms = 0;
+    if (take(reader, '.') || take(reader, ','))
+        for (unsigned weight = 100; left(reader) && digit(*reader->at); weight /= 10)
+            ms += weight * (unsigned)(*reader->at++ - '0');
+    return ms;
+}
+
+/* Reads the rest of a text after its date: a time, if there is one, and the zone after that. */
+static bool clock_time(struct reader *reader, struct tm *out, struct date_told *told, struct zone *zone) {
+    if (!take(reader, 'T') && !take(reader, ':') && !take(reader, '_')) blanks(reader);
+    told->timed = left(reader) && digit(*reader->at);
+    if (!told->timed) return zone_read(reader, zone);
+    if (!clock_digits(reader, out)) return false;
+    told->ms = fraction_ms(reader);
+    blanks(reader);
+    const struct bytes rest = bytes_of(reader->at, (size_t)(reader->end - reader->at));
+    const bool late = bytes_begins_any_case(rest, "pm"), halved = late || bytes_begins_any_case(rest, "am");
+    if (halved && !(rest.size > 2 && letter(rest.data[2]))) {
+        if (out->tm_hour < 1 || out->tm_hour > 12) return false;
+        out->tm_hour = out->tm_hour % 12 + (late ? 12 : 0);
+        reader->at += 2;
+    }
+    if (bytes_begins(rest, "Uhr")) reader->at += 3;
+    blanks(reader);
+    return zone_read(reader, zone);
+}
+
+/* Parses seconds or milliseconds since 1970, as ten or thirteen digits. A spreadsheet may have added a ".0". If the text is `sure`
+   to be a time, also fractions, microseconds, nanoseconds, and the 18 digits of Windows. */
+static bool epoch(struct bytes text, bool sure, uint64_t *out_ms) {
+    struct reader reader = {text.data, text.data + text.size};
     uint64_t value = 0;
-    for (; size < text.size && digit(text.data[size]) && size < 14; size++) value = value * 10 + (uint64_t)(text.data[size] - '0');
-    for (size_t i = size; i < text.size; i++)
-        if (text.data[i] != (i == size ? '.' : '0')) return false;
-    *out_ms = size == 10 ? value * 1000 : value;
+    while (left(&reader) && digit(*reader.at) && reader.at < text.data + 19) value = value * 10 + (uint64_t)(*reader.at++ - '0');
+    const size_t size = (size_t)(reader.at - text.data);
+    const unsigned ms = left(&reader) && *reader.at == '.' ? fraction_ms(&reader) : 0;
+    const uint64_t windows_ms = 11644473600000; /* it counts from 1601, in 100 ns */
+    if (left(&reader) || (!sure && (ms > 0 || size > 13)) || (size == 18 && value / 10000 < windows_ms)) return false;
+    *out_ms = size == 10 ? value * 1000 + ms : size == 16 ? value / 1000 : size == 19 ? value / 1000000 : value;
+    if (size == 18) *out_ms = value / 10000 - windows_ms;
     if (*out_ms == 0) *out_ms = 1; /* turn time 0 into 1 ms, because the caller takes 0 for "no time" */
-    return size == 10 || size == 13;
+    return size == 10 || size == 13 || size == 16 || size == 18 || size == 19;
+}
+
+/* Reads "20310131", which a time may follow without a sign. */
+static bool compact(struct reader *reader, struct day *out) {
+    struct reader trial = {reader->at, reader->end - reader->at >= 8 ? reader->at + 8 : reader->at};
+    unsigned value;
+    if (number(&trial, 8, &value) != 8) return false;
+    *out = (struct day){value / 10000, value / 100 % 100, value % 100};
+    reader->at = trial.at;
+    return true;
 }
 
 /* Returns the date with Western digits and plain spaces, without the marks of a text's direction, and without a last word for
@@ -202,51 +233,66 @@ static struct bytes plain_of(uint8_t room[static TEXT_BYTES_MAX], struct bytes t
     return text;
 }
 
-/* Parses a date with an optional time. `whole_day` tells the caller that the text has no time. */
-static enum date_said parse(uint64_t *out_ms, struct bytes text, enum date_order order, enum date_order *proved, bool *whole_day) {
-    struct reader reader;
+/* Reads the forms that nearly all reports have: RFC 3339 in UTC, and the same with a space and without a zone. */
+static bool quickly(struct date_told *out, struct bytes text, struct zone zone) {
+    char whole[] = "2026-01-31T12:00:00Z";
+    const size_t size = sizeof whole - 2;
+    const bool bare = text.size == size && !zone.rules && zone.east == 0;
+    out->zoned = !bare || zone.known;
+    if (!bare && !(text.size == size + 6 && memcmp(text.data + size, "+00:00", 6) == 0)) return moment_parse(&out->ms, text);
+    memcpy(whole, text.data, size);
+    if (whole[10] == ' ') whole[10] = 'T';
+    return moment_parse(&out->ms, bytes_of_text(whole));
+}
+
+/* `sure`: the text is known to be a time. */
+static enum date_said parse(struct date_told *out, struct bytes text, enum date_order order, struct zone zone, bool sure) {
     struct day day = {0};
-    unsigned ms;
-    long east;
-    *whole_day = false;
-    if (moment_parse(out_ms, text)) return DATE_GOOD;
     uint8_t room[TEXT_BYTES_MAX];
+    *out = (struct date_told){.timed = true};
+    if (quickly(out, text, zone)) return DATE_GOOD;
     text = plain_of(room, blanks_off(text));
-    reader = (struct reader){text.data, text.data + text.size};
+    if (bytes_begins(text, "[") && bytes_ends(text, "]")) text = bytes_of(text.data + 1, text.size - 2);
+    struct reader reader = {text.data, text.data + text.size};
+    out->zoned = true;
     if (text.size < 6) return DATE_NONE;
-    if (epoch(text, out_ms)) return DATE_GOOD;
-    enum date_said said = worded(&reader, &day) ? DATE_GOOD : numbered(&reader, order, &day, proved);
+    if (epoch(text, sure, &out->ms)) return DATE_GOOD;
+    const bool read = worded(&reader, &day) || (sure && compact(&reader, &day));
+    const enum date_said said = read ? DATE_GOOD : numbered(&reader, order, &day, &out->proved);
     if (said == DATE_NONE || day.month < 1 || day.month > 12 || day.day < 1 || day.year < 1900) return DATE_NONE;
-    struct tm tm = {.tm_year = (int)day.year - 1900, .tm_mon = (int)day.month - 1, .tm_mday = (int)day.day}, back;
-    *whole_day = !left(&reader);
-    if (!clock_time(&reader, &tm, &ms, &east) || left(&reader)) return DATE_NONE;
-    time_t seconds = timegm(&tm);
-    /* Refuse an impossible date, such as 31 April. */
-    if (!gmtime_r(&seconds, &back) || back.tm_mon != (int)day.month - 1) return DATE_NONE;
-    int64_t total = ((int64_t)seconds - east) * 1000 + ms;
-    *out_ms = total < 1 ? 1 : (uint64_t)total;
+    struct tm tm = {.tm_year = (int)day.year - 1900, .tm_mon = (int)day.month - 1, .tm_mday = (int)day.day};
+    int64_t seconds;
+    out->ms = 0;
+    if (!clock_time(&reader, &tm, out, &zone)) return DATE_NONE;
+    out->twice = !zone_to_utc(&seconds, &zone, timegm(&tm)) && out->timed;
+    out->zoned = zone.known;
+    if (tm.tm_mon != (int)day.month - 1) return DATE_NONE; /* an impossible date, such as 31 April */
+    const int64_t total = seconds * 1000 + (int64_t)out->ms;
+    out->ms = total < 1 ? 1 : (uint64_t)total;
     return said;
 }
 
+enum date_said date_read(struct date_told *out, struct bytes text, enum date_order order, const struct zone *zone) {
+    return parse(out, text, order, *zone, true);
+}
+
 enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order order) {
-    enum date_order proved;
-    bool whole_day;
-    return parse(out_ms, text, order, &proved, &whole_day);
+    struct date_told told;
+    const enum date_said said = parse(&told, text, order, (struct zone){0}, false);
+    if (said != DATE_NONE) *out_ms = told.ms;
+    return said;
 }
 
 enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) {
-    enum date_order proved;
-    bool whole_day;
-    enum date_said said = parse(out_ms, text, order, &proved, &whole_day);
-    if (said == DATE_GOOD && whole_day) *out_ms += DAY_MS;
+    struct date_told told;
+    const enum date_said said = parse(&told, text, order, (struct zone){0}, false);
+    if (said != DATE_NONE) *out_ms = told.ms + (said == DATE_GOOD && !told.timed && !told.zoned ? DAY_MS : 0);
     return said;
 }
 
 enum date_order date_order_of(struct bytes text) {
-    enum date_order proved = DATE_ORDER_UNKNOWN;
-    uint64_t ms;
-    bool whole_day;
-    return parse(&ms, text, DATE_ORDER_UNKNOWN, &proved, &whole_day) == DATE_GOOD ? proved : DATE_ORDER_UNKNOWN;
+    struct date_told told;
+    return parse(&told, text, DATE_ORDER_UNKNOWN, (struct zone){0}, false) == DATE_GOOD ? told.proved : DATE_ORDER_UNKNOWN;
 }
 
 /* Reads "1980", "19800304", and the "00.00.1980" or "1980-00-00" of papers that know only the year. */
@@ -266,15 +312,14 @@ static enum date_said birth_read(uint32_t *out, struct bytes text, enum date_ord
     struct day day = {0};
     struct tm time = {0};
     char year[12];
-    unsigned ms;
-    long east;
     *out = 0;
     if (text.size < 4) return DATE_NONE;
     struct reader reader = {text.data, text.data + text.size};
     enum date_said said = DATE_GOOD;
     if (!birth_digits(text, &day)) {
         said = worded(&reader, &day) ? DATE_GOOD : numbered(&reader, order, &day, &proved);
-        if (said == DATE_NONE || day.day == 0 || !clock_time(&reader, &time, &ms, &east) || left(&reader)) return DATE_NONE;
+        if (said == DATE_NONE || day.day == 0 || !clock_time(&reader, &time, &(struct date_told){0}, &(struct zone){0}))
+            return DATE_NONE;
     }
     snprintf(year, sizeof year, "%04u", day.year);
     if (day.year < 1850 || day.year > 2199 || !memmem(text.data, text.size, year, 4)) return DATE_NONE;

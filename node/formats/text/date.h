@@ -1,9 +1,10 @@
 /* date: parses a time as people and spreadsheets write it in a table: "2031-01-31", "31.01.2031", "Jan 31, 2031 9:41 PM",
-   "2031-01-31 10:00:00 +02:00", seconds since 1970. Without a zone it is UTC, without a time the start of the day. Pure. */
+   "2031-01-31 10:00:00 +02:00", "[31/Jan/2031:10:00:00 +0100]", "Fri Jan 31 10:00:00 CET 2031", seconds since 1970. Without a zone
+   it is UTC, without a time the start of the day. Pure. */
 #ifndef NODE_DATE_H
 #define NODE_DATE_H
 
-#include "crypto/bytes.h"
+#include "node/base/zone.h"
 
 /* The field that comes first in 01/02/2031. */
 enum date_order { DATE_ORDER_UNKNOWN, DATE_DAY_FIRST, DATE_MONTH_FIRST };
@@ -18,6 +19,18 @@ enum date_said {
 enum date_said date_parse(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
 /* Like date_parse, for an end date: a date without a time means the end of that day. */
 enum date_said date_parse_until(uint64_t *out_ms, struct bytes text, enum date_order order) MUST_USE;
+
+/* A time, and how much of it the text has said. */
+struct date_told {
+    uint64_t ms;
+    bool timed;             /* it has a time of day */
+    bool zoned;             /* the text or the caller has named its zone */
+    bool twice;             /* that zone's clocks showed this time twice or never, because they were changed */
+    enum date_order proved; /* as date_order_of */
+};
+/* For a text that is known to be a time, so that "20310131100000" and "1927620000.25" are read too. `zone` holds unless the text
+   names its own. */
+enum date_said date_read(struct date_told *out, struct bytes text, enum date_order order, const struct zone *zone) MUST_USE;
 
 /* Returns the order of day and month, if this date can be read in only one way: "31/01/2031" has the day first. */
 enum date_order date_order_of(struct bytes text);
