@@ -13,9 +13,9 @@ VERB(ASK_NOTIFY, "send", "notify send", TABLE(ask_notify_send), BY_LOGIN | BY_FE
    claims_waiting, a count under the name of each fate, members: [{agency, sent, repeated, refused, why, earlier_release}...]}. */
 VERB(ASK_NOTIFY, "end", "notify end", TABLE(ask_verb), BY_LOGIN | BY_FETCH | BY_ANALYSTS | BY_API,
      NEEDS(SHARE) | OWN_ROW | DISCLOSES | IF_STOLEN(HARMLESS), notify_ask_end)
-/* Newest first. Reply: {more, notifications: [{id, agency, own, group, text, types, tlp, time_ms, until_ms, rows, handled,
-   not_ours, open}...]}. */
-VERB(ASK_NOTIFY, "list", "notify list", TABLE(ask_verb), BY_LOGIN | BY_USERS | BY_API, SHOWS, notifications_ask_list)
+/* Newest first. The number is 0, or the `cursor` of the page before, which is 0 on the last page. Reply: {cursor, more,
+   notifications: [{id, agency, own, group, text, types, tlp, time_ms, until_ms, rows, handled, not_ours, open}...]}. */
+VERB(ASK_NOTIFY, "list", "notify list", TABLE(ask_verb_number), BY_LOGIN | BY_USERS | BY_API, SHOWS, notifications_ask_list)
 /* Reply: the same keys for one, and members: [{agency, sent, received, handled, not_ours, silent, earlier_release}...]. */
 VERB(ASK_NOTIFY, "status", "notify status", TABLE(ask_notify_status), BY_LOGIN | BY_USERS | BY_API, SHOWS, notifications_ask_status)
 /* In the order of arrival. Reply: {next: for `after`, 0 at the end, rows: [{id, notification, agency, to, tlp, state,

@@ -54,6 +54,7 @@ static const struct command_option options[] = {
     {"search", "TEXT", "the rows that have this text in any column", CHOOSING},
     {"state", "STATE", "the rows that are open, handled or not-ours", CHOOSING},
     {"since", "TIME", "the rows that were seen since then", CHOOSING},
+    {"before", "POSITION", "go on where an earlier list ended", "list"},
     {"from", "NAME", "the sender", "status, " CHOOSING},
     {"format", "FORMAT", "csv (the default), or intelmq for IntelMQ's events", "export"},
     {"reason", "TEXT", "the reason for the query, which the ledger records", "list, status, rows, export"},

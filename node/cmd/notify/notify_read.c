@@ -1,5 +1,6 @@
 /* The verbs of `comity notify` for findings that are stored: list, status, rows, export and mark. */
 #include "node/base/clock.h"
+#include "node/base/fields.h"
 #include "node/client/notify_export.h"
 #include "node/cmd/cli/dealing.h"
 #include "node/cmd/cli/out_option.h"
@@ -8,6 +9,7 @@
 #include "node/control/requests_notify.h"
 #include "node/formats/text/when.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 
 #define TABLE_ROWS 200
@@ -27,12 +29,17 @@ static enum err list_words(struct buf *out, struct bytes document) {
                                     "notification: id, time (UTC): time_ms, from, label: tlp, rows, open, handled, not "
                                     "ours: not_ours, types 40, text 40",
                                     cells, "There is no notification.\n");
-    if (document_flag(document, "more")) buf_put_text(out, "Earlier ones are left out; `comity notify rows` searches all.\n");
+    if (document_flag(document, "more"))
+        buf_put_format(out, "For older ones, add --before %" PRIu64 ".\n", document_number(document, "cursor"));
     return err;
 }
 
 enum outcome notify_list(const struct invocation *invocation) {
-    return client_print(invocation, QUESTION(NOTIFY, ask_verb, asked_text("list")), list_words);
+    const char *text = command_value(invocation, "before");
+    uint64_t before = 0;
+    if (text && !fields_number(&before, bytes_of_text(text), UINT64_MAX))
+        return command_usage(invocation, "--before needs a number");
+    return client_print(invocation, QUESTION(NOTIFY, ask_verb_number, asked_text("list"), before), list_words);
 }
 
 static void note_cell(struct buf *out, struct bytes row, struct bytes document) {

@@ -16,7 +16,7 @@
 
 #include <stdlib.h>
 
-#define LISTED_MAX 300
+#define LISTED_MAX 300 /* in one page */
 
 static uint64_t open_count(struct finding_counts counts) { return counts.rows - counts.handled - counts.not_ours; }
 
@@ -51,27 +51,32 @@ static int newest_first(const void *a, const void *b) {
 }
 
 enum err notifications_ask_list(struct engine *engine, struct client *client, const struct frame *frame) {
+    const struct ask_verb_number *ask = frame->record;
     const struct hashtable *table = &notifications_of(engine)->table;
     struct finding_sight sight;
     struct object_view view;
     struct document_rows rows = {0};
     struct buf all = {0};
+    uint64_t last = 0;
     bool more = false;
     enum err err = finding_sight_open(&sight, engine, client, true);
     if (err == OK) err = notifications_count(engine);
     if (err != OK) return err;
-    for (const struct notification *each = NULL; (each = hashtable_each(table, each));) buf_put_raw(&all, each, sizeof *each);
+    for (const struct notification *each = NULL; (each = hashtable_each(table, each));)
+        if (ask->number == 0 || each->first < ask->number) buf_put_raw(&all, each, sizeof *each);
     const struct notification *list = (const struct notification *)(void *)all.data;
     const size_t count = all.size / sizeof *list;
     if (count > 1) qsort(all.data, count, sizeof *list, newest_first);
-    for (size_t i = 0; i < count && !more; i++) {
+    for (size_t i = 0; i < count; i++) {
         if (!finding_sight_notification(&sight, &list[i], &view)) continue;
         more = rows.count == LISTED_MAX;
-        if (!more) notification_put(&rows.values, engine, &list[i], &view.item, NULL);
-        rows.count += !more;
+        if (more) break;
+        notification_put(&rows.values, engine, &list[i], &view.item, NULL);
+        rows.count++;
+        last = list[i].first;
     }
     rows.values.failed |= all.failed;
-    err = reply(client, frame, KEY("more", more), KEY("notifications", &rows));
+    err = reply(client, frame, KEY("cursor", more ? last : 0), KEY("more", more), KEY("notifications", &rows));
     buf_free(&rows.values);
     buf_free(&all);
     return err;

@@ -107,7 +107,7 @@ async function one(page) {
 export async function show(page) {
   await style("notifications.css");
   if (page.fields.id) return one(page);
-  const { notifications, more } = await told("notify list", {}, page.signal),
+  const { notifications, more, cursor } = await told("notify list", { number: Number(page.fields.before) || 0 }, page.signal),
     came = notifications.filter((each) => !each.own),
     sent = notifications.filter((each) => each.own);
   const search = (came.length > 0 || more) && filter_form(page, [...new Set(came.flatMap((each) => each.types))]);
@@ -124,5 +124,6 @@ export async function show(page) {
     listed(t("notified.came"), came),
     listed(t("notified.went"), sent),
     more && el("p", { class: "quiet" }, t("notified.more")),
+    more && el("a", { href: address("notifications", { before: cursor }) }, t("subjects.older")),
   );
 }

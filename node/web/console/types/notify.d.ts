@@ -59,7 +59,7 @@ interface RouteReview {
 }
 
 interface Requests {
-  "notify list": { notifications: Notified[]; more: boolean };
+  "notify list": { notifications: Notified[]; more: boolean; cursor: number };
   "notify mark": { marked: number; matched: number };
   "notify review": RouteReview;
   "notify routes": Routes;
