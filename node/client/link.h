@@ -16,7 +16,6 @@ struct link {
     struct link_pool *pool; /* the pool that owns this connection, in the web, live or hook process; null in a command */
     /* the client on whose behalf the web, live or hook process asks (FRAME_ASK_AS); empty: the process itself */
     struct bytes as;
-    bool busy; /* a thread has taken this connection from the pool */
 };
 
 /* Handles each reply to a request except the last. An error ends the request, and further replies are read and dropped. ERR_FORMAT:

@@ -1,48 +1,37 @@
 #include "node/client/link_pool.h"
 
+#include "node/base/hashtable.h"
+
 #include <sys/socket.h>
 
 void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost) {
     *pool = (struct link_pool){.watch.channel.fd = -1, .timeout_ms = timeout_ms, .lost = lost};
-    pthread_mutex_init(&pool->lock, NULL);
-    pthread_cond_init(&pool->given, NULL);
+    fair_slots_init(&pool->slots, 0);
 }
 
 enum err link_pool_open(struct link_pool *pool, struct proc_child *child) {
     enum err err = proc_child_link(child, &pool->watch.channel);
-    for (; err == OK && pool->count < LINK_POOL_MAX && child->link_count > 0; pool->count++) {
-        pool->links[pool->count].pool = pool;
-        err = proc_child_link(child, &pool->links[pool->count].channel);
+    while (err == OK && pool->slots.count < LINK_POOL_MAX && child->link_count > 0) {
+        struct link *link = &pool->links[pool->slots.count++];
+        link->pool = pool;
+        err = proc_child_link(child, &link->channel);
     }
     return err;
 }
 
 void link_pool_close(struct link_pool *pool) {
-    for (size_t i = 0; i < pool->count; i++) channel_close(&pool->links[i].channel);
+    for (size_t i = 0; i < pool->slots.count; i++) channel_close(&pool->links[i].channel);
     if (pool->watch.channel.fd >= 0) channel_close(&pool->watch.channel);
 }
 
 struct link *link_pool_take(struct link_pool *pool, struct bytes as) {
-    struct link *found = NULL;
-    pthread_mutex_lock(&pool->lock);
-    while (!found) {
-        for (size_t i = 0; i < pool->count && !found; i++)
-            if (!pool->links[i].busy) found = &pool->links[i];
-        if (!found) pthread_cond_wait(&pool->given, &pool->lock);
-    }
-    found->busy = true;
-    pthread_mutex_unlock(&pool->lock);
-    found->as = as;
-    return found;
+    size_t slot = 0;
+    (void)!fair_slots_take(&pool->slots, hashtable_hash(as), -1, &slot);
+    pool->links[slot].as = as;
+    return &pool->links[slot];
 }
 
-void link_pool_give(struct link *link) {
-    struct link_pool *pool = link->pool;
-    pthread_mutex_lock(&pool->lock);
-    link->busy = false;
-    pthread_cond_signal(&pool->given);
-    pthread_mutex_unlock(&pool->lock);
-}
+void link_pool_give(struct link *link) { fair_slots_give(&link->pool->slots, (size_t)(link - link->pool->links)); }
 
 enum err link_pool_ask(struct link_pool *pool, struct bytes as, const struct link_question *question, struct link_end *end,
                        struct buf *done) {
@@ -70,5 +59,5 @@ void link_pool_break(struct link_pool *pool, const char *why) {
 
 void link_pool_end(struct link_pool *pool) {
     atomic_store(&pool->broken, true);
-    for (size_t i = 0; i < pool->count; i++) shutdown(pool->links[i].channel.fd, SHUT_RDWR);
+    for (size_t i = 0; i < pool->slots.count; i++) shutdown(pool->links[i].channel.fd, SHUT_RDWR);
 }

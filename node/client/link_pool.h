@@ -4,31 +4,29 @@
 #ifndef NODE_LINK_POOL_H
 #define NODE_LINK_POOL_H
 
+#include "node/base/fair_slots.h"
 #include "node/base/log_event.h"
 #include "node/client/link.h"
 #include "node/process/proc.h"
 
-#include <pthread.h>
 #include <stdatomic.h>
 
 #define LINK_POOL_MAX 16
 struct link_pool {
     struct link watch; /* the connection on which the main thread receives change notifications */
     struct link links[LINK_POOL_MAX];
-    size_t count;
-    int timeout_ms;      /* how long a request waits for its reply */
-    enum log_event lost; /* the log event that is written when the pool's connections to the engine are lost */
-    _Atomic bool broken; /* the engine is no longer reachable */
-    pthread_mutex_t lock;
-    pthread_cond_t given;
+    struct fair_slots slots; /* one for each of the links that are open */
+    int timeout_ms;          /* how long a request waits for its reply; -1: until the engine answers or ends */
+    enum log_event lost;     /* the log event that is written when the pool's connections to the engine are lost */
+    _Atomic bool broken;     /* the engine is no longer reachable */
 };
 
 void link_pool_init(struct link_pool *pool, int timeout_ms, enum log_event lost);
 enum err link_pool_open(struct link_pool *pool, struct proc_child *child) MUST_USE;
 void link_pool_close(struct link_pool *pool);
 
-/* Takes a connection to the engine from the pool, waiting until one is free. Until link_pool_give returns it, its requests are made
-   on behalf of the client `as`. */
+/* Takes a connection to the engine from the pool, and waits until the client `as` may have one (fair_slots.h). Until link_pool_give
+   returns it, its requests are made on behalf of that client. A thread that holds one must not take another. */
 struct link *link_pool_take(struct link_pool *pool, struct bytes as);
 void link_pool_give(struct link *link);
 /* Makes one complete request. Returns the error of the engine or of `part`; ERR_CLOSED: the pool is broken. `done`, if not null,

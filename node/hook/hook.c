@@ -5,6 +5,7 @@
 #include "node/neverblock/suffixes.h"
 #include "node/hook/launcher.h"
 #include "node/base/clock.h"
+#include "node/base/thread_wait.h"
 #include "node/process/sandbox.h"
 
 #include <errno.h>
@@ -100,14 +101,11 @@ static bool settings_take(struct hooks *hooks) {
 }
 
 static bool locks_make(struct hooks *hooks) {
-    pthread_condattr_t attributes;
-    pthread_condattr_init(&attributes);
-    pthread_condattr_setclock(&attributes, CLOCK_MONOTONIC);
-    bool good = pthread_mutex_init(&hooks->lock, NULL) == 0 && pthread_cond_init(&hooks->changed, &attributes) == 0;
-    pthread_condattr_destroy(&attributes);
+    pthread_mutex_init(&hooks->lock, NULL);
+    thread_wait_init(&hooks->changed);
     hooks->wake_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
     hooks->stop_fd = eventfd(0, EFD_CLOEXEC | EFD_NONBLOCK);
-    return good && hooks->wake_fd >= 0 && hooks->stop_fd >= 0;
+    return hooks->wake_fd >= 0 && hooks->stop_fd >= 0;
 }
 
 static void *work_main(void *context) {
@@ -236,9 +234,8 @@ static int loop(struct hooks *hooks) {
 /* Leaves at once if a thread hangs. The process may then linger in the kernel, so its connections are ended by hand. */
 static void threads_end(struct hooks *hooks, int code) {
     const uint64_t until_ms = clock_monotonic_ms() + END_MS;
-    const struct timespec until = {.tv_sec = (time_t)(until_ms / 1000), .tv_nsec = (long)(until_ms % 1000) * 1000000};
     pthread_mutex_lock(&hooks->lock);
-    while (hooks->ended < hooks->started && pthread_cond_timedwait(&hooks->changed, &hooks->lock, &until) == 0) continue;
+    while (hooks->ended < hooks->started && thread_wait(&hooks->changed, &hooks->lock, until_ms)) continue;
     const bool all = hooks->ended == hooks->started;
     pthread_mutex_unlock(&hooks->lock);
     for (size_t i = 0; all && i < hooks->started; i++) pthread_join(hooks->work[i].thread, NULL);

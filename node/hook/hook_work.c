@@ -3,6 +3,7 @@
 
 #include "gossip/codec/pack.h"
 #include "node/base/clock.h"
+#include "node/base/thread_wait.h"
 #include "node/base/log_event.h"
 
 #include <stdio.h>
@@ -29,9 +30,8 @@ static void wait_once(struct hook_work *work, uint64_t until_ms) {
         return;
     }
     if (until_ms == 0 || until_ms > work->look_ms) until_ms = work->look_ms;
-    const struct timespec until = {.tv_sec = (time_t)(until_ms / 1000), .tv_nsec = (long)(until_ms % 1000) * 1000000};
     hook_busy(work, false);
-    pthread_cond_timedwait(&hooks->changed, &hooks->lock, &until);
+    (void)thread_wait(&hooks->changed, &hooks->lock, until_ms);
     hook_busy(work, true);
 }
 

@@ -1,7 +1,8 @@
 /* web_feed: new objects, as they arrive, and withdrawals: Server-Sent Events (GET /feed, with Last-Event-ID) and JSON lines (GET
    /feed.jsonl?after=). A feed covers all that a token may see, a filter (filter=) or a subscription (subscription=).
-   A stream that has sent everything waits outside the server's loop until there is new data. */
+   A stream that has sent everything waits in its connection's thread until there is new data. */
 #include "node/base/clock.h"
+#include "node/base/thread_wait.h"
 #include "node/control/protocol.h"
 #include "node/control/page_record.h"
 #include "node/formats/json/document.h"
@@ -20,12 +21,11 @@
 #define PAGE_EVENTS 200
 #define BLOCK_BYTES (64 * 1024)
 #define LINES_MS    5000  /* an answer that is still empty says how far it came */
-#define LOOK_MS     250   /* for a stream at a time */
+#define LOOK_MS     250   /* after so long without a wanted object, a stream says how far it came */
 #define SILENT_MS   15000 /* then a sign of life is due, whatever else arrives that is not for this stream */
 
 struct stream {
     struct web *web;
-    struct MHD_Connection *connection;
     uint8_t token[HASH_BYTES];
     uint8_t rights[HASH_BYTES]; /* what the token could read when the stream began */
     unsigned labels;
@@ -35,18 +35,16 @@ struct stream {
     uint64_t told_ms; /* when something was sent last */
     struct buf text;  /* output to send, starting at `sent` */
     size_t sent;
-    struct web_share *share; /* where it is counted; null: it is not */
+    struct web_share *share; /* where it is counted */
     bool started;            /* its first position was sent */
-    bool waiting;            /* suspended */
-    bool quiet;              /* a sign of life is due */
-    bool over;
 };
 
 struct web_feeds {
     pthread_mutex_t lock;
-    struct stream *streams[STREAMS_MAX];
-    size_t count;
-    bool stopping;
+    pthread_cond_t woken;
+    _Atomic uint64_t wakes; /* changes under the lock */
+    _Atomic bool stopping;
+    size_t count; /* of the streams; locked */
 };
 
 /* --- positions: "CURSOR.GONE", or CURSOR alone as clients had it before there were withdrawals --- */
@@ -142,33 +140,22 @@ enum err web_feeds_start(struct web *web) {
     web->feeds = calloc(1, sizeof *web->feeds);
     if (!web->feeds) return ERR_MEMORY;
     pthread_mutex_init(&web->feeds->lock, NULL);
+    thread_wait_init(&web->feeds->woken);
     return OK;
 }
 
-static void stream_resume(struct stream *stream) {
-    if (!stream->waiting) return;
-    stream->waiting = false;
-    MHD_resume_connection(stream->connection);
-}
-
-void web_feeds_wake(struct web *web, bool quiet) {
+void web_feeds_wake(struct web *web) {
     struct web_feeds *feeds = web->feeds;
     if (!feeds) return;
     pthread_mutex_lock(&feeds->lock);
-    for (size_t i = 0; i < feeds->count; i++) {
-        feeds->streams[i]->quiet |= quiet;
-        stream_resume(feeds->streams[i]);
-    }
+    feeds->wakes++;
+    pthread_cond_broadcast(&feeds->woken);
     pthread_mutex_unlock(&feeds->lock);
 }
 
 void web_feeds_stop(struct web *web) {
-    struct web_feeds *feeds = web->feeds;
-    if (!feeds) return;
-    pthread_mutex_lock(&feeds->lock);
-    feeds->stopping = true;
-    for (size_t i = 0; i < feeds->count; i++) stream_resume(feeds->streams[i]);
-    pthread_mutex_unlock(&feeds->lock);
+    if (web->feeds) web->feeds->stopping = true;
+    web_feeds_wake(web);
 }
 
 void web_feeds_free(struct web *web) {
@@ -180,11 +167,10 @@ static void stream_free(void *context) {
     struct stream *stream = context;
     struct web_feeds *feeds = stream->web->feeds;
     pthread_mutex_lock(&feeds->lock);
-    for (size_t i = 0; i < feeds->count; i++)
-        if (feeds->streams[i] == stream) feeds->streams[i] = feeds->streams[--feeds->count];
+    feeds->count--;
     atomic_store(&stream->web->streams, feeds->count);
     pthread_mutex_unlock(&feeds->lock);
-    if (stream->share) atomic_fetch_sub(&stream->share->streams, 1);
+    atomic_fetch_sub(&stream->share->streams, 1);
     buf_free(&stream->text);
     free(stream->taking);
     free(stream);
@@ -243,19 +229,15 @@ static enum err stream_fill(struct stream *stream) {
     return buf_result(&stream->text);
 }
 
-/* Nothing is new: waits, unless something came meanwhile. True: a sign of life is due instead. */
-static bool stream_wait(struct stream *stream) {
+/* Nothing is new: waits, unless the streams were woken since `wakes`. False: a sign of life is due instead. */
+static bool stream_wait(const struct stream *stream, uint64_t wakes) {
     struct web_feeds *feeds = stream->web->feeds;
+    const uint64_t until_ms = stream->told_ms + SILENT_MS;
+    bool in_time = clock_monotonic_ms() < until_ms;
     pthread_mutex_lock(&feeds->lock);
-    bool quiet = stream->quiet || clock_monotonic_ms() - stream->told_ms >= SILENT_MS;
-    stream->quiet = false;
-    stream->over = feeds->stopping;
-    if (!quiet && !stream->over && stream->news == atomic_load(&stream->web->news)) {
-        stream->waiting = true;
-        MHD_suspend_connection(stream->connection);
-    }
+    while (in_time && feeds->wakes == wakes) in_time = thread_wait(&feeds->woken, &feeds->lock, until_ms);
     pthread_mutex_unlock(&feeds->lock);
-    return quiet;
+    return in_time;
 }
 
 /* The place alone, for a client that comes again. An event without data is none (HTML, 9.2.6): clients only keep its id. The colon has no blank
@@ -287,19 +269,19 @@ static void start_put(struct stream *stream) {
 static ssize_t on_read(void *context, uint64_t position, char *out, size_t max) {
     struct stream *stream = context;
     (void)position;
-    if (stream->sent == stream->text.size) {
-        if (!stream_permitted(stream)) return MHD_CONTENT_READER_END_OF_STREAM;
+    while (stream->sent == stream->text.size) {
+        const uint64_t wakes = stream->web->feeds->wakes;
+        if (stream->web->feeds->stopping || !stream_permitted(stream)) return MHD_CONTENT_READER_END_OF_STREAM;
         if (stream->told_ms == 0)
             start_put(stream);
         else if (stream_fill(stream) != OK)
             return MHD_CONTENT_READER_END_WITH_ERROR;
-        /* Others are served in between, however little of it is wanted. */
-        if (stream->text.size == 0 && (stream->taking->end.more || stream_wait(stream))) quiet_put(stream);
+        if (stream->text.size == 0 && (stream->taking->end.more || !stream_wait(stream, wakes))) quiet_put(stream);
+        if (stream->text.failed) return MHD_CONTENT_READER_END_WITH_ERROR;
         if (stream->text.size > 0) stream->told_ms = clock_monotonic_ms();
-        if (stream->over) return MHD_CONTENT_READER_END_OF_STREAM;
     }
     size_t left = stream->text.size - stream->sent, size = left < max ? left : max;
-    if (size > 0) memcpy(out, stream->text.data + stream->sent, size);
+    memcpy(out, stream->text.data + stream->sent, size);
     stream->sent += size;
     return (ssize_t)size;
 }
@@ -389,7 +371,7 @@ static bool stream_register(struct stream *stream, struct web_share *share) {
     pthread_mutex_lock(&feeds->lock);
     bool room = feeds->count < STREAMS_MAX && !feeds->stopping && atomic_load(&share->streams) < WEB_TOKEN_STREAMS_MAX;
     if (room) {
-        feeds->streams[feeds->count++] = stream;
+        feeds->count++;
         stream->share = share;
         atomic_fetch_add(&share->streams, 1);
     }
@@ -422,8 +404,7 @@ enum MHD_Result web_feed_events(struct web_request *request) {
     bool good = stream && taking && web_selection_read(request, taking, &result) &&
                 place_read(request, taking, from, "Last-Event-ID", atomic_load(&web->newest_cursor), &result);
     if (good) {
-        *stream = (struct stream){
-            .web = web, .connection = request->connection, .labels = token_labels_any(&request->user.token), .taking = taking};
+        *stream = (struct stream){.web = web, .labels = token_labels_any(&request->user.token), .taking = taking};
         taking->limit = PAGE_EVENTS;
         taking->end.more = true; /* the first look */
         memcpy(stream->token, request->user.token.hash, sizeof stream->token);

@@ -39,10 +39,14 @@ enum MHD_Result web_respond(struct web_request *request, const struct web_answer
     return result;
 }
 
-void web_answer_count(struct web_request *request, size_t size) {
+bool web_call_holds(struct web_request *request, size_t size) {
     request->answer_bytes += size;
-    atomic_fetch_add(&request->web->answers_bytes, size);
     if (request->share) atomic_fetch_add(&request->share->bytes, size);
+    return atomic_fetch_add(&request->web->answers_bytes, size) + size <= WEB_ANSWERS_BYTES_MAX;
+}
+
+void web_answer_count(struct web_request *request, size_t size) {
+    (void)web_call_holds(request, size);
     atomic_fetch_add(&request->web->bytes_sent, size);
 }
 

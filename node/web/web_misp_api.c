@@ -128,8 +128,8 @@ static ssize_t stream_read(void *context, uint64_t position, char *out, size_t r
         search->sent = 0;
         if (web_search_write(search, BLOCK_BYTES, SLICE_MS) != OK) return MHD_CONTENT_READER_END_WITH_ERROR;
         if (search->ended && search->text.size == 0) return MHD_CONTENT_READER_END_OF_STREAM;
-        /* A search that has found nothing yet lets the thread turn to its other connections. A list has no room for a space that
-           keeps the connection busy: `grep -f` would match everything by an empty line. The server calls again after 0. */
+        /* A search that has found nothing yet sends a space, which keeps the connection busy. A list has no room for one: `grep -f`
+           would match everything by an empty line. The server calls again after 0. */
         if (search->text.size == 0 && search->as_text) return 0;
         if (search->text.size == 0) buf_put_u8(&search->text, ' ');
         if (search->text.failed) return MHD_CONTENT_READER_END_WITH_ERROR;

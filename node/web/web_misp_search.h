@@ -39,7 +39,7 @@ enum err web_search_begin(struct web_search *search, struct web_request *request
 /* Replaces `found` by the next piece. It is empty while the token's catalogue lacks objects, because a miss would mean nothing
    then; after a minute of that, ERR_BUSY. */
 enum err web_search_piece(struct web_search *search) MUST_USE;
-/* Appends to `text` until it has `bytes` or is complete, or `time_ms` have passed: the thread has other connections to serve. */
+/* Appends to `text` until it has `bytes` or is complete, or `time_ms` have passed. */
 enum err web_search_write(struct web_search *search, size_t bytes, uint64_t time_ms) MUST_USE;
 /* Counts the memory of a streamed answer against the limits of its token and of the process, until web_search_free. */
 void web_search_charge(struct web_search *search);

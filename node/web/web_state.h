@@ -3,7 +3,9 @@
    (client certificates), web_groups.c, taxii*.c, web_publish.c, web_status.c and web_posts.c (status resources), web_feed.c,
    web_lists.c, web_metrics.c and web_health.c (the metrics listener). If only the metrics listener is configured, the HTTPS server
    and its resources do not exist.
-   Several threads of libmicrohttpd handle requests. Shared state is locked or atomic, and is marked as such. */
+   Each connection has a thread of its own, so a call may simply wait. Shared state is locked or atomic, and is marked as such. Two
+   things are scarce, and clients share them fairly (node/base/fair_slots.h): the calls that are being worked on, which bound the
+   memory, and the connections to the engine. */
 #ifndef NODE_WEB_STATE_H
 #define NODE_WEB_STATE_H
 
@@ -22,7 +24,8 @@
 #include <pthread.h>
 #include <stdatomic.h>
 
-#define WEB_THREADS           2
+#define WEB_CALLS_MAX         32    /* that are being worked on at once */
+#define WEB_CALL_WAIT_MS      30000 /* for a place among them; then the client is asked to come back */
 #define WEB_CONNECTIONS_MAX   1024
 #define WEB_IDLE_SECONDS      60
 #define WEB_BODY_BYTES_MAX    (8 * 1024 * 1024)   /* of a POST */
@@ -31,8 +34,7 @@
 #define WEB_TOKEN_BYTES_MAX   (64 * 1024 * 1024)  /* of one token's answers and POSTs under way, before the next request */
 #define WEB_TOKEN_STREAMS_MAX 64                  /* of one token */
 #define WEB_SHARES            1024                /* places for what tokens hold; a few may stand in one */
-#define WEB_ENGINE_MS         30000
-#define WEB_CLIENTS_MAX       4096 /* whose requests are counted at once */
+#define WEB_CLIENTS_MAX       4096                /* whose requests are counted at once */
 
 /* For whom the engine is asked: node/access/tokens.h. */
 struct web_proof {
@@ -63,7 +65,8 @@ struct web {
     struct web_door *door; /* of the daemon; null without one */
     struct web_share shares[WEB_SHARES];
 
-    struct link_pool links; /* to the engine: one for each thread, and for the publisher and the feeds */
+    struct fair_slots calls; /* WEB_CALLS_MAX */
+    struct link_pool links;  /* to the engine, for calls, streams and the publisher */
     _Atomic uint64_t newest_cursor, newest_us, newest_gone;
     _Atomic uint64_t news;    /* how often something was new: an object, or a withdrawal */
     struct link figures_link; /* the metrics thread's, as what follows */
@@ -185,6 +188,8 @@ enum MHD_Result web_answer(struct web_request *request, struct web_answer *answe
 enum MHD_Result web_respond(struct web_request *request, const struct web_answer *answer, struct MHD_Response *response);
 /* Counts a body for web_respond towards the limits and metrics, as web_answer does. */
 void web_answer_count(struct web_request *request, size_t size);
+/* Counts memory that the call holds until its answer is sent. False: the process holds too much, and the call should give up. */
+bool web_call_holds(struct web_request *request, size_t size);
 /* The standard's error body. */
 enum MHD_Result web_error(struct web_request *request, unsigned status, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
@@ -266,8 +271,8 @@ enum err web_kept_markings(struct web *web, struct buf *out) MUST_USE;
 enum err web_feeds_start(struct web *web) MUST_USE;
 void web_feeds_stop(struct web *web); /* ends all streams: before the server stops */
 void web_feeds_free(struct web *web);
-/* Something is new, or a token was revoked; `quiet`: nothing is, and a sign of life is due. */
-void web_feeds_wake(struct web *web, bool quiet);
+/* Something is new, or a token was revoked. */
+void web_feeds_wake(struct web *web);
 enum MHD_Result web_feed_lines(struct web_request *request);
 /* Reads the parameters `subscription` and `filter`. False: the request has been answered. */
 bool web_selection_read(struct web_request *request, struct web_taking *taking, enum MHD_Result *result);

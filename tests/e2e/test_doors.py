@@ -5,6 +5,7 @@ import json
 import os
 import resource
 import selectors
+import signal
 import socket
 import ssl
 import subprocess
@@ -197,6 +198,29 @@ def parts(place):
     check(statuses.count(b"503") >= 300 - 256, "a token has 256 connections", statuses.count(b"503"))
     check_equal(answered(honest), 200, "others come in")
     close_all([each for each, _ in held] + [own])
+
+
+@story
+def waiting_calls(place):
+    """While the engine is busy, the calls of three tokens wait for it. They keep no other client waiting, and all get their answer."""
+    node, other = web_mesh(place, "agency.a", "agency.b")
+    objects, _ = indicators("waiting", 1)
+    node.publish_good(objects, "TLP:GREEN", [other])
+    secrets = [token(node, "desk%d" % number, "--may", "query,share", "--publish-to", "*") for number in range(3)]
+    light = Web(node, "light", token(node, "light"))
+    desks = [Web(node, "desk", secret, bearer=True) for secret in secrets for _ in range(12)]
+    check_equal({each("/taxii2/").status for each in desks + [light]}, {200}, "all are connected")
+    requests = [("GET", "/api/v1/status", None)] * (len(desks) - 1)
+    requests.insert(0, ("POST", "/api/v1/objects/%s/recall" % objects[0]["id"], json.dumps({"reason": "wrong"})))
+    engine = node.pid_of("engine")
+    os.kill(engine, signal.SIGSTOP)
+    try:
+        for desk, (method, path, body) in zip(desks, requests):
+            desk.connection.request(method, path, body, {"Authorization": desk.authorization, "Content-Type": "application/json"})
+        check_equal({light("/taxii2/").status for _ in range(5)}, {200}, "a call that needs no engine is answered meanwhile")
+    finally:
+        os.kill(engine, signal.SIGCONT)
+    check_equal([desk.connection.getresponse().status for desk in desks], [200] * len(desks), "the calls that waited succeed")
 
 
 @story

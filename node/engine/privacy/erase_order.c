@@ -134,7 +134,6 @@ static enum err order_turn(struct engine *engine, struct client *client, bool *e
 
 static enum err order_go_on(struct engine *engine, struct client *client) {
     bool ended = false;
-    erase_ordered_of(client)->sign_ms = privacy_sign(engine, client, erase_ordered_of(client)->sign_ms);
     engine_wake_at(engine, 0);
     const enum err err = order_turn(engine, client, &ended);
     if (err == OK && !ended) return OK;

@@ -20,7 +20,6 @@ struct erase_ordered {
     struct buf body;            /* a struct ask_privacy */
     struct document_rows looks; /* the numbers of the ledger's searches for the person */
     uint64_t next, last;        /* of the ledger's rows */
-    uint64_t sign_ms;
 };
 CLIENT_STATE(erase_ordered);
 void erase_order_left(struct engine *engine, struct client *client);

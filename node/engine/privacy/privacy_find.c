@@ -20,7 +20,6 @@
 
 #define TURN_RECORDS 2048
 #define TURN_ROWS    1024
-#define SIGN_MS      5000
 #define SEARCH_MS    (5 * MINUTE_MS)
 
 static struct findings *current(struct privacy_search *search) { return search->link_at > 0 ? &search->linked : &search->person; }
@@ -206,14 +205,6 @@ void privacy_left(struct engine *engine, struct client *client) {
     privacy_asked_of(client)->search = NULL;
 }
 
-uint64_t privacy_sign(struct engine *engine, struct client *client, uint64_t due_ms) {
-    const uint64_t now_ms = engine_monotonic_ms(engine);
-    if (now_ms < due_ms) return due_ms;
-    if (due_ms != 0 && client->principal.role != BY_LOGIN)
-        server_answer(client, FRAME_ANSWER_DOCUMENT, client->tag, bytes_of_text("\x80"));
-    return now_ms + SIGN_MS;
-}
-
 enum err privacy_search_begin(struct engine *engine, struct client *client, struct bytes value, enum privacy_scope scope) {
     privacy_left(engine, client);
     struct privacy_search *search = privacy_asked_of(client)->search = calloc(1, sizeof *search);
@@ -238,8 +229,7 @@ enum err privacy_search_turn(struct privacy_search *search) {
 static enum err find_go_on(struct engine *engine, struct client *client) {
     struct privacy_search *search = privacy_asked_of(client)->search;
     const bool done = search->step == PRIVACY_DONE;
-    search->sign_ms = privacy_sign(engine, client, search->sign_ms);
-    engine_wake_at(engine, search->step == PRIVACY_SIBLINGS ? search->sign_ms : engine_monotonic_ms(engine));
+    if (search->step != PRIVACY_SIBLINGS) engine_wake_at(engine, 0);
     const enum err err = done ? privacy_tell(search) : privacy_search_turn(search);
     if (done || err != OK) privacy_left(engine, client);
     return err == OK ? OK : server_refuse(client, err, "the search is not complete, so nothing is shown: %s", err_text(err));

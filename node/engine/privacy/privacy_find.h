@@ -32,7 +32,7 @@ struct privacy_search {
     struct buf permissions;
     uint64_t siblings;           /* the agency's other nodes */
     struct document_rows silent; /* the ids of those that did not answer */
-    uint64_t sign_ms, until_ms;  /* when the client next hears that the search goes on; when it is given up (monotonic) */
+    uint64_t until_ms;           /* when the search is given up (monotonic) */
 };
 
 struct privacy_asked {
@@ -45,9 +45,6 @@ void privacy_left(struct engine *engine, struct client *client);
 enum err privacy_search_begin(struct engine *engine, struct client *client, struct bytes value, enum privacy_scope scope) MUST_USE;
 /* Does one turn, until the step is PRIVACY_DONE. */
 enum err privacy_search_turn(struct privacy_search *search) MUST_USE;
-/* The web process ends if the engine is silent for half a minute. So a long request sends a user an empty document at `due_ms`
-   (monotonic; 0 at first). Returns when the next one is due. */
-uint64_t privacy_sign(struct engine *engine, struct client *client, uint64_t due_ms) MUST_USE;
 
 /* privacy_tell.c: ends the request with the list and the letter. */
 enum err privacy_tell(struct privacy_search *search) MUST_USE;

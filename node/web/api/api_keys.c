@@ -8,16 +8,16 @@
 #include <string.h>
 
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
-static const uint8_t *running[WEB_THREADS]; /* the keys of the calls under way */
+static const uint8_t *running[WEB_CALLS_MAX]; /* the keys of the calls under way */
 
 /* Replaces `old` by `new` among the running keys. False: `new` is there already. */
 static bool running_swap(const uint8_t *old, const uint8_t *new) {
     bool good = true;
     size_t at = 0;
     pthread_mutex_lock(&lock);
-    for (size_t i = 0; i < WEB_THREADS; i++) good = good && !(new &&running[i] && memcmp(running[i], new, HASH_BYTES) == 0);
-    while (at < WEB_THREADS && running[at] != old) at++;
-    if (good && at < WEB_THREADS) running[at] = new;
+    for (size_t i = 0; i < WEB_CALLS_MAX; i++) good = good && !(new &&running[i] && memcmp(running[i], new, HASH_BYTES) == 0);
+    while (at < WEB_CALLS_MAX && running[at] != old) at++;
+    if (good && at < WEB_CALLS_MAX) running[at] = new;
     pthread_mutex_unlock(&lock);
     return good;
 }

@@ -203,7 +203,7 @@ static void converted_answer(struct console_ask *ask, struct buf *out, void (*an
 static enum MHD_Result question(struct web_request *request, const char *name) {
     struct console_ask ask = {.request = request, .web = request->web};
     struct buf out = {0};
-    size_t at = 0, count = sizeof questions / sizeof *questions;
+    size_t at = 0, slot, count = sizeof questions / sizeof *questions;
     while (at < count && strcmp(questions[at].name, name) != 0) at++;
     session_read(&ask);
     if (strcmp(request->method, "POST") != 0 || !web_header(request, "Comity-Console")) {
@@ -220,9 +220,12 @@ static enum MHD_Result question(struct web_request *request, const char *name) {
         console_refuse_as(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "console.too-many");
     } else if (!questions[at].stranger && !ask.logged_in) {
         console_refuse(&ask, &out, MHD_HTTP_UNAUTHORIZED, ERR_EXPIRED, "log in first");
+    } else if (!fair_slots_take(&ask.web->calls, key_of(&ask), WEB_CALL_WAIT_MS, &slot)) {
+        console_refuse_as(&ask, &out, MHD_HTTP_TOO_MANY_REQUESTS, ERR_LIMIT, "console.too-many");
     } else {
         console_fields_read(&ask, &request->body);
         converted_answer(&ask, &out, questions[at].answer);
+        fair_slots_give(&ask.web->calls, slot);
         if (ask.logged_in && ask.status == 0) web_request_known(request, key_of(&ask));
     }
     return console_json_answer(&ask, &out);

@@ -15,6 +15,7 @@
 #include <arpa/inet.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <malloc.h>
 #include <poll.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -22,9 +23,9 @@
 #include <sys/socket.h>
 #include <unistd.h>
 
-#define BACKLOG      128
-#define HEARTBEAT_MS 15000
-#define DOOR_MS      5000
+#define BACKLOG 128
+#define ARENAS  2 /* of malloc: each keeps what its threads have freed */
+#define DOOR_MS 5000
 
 /* --- sockets, before the sandbox closes --- */
 
@@ -81,7 +82,7 @@ static void tokens_take(struct web *web, struct bytes file) {
     web->tokens = fresh;
     pthread_rwlock_unlock(&web->tokens_lock);
     tokens_free(&old);
-    web_feeds_wake(web, false);
+    web_feeds_wake(web);
 }
 
 static enum err watch_take(void *context, const struct frame *frame) {
@@ -96,7 +97,7 @@ static enum err watch_take(void *context, const struct frame *frame) {
     atomic_store(&web->newest_us, newest.added_us);
     atomic_store(&web->newest_gone, newest.gone);
     atomic_fetch_add(&web->news, 1);
-    web_feeds_wake(web, false);
+    web_feeds_wake(web);
     return OK;
 }
 
@@ -104,11 +105,7 @@ static enum err watch_take(void *context, const struct frame *frame) {
 static bool watch_begin(struct web *web) {
     struct link *watch = &web->links.watch;
     enum err err = link_send(watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_TOKENS | CONTROL_WATCH_SAYS));
-    while (err == OK && atomic_load(&web->news) == 0) {
-        err = link_receive(watch, watch_take, web, WEB_ENGINE_MS);
-        /* A busy engine is waited for, with the port open. One that dies closes the link. */
-        if (err == ERR_TIMEOUT) err = OK;
-    }
+    while (err == OK && atomic_load(&web->news) == 0) err = link_receive(watch, watch_take, web, -1);
     return err == OK;
 }
 
@@ -175,19 +172,11 @@ static bool parent_read(struct web *web) {
 }
 
 static int loop(struct web *web) {
-    uint64_t told_ms = clock_monotonic_ms();
     for (;;) {
         struct pollfd fds[] = {{.fd = web->child.parent.fd, .events = POLLIN},
                                {.fd = web->links.watch.channel.fd, .events = POLLIN}};
-        int ready = poll(fds, 2, web->door ? DOOR_MS : -1);
-        if (ready < 0) continue;
-        uint64_t now_ms = clock_monotonic_ms();
-        if (ready > 0) told_ms = now_ms;
-        if (web->door) web_limiter_step(web->door, now_ms);
-        if (now_ms - told_ms >= HEARTBEAT_MS) {
-            web_feeds_wake(web, true);
-            told_ms = now_ms;
-        }
+        if (poll(fds, 2, web->door ? DOOR_MS : -1) < 0) continue;
+        if (web->door) web_limiter_step(web->door, clock_monotonic_ms());
         if (fds[0].revents != 0 && !parent_read(web)) return 0;
         if (fds[1].revents != 0) link_pool_receive(&web->links, watch_take, web);
         if (atomic_load(&web->links.broken)) return PROC_EXIT_FAILED;
@@ -195,6 +184,7 @@ static int loop(struct web *web) {
 }
 
 static void end(struct web *web) {
+    if (atomic_load(&web->links.broken)) link_pool_end(&web->links);
     web_feeds_stop(web);
     web_health_stop(web);
     web_http_stop(web);
@@ -215,7 +205,9 @@ int web_main(int parent_fd) {
     char why[256] = "";
     if (!web) return PROC_EXIT_INTERNAL;
     advice_omit();
-    link_pool_init(&web->links, WEB_ENGINE_MS, LOG_WEB_LOST);
+    mallopt(M_ARENA_MAX, ARENAS);
+    /* A busy engine is waited for, and one that dies closes the links. A call that gave up could not say whether it took effect. */
+    link_pool_init(&web->links, -1, LOG_WEB_LOST);
     web->listener = web->metrics_listener = -1;
     if (proc_child_start(&web->child, ROLE_WEB, parent_fd) != OK) {
         free(web);

@@ -162,6 +162,16 @@ static enum MHD_Result route(struct web_request *request) {
     return web_error(request, MHD_HTTP_NOT_FOUND, "There is no %.200s; TAXII 2.1 begins at /taxii2/", url);
 }
 
+static enum MHD_Result call(struct web_request *request) {
+    struct fair_slots *calls = &request->web->calls;
+    size_t slot;
+    if (!fair_slots_take(calls, get_be64(request->user.token.hash), WEB_CALL_WAIT_MS, &slot))
+        return web_error(request, MHD_HTTP_SERVICE_UNAVAILABLE, "Too many calls are in progress; this one was not begun");
+    const enum MHD_Result result = route(request);
+    fair_slots_give(calls, slot);
+    return result;
+}
+
 /* Returns 0 if the body is wanted, otherwise the HTTP status. An unwanted body is still read to its end and discarded, because a
    client that is answered before it has sent everything often sees a broken connection instead of the response. */
 static unsigned body_unwanted(const struct web_request *request) {
@@ -245,7 +255,7 @@ static enum MHD_Result on_request(void *context, struct MHD_Connection *connecti
     if (!request->bodied && !admitted(request, &result)) return result;
     if (request->refused != 0) return body_refused(request);
     if (buf_result(&request->body) != OK) return MHD_NO;
-    return route(request);
+    return call(request);
 }
 
 static void on_completed(void *context, struct MHD_Connection *connection, void **per_request,
@@ -297,25 +307,24 @@ static void on_log(void *context, const char *format, va_list arguments) {
 }
 
 bool web_http_start(struct web *web, char why[static 256]) {
-    unsigned flags = MHD_USE_TLS | MHD_USE_EPOLL_INTERNAL_THREAD | MHD_USE_ERROR_LOG | MHD_ALLOW_SUSPEND_RESUME;
+    static char priorities[] = "SECURE128:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:%SERVER_PRECEDENCE";
+    unsigned flags = MHD_USE_TLS | MHD_USE_POLL_INTERNAL_THREAD | MHD_USE_THREAD_PER_CONNECTION | MHD_USE_ITC | MHD_USE_ERROR_LOG;
     struct MHD_OptionItem options[] = {
         {MHD_OPTION_EXTERNAL_LOGGER, (intptr_t)on_log, web},
         {MHD_OPTION_LISTEN_SOCKET, web->listener, NULL},
-        {MHD_OPTION_THREAD_POOL_SIZE, WEB_THREADS, NULL},
         {MHD_OPTION_CONNECTION_LIMIT, WEB_CONNECTIONS_MAX, NULL},
         {MHD_OPTION_CONNECTION_TIMEOUT, WEB_IDLE_SECONDS, NULL},
         {MHD_OPTION_CONNECTION_MEMORY_LIMIT, MEMORY_BYTES, NULL},
         {MHD_OPTION_HTTPS_MEM_CERT, 0, web->certificate},
         {MHD_OPTION_HTTPS_MEM_KEY, 0, web->key},
-        {MHD_OPTION_HTTPS_PRIORITIES, 0, NULL},
+        {MHD_OPTION_HTTPS_PRIORITIES, 0, priorities},
         {MHD_OPTION_NOTIFY_COMPLETED, (intptr_t)on_completed, web},
         {MHD_OPTION_NOTIFY_CONNECTION, (intptr_t)on_connection, web},
         {MHD_OPTION_UNESCAPE_CALLBACK, (intptr_t)on_escaped, web},
         {web->client_ca ? MHD_OPTION_HTTPS_MEM_TRUST : MHD_OPTION_END, 0, web->client_ca},
         {MHD_OPTION_END, 0, NULL},
     };
-    static char priorities[] = "SECURE128:-VERS-ALL:+VERS-TLS1.3:+VERS-TLS1.2:%SERVER_PRECEDENCE";
-    options[8].ptr_value = priorities;
+    fair_slots_init(&web->calls, WEB_CALLS_MAX);
     web->door = web_limiter_new(WEB_CONNECTIONS_MAX);
     if (web->door)
         web->daemon = MHD_start_daemon(flags, 0, on_accept, web, on_request, web, MHD_OPTION_ARRAY, options, MHD_OPTION_END);

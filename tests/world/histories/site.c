@@ -11,6 +11,8 @@
 #include <string.h>
 #include <unistd.h>
 
+#define ENGINE_MS 30000
+
 /* --- in place of libmicrohttpd --- */
 
 struct MHD_Connection {
@@ -145,12 +147,12 @@ void site_get(struct world_node *node, const char *token, const char *path, stru
     *answer = (struct site_answer){0};
     (void)snprintf(connection.authorization, sizeof connection.authorization, "Bearer %s", token);
     web->clients = calloc(WEB_CLIENTS_MAX, sizeof *web->clients);
-    link_pool_init(&web->links, WEB_ENGINE_MS, LOG_WEB_LOST);
-    web->links.links[web->links.count++].pool = &web->links;
+    link_pool_init(&web->links, ENGINE_MS, LOG_WEB_LOST);
+    web->links.links[web->links.slots.count++].pool = &web->links;
     link_make(node, &web->links.watch);
     link_make(node, &web->links.links[0]);
     enum err err = link_send(&web->links.watch, QUESTION(WATCH, ask_watch, CONTROL_WATCH_TOKENS));
-    while (err == OK && web->news == 0) err = link_receive(&web->links.watch, watch_take, web, WEB_ENGINE_MS);
+    while (err == OK && web->news == 0) err = link_receive(&web->links.watch, watch_take, web, ENGINE_MS);
     if (err == OK && web->clients && web_http_start(web, why)) {
         connection.guest.socket_context = web_limiter_enter(web->door, web->links.watch.channel.fd, 0, 0);
         for (int call = 0; call < 2 && !answer->status; call++) /* for the headers, and for the end of the request */
