@@ -16,11 +16,12 @@
 
 #define STREAM        "BENCH"
 #define SUBJECT       "bench.indicators"
-#define FETCH         500 /* libnats 3.4.1 ruins its heap with 2,000 */
+#define FETCH         500
 #define PENDING_MAX   8000
 #define WAIT_MS       60000
 #define LINE_BYTES    65536
 #define CONSUMER_NAME "subscriber"
+#define INBOX         "_INBOX.bench"
 
 static uint64_t now_us(void) {
     struct timespec time;
@@ -34,13 +35,14 @@ static void must(natsStatus status, const char *what) {
     exit(1);
 }
 
-static void connect_to(natsConnection **connection, jsCtx **stream, const char *port, const char *ca) {
+static void connect_to(natsConnection **connection, jsCtx **stream, const char *port, const char *ca, bool at_once) {
     natsOptions *options = NULL;
     jsOptions js;
     char url[64];
     snprintf(url, sizeof url, "tls://127.0.0.1:%s", port);
     must(natsOptions_Create(&options), "options");
     must(natsOptions_SetURL(options, url), "address");
+    must(natsOptions_SetSendAsap(options, at_once), "options");
     must(natsOptions_SetSecure(options, true), "TLS");
     must(natsOptions_LoadCATrustedCertificates(options, ca), ca);
     must(natsConnection_Connect(connection, options), url);
@@ -51,29 +53,37 @@ static void connect_to(natsConnection **connection, jsCtx **stream, const char *
     must(natsConnection_JetStream(stream, *connection, &js), "JetStream");
 }
 
+/* Pulls so many messages, and acknowledges them together: the kinder way to NATS. natsSubscription_Fetch would do, but in libnats
+   3.4.1 it writes past its array if over half a batch is left from a call that timed out. */
+static void pull(natsConnection *connection, natsSubscription *subscription, size_t count) {
+    char request[48];
+    snprintf(request, sizeof request, "{\"batch\":%zu}", count);
+    must(natsConnection_PublishRequestString(connection, "$JS.API.CONSUMER.MSG.NEXT." STREAM "." CONSUMER_NAME, INBOX, request),
+         "pulling");
+    while (count-- > 0) {
+        natsMsg *message = NULL;
+        must(natsSubscription_NextMsg(&message, subscription, WAIT_MS), "receiving");
+        if (!natsMsg_GetReply(message)) must(NATS_ERR, "the server refuses the pull");
+        if (count == 0) must(natsConnection_PublishString(connection, natsMsg_GetReply(message), "+ACK"), "acknowledging");
+        natsMsg_Destroy(message);
+    }
+}
+
 /* The consumer, in a process of its own: tells through the pipe when it is ready, and exits when it has acknowledged all. */
 static int consume(const char *port, const char *ca, size_t count, int ready) {
     natsConnection *connection = NULL;
     natsSubscription *subscription = NULL;
     jsCtx *stream = NULL;
-    jsSubOptions options;
-    size_t got = 0;
-    connect_to(&connection, &stream, port, ca);
-    must(jsSubOptions_Init(&options), "options");
-    /* One acknowledgement for each batch: the kinder way to NATS. */
-    options.Config.AckPolicy = js_AckAll;
-    options.Config.MaxAckPending = 4 * FETCH;
-    must(js_PullSubscribe(&subscription, stream, SUBJECT, CONSUMER_NAME, NULL, &options, NULL), "subscribing");
+    jsConsumerConfig config;
+    connect_to(&connection, &stream, port, ca, true);
+    must(jsConsumerConfig_Init(&config), "options");
+    config.Durable = CONSUMER_NAME;
+    config.AckPolicy = js_AckAll;
+    config.MaxAckPending = 4 * FETCH;
+    must(js_AddConsumer(NULL, stream, STREAM, &config, NULL, NULL), "making the consumer");
+    must(natsConnection_SubscribeSync(&subscription, connection, INBOX), "subscribing");
     if (write(ready, "r", 1) != 1) return 1;
-    while (got < count) {
-        natsMsgList list = {0};
-        natsStatus status = natsSubscription_Fetch(&list, subscription, FETCH, 100, NULL);
-        if (status == NATS_TIMEOUT) continue;
-        must(status, "fetching");
-        if (list.Count > 0) must(natsMsg_Ack(list.Msgs[list.Count - 1], NULL), "acknowledging");
-        got += (size_t)list.Count;
-        natsMsgList_Destroy(&list);
-    }
+    for (size_t got = 0; got < count; got += FETCH) pull(connection, subscription, count - got < FETCH ? count - got : FETCH);
     must(natsConnection_FlushTimeout(connection, WAIT_MS), "flushing");
     natsSubscription_Destroy(subscription);
     jsCtx_Destroy(stream);
@@ -127,7 +137,7 @@ int main(int argc, char **argv) {
     if (consumer == 0 && prctl(PR_SET_PDEATHSIG, SIGKILL) != 0) return 1; /* it would wait for ever */
     if (consumer == 0) return read(made[0], &byte, 1) == 1 ? consume(argv[1], argv[2], count, ready[1]) : 1;
     close(ready[1]);
-    connect_to(&connection, &stream, argv[1], argv[2]);
+    connect_to(&connection, &stream, argv[1], argv[2], false);
     stream_make(stream);
     if (write(made[1], "m", 1) != 1 || read(ready[0], &byte, 1) != 1) must(NATS_ERR, "the consumer");
     uint64_t began_us = now_us();

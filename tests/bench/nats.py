@@ -6,7 +6,6 @@ import time
 
 from nodes import free_port
 
-RETRIES = 3
 UNPACKED = os.path.join(os.path.dirname(os.path.abspath(__file__)), "..", "..", "build", "tools", "bin", "nats-server")
 SERVERS = ["/usr/sbin/nats-server", "/usr/bin/nats-server", UNPACKED]
 CERTIFICATE = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "2", "-subj",
@@ -29,16 +28,6 @@ def rate(bench, path, count):
     """Items/s from the first publication until the consumer has acknowledged the last; None where NATS is not installed."""
     if why_not(bench):
         return None
-    # The client, libnats 3.4.1, sometimes corrupts its heap and aborts. Such a run has no result, so it is repeated with a new server.
-    for _ in range(RETRIES):
-        try:
-            return _rate_once(bench, path, count)
-        except RuntimeError as error:
-            bench.table.note("a run of NATS was repeated: " + str(error).strip().splitlines()[-1])
-    return _rate_once(bench, path, count)
-
-
-def _rate_once(bench, path, count):
     folder = bench.path("nats")
     os.makedirs(folder)
     files = {name: os.path.join(folder, name) for name in ("key.pem", "cert.pem", "server.conf", "log")}
