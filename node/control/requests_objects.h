@@ -10,12 +10,12 @@ REQUEST(83, ASK_SEARCH, "search", TABLE(ask_values), BY_LOGIN, SHOWS, query_sear
 /* Returns the verdict and score of one value, computed from the objects that the principal may see. The request lists every way in
    which the typed value can be interpreted. Reply: a struct told_verdict. */
 REQUEST(200, ASK_VERDICT, "verdict", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, verdict_ask)
-/* The score of each of some hundred values, made of the objects that may enter the principal's blocking exports. Reply: a struct
-   told_scores. */
-REQUEST(177, ASK_SCORES, "scores", TABLE(ask_values), BY_LOGIN | BY_TOKEN, SHOWS, scores_ask)
 /* The values whose verdict for the principal is "block", or the changes to them since a position. Reply: ANSWER_VALUES frames with
    a series of struct blocklist_change, then a struct told_blocklist. */
 REQUEST(201, ASK_BLOCKLIST, "blocklist", TABLE(ask_blocklist), BY_LOGIN | BY_TOKEN | BY_HOOK, SHOWS, blocklist_ask)
+/* The rows of a list in an export format: each report by which a value is in the principal's block list, or for a table each stored
+   value. Reply: ANSWER_VALUES frames with a series of struct listed_row, then a struct told_listed. */
+REQUEST(177, ASK_LISTED, "listed", TABLE(ask_listing), BY_LOGIN | BY_TOKEN, SHOWS, listed_ask)
 /* Returns a batch of the values stored after a cursor, for a client that looks for them elsewhere. Reply: ANSWER_VALUES frames (for
    each value: u8 kind, u16 length, value), then [cursor, more: 0 or 1]. */
 REQUEST(135, ASK_VALUES, "values", TABLE(ask_held), BY_LOGIN, SHOWS, query_values)
@@ -77,12 +77,6 @@ struct ask_held {
 };
 SCHEMA_FOR(ask_held);
 
-#define ASK_SCORES_MAX 256
-struct told_scores {
-    struct bytes scores; /* a byte for each value, 0 to 100 */
-};
-SCHEMA_FOR(told_scores);
-
 struct ask_blocklist {
     /* the kinds of values wanted: bit n stands for enum observable_kind n; 0: all. `position` is valid only with the same kinds as
        in the request that returned it */
@@ -112,6 +106,31 @@ struct told_blocklist {
     bool more;
 };
 SCHEMA_FOR(told_blocklist);
+
+struct ask_listing {
+    struct bytes format; /* the name of an export format that has rows */
+    unsigned kinds;      /* as in struct ask_blocklist */
+    struct bytes filter, subscription;
+    bool scored;
+    uint64_t stamp; /* of the rows that the client has, if their `until_ms` has not passed; 0: none */
+};
+SCHEMA_FOR(ask_listing);
+
+/* One value of one object. Of the rows of a value, only the first has its score. */
+struct listed_row {
+    struct observable value;
+    struct bytes pair, id, author, marks;
+    enum tlp tlp;
+    unsigned print, score; /* enum tlsprint; 0 to 100 */
+    uint64_t modified_ms, arrived_ms, valid_until_ms;
+};
+SCHEMA_FOR(listed_row);
+
+struct told_listed {
+    uint64_t stamp;    /* if it is the request's, no rows were sent */
+    uint64_t until_ms; /* when time alone may change the rows that were sent; 0: never */
+};
+SCHEMA_FOR(told_listed);
 
 /* Requests the object with this id; a null `author` means any author. */
 struct ask_get {

@@ -26,6 +26,7 @@
 #include "node/engine/query/arrival.h"
 #include "node/engine/query/blocklist_ask.h"
 #include "node/engine/query/fetch.h"
+#include "node/engine/query/listed.h"
 #include "node/engine/query/query.h"
 #include "node/engine/query/search.h"
 #include "node/engine/query/text_index_make.h"
@@ -66,6 +67,7 @@ const struct module modules_service[] = {
     {.name = "searches", CLIENT(search_reply), .left = search_left},
     {.name = "fetches", CLIENT(fetch_client), .left = fetch_left},
     {.name = "replies with blocklists", CLIENT(blocklist_reply), .left = blocklist_ask_left, .due_ms = blocklist_ask_due_ms},
+    {.name = "replies with the rows of lists", CLIENT(listed_reply), .left = listed_left},
     {.name = "MISP feed",
      STATE(misp_catalogues),
      .load = catalogues_load,

@@ -15,9 +15,9 @@ struct export {
     struct export_counts counts;
     struct arena arena;
     struct export_rows rows;
-    size_t row_count;         /* to be written */
-    struct bytes author_last; /* the arena's copy */
-    struct bytes marks_last;  /* likewise, and the conditions that they say */
+    size_t row_count;                  /* to be written */
+    struct bytes author_last, id_last; /* the arena's copies */
+    struct bytes marks_last;           /* likewise, and the conditions that they say */
     struct bytes conditions_last;
     struct buf out;
     enum err error;
@@ -52,6 +52,11 @@ const struct export_format *export_format_find(const char *name) {
 
 enum policy_exit export_exit(const struct export_format *format) {
     return format->blocking ? POLICY_BLOCKING : format->row || format->values ? POLICY_LIST : POLICY_STIX;
+}
+
+unsigned export_kinds(const struct export_format *format, unsigned wanted) {
+    const unsigned prints = format->takes ? EXPORT_ALL_KINDS & ~(EXPORT_KIND(OBSERVABLE_MD5) - 1) : 0;
+    return (format->kinds | prints) & (wanted ? wanted : ~0u);
 }
 
 /* It stands in the file as it is: labels of letters, digits, '-' and '_' with a dot between them, and room for names before it. */
@@ -101,6 +106,7 @@ static const struct {
     [EXPORT_LONG] = {"too-long", "a URL that is longer than the format allows"},
     [EXPORT_PORT] = {"port", "a URL of only a host and a port: without the port it would block the whole host"},
     [EXPORT_STALE] = {"stale", "a value that was not reported again within the policy's stale_after"},
+    [EXPORT_SITE] = {"whole-site", "a URL that would block its whole site, such as one with nothing but a #fragment"},
 };
 
 const char *export_reason_name(enum export_reason reason) { return reasons[reason].name; }
@@ -230,10 +236,9 @@ static enum export_reason reason_of(enum verdict_reason verdict, const struct it
     }
 }
 
-struct bytes export_pair_of(const struct export_format *format, const struct answer *answer) {
-    const struct paired *pair = &answer->blockable.pair;
+struct bytes export_pair_in(const struct export_format *format, const struct blockable *said) {
     const struct bytes rest =
-        bytes_of(pair->rest, format->pairs && answer->blockable.answer == BLOCKABLE_JOINED ? pair->rest_size : 0);
+        bytes_of(said->pair.rest, format->pairs && said->answer == BLOCKABLE_JOINED ? said->pair.rest_size : 0);
     const bool unfit = paired_form_of(rest) == PAIRED_NAME_ADDRESS && export_value_judge(paired_address(rest)) != EXPORT_FITS;
     return unfit ? bytes_of(NULL, 0) : rest;
 }
@@ -246,7 +251,7 @@ static enum export_reason object_judge(const struct export_format *format, const
         jsonpick_exists(answer->item.text, "extensions." PERSON_EXTENSION))
         return EXPORT_FITS;
     if (!export_carries_values(answer->item.type)) return EXPORT_OTHER_TYPE;
-    if (export_pair_of(format, answer).size > 0) return EXPORT_FITS;
+    if (export_pair_in(format, &answer->blockable).size > 0) return EXPORT_FITS;
     return format->blocking ? reason_of(verdict_of_text(&answer->blockable), &answer->item) : EXPORT_FITS;
 }
 
@@ -263,22 +268,23 @@ static enum export_reason moment_judge(const struct export_options *options, con
 /* Was this kind not asked for, or is it the second half of a pair, or another value in the form of older versions? */
 static bool value_passed_over(const struct export_options *options, const struct answer *answer, size_t index) {
     const struct item *item = &answer->item;
-    if (export_pair_of(options->format, answer).size > 0 && index != answer->blockable.pair.index) return true;
-    unsigned kind = EXPORT_KIND(item->observables[index].kind);
-    const bool carried = (options->format->kinds & kind) || (options->format->takes && kind >= EXPORT_KIND(OBSERVABLE_MD5));
-    if (carried && options->kinds_wanted && !(options->kinds_wanted & kind)) return true;
+    if (export_pair_in(options->format, &answer->blockable).size > 0 && index != answer->blockable.pair.index) return true;
+    const unsigned unwanted = export_kinds(options->format, 0) & ~export_kinds(options->format, options->kinds_wanted);
+    if (unwanted & EXPORT_KIND(item->observables[index].kind)) return true;
     return observable_doubles(item, index);
 }
 
-static enum export_reason value_judge(const struct export_format *format, const struct answer *answer, size_t index) {
-    struct observable value = answer->item.observables[index];
-    if (format->blocking && !blockable_names(&answer->blockable, index) && export_pair_of(format, answer).size == 0)
-        return EXPORT_UNASKED;
-    const enum tlsprint print = format->takes ? (enum tlsprint)answer->blockable.prints[index] : TLSPRINT_NONE;
-    if (print != TLSPRINT_NONE ? !format->takes(print, value.kind) : !(format->kinds & EXPORT_KIND(value.kind)))
+static enum export_reason form_judge(const struct export_format *format, struct observable value, enum tlsprint print) {
+    if (format->takes && print != TLSPRINT_NONE ? !format->takes(print, value.kind) : !(format->kinds & EXPORT_KIND(value.kind)))
         return EXPORT_OTHER_KIND;
     const enum export_reason reason = format->blocking ? export_value_judge(value) : EXPORT_FITS;
     return reason == EXPORT_FITS && format->judge ? format->judge(value) : reason;
+}
+
+static enum export_reason value_judge(const struct export_format *format, const struct answer *answer, size_t index) {
+    const struct blockable *said = &answer->blockable;
+    if (format->blocking && !blockable_names(said, index) && export_pair_in(format, said).size == 0) return EXPORT_UNASKED;
+    return form_judge(format, answer->item.observables[index], (enum tlsprint)said->prints[index]);
 }
 
 bool export_value_fits(const struct export_options *options, const struct answer *answer, size_t index) {
@@ -296,10 +302,37 @@ static struct bytes conditions_of(struct export *work, struct bytes encoded) {
     return work->conditions_last;
 }
 
+static void row_keep(struct export *work, struct export_row row, struct bytes marks) {
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    struct export_row kept = row;
+    if (work->options.format->blocking) row.value = export_value_sent(row.value, room);
+    if (!bytes_equal(work->author_last, row.author)) work->author_last = export_keep(work, row.author);
+    if (!bytes_equal(work->id_last, row.id)) work->id_last = export_keep(work, row.id);
+    kept.author = work->author_last;
+    kept.id = work->id_last;
+    kept.pap = markrefs_pap(marks);
+    kept.value.value = export_keep(work, row.value.value);
+    if (row.pair.size > 0) kept.pair = export_keep(work, row.pair);
+    if (export_conditions_told(work->options.format)) kept.conditions = conditions_of(work, marks);
+    if (kept.value.value.size != row.value.value.size || kept.pair.size != row.pair.size) work->error = ERR_MEMORY;
+    if (work->error == OK) work->error = export_rows_add(&work->rows, &kept);
+}
+
+enum err export_add_row(struct export *work, struct export_row row, struct bytes marks) {
+    const enum export_reason reason = form_judge(work->options.format, row.value, row.print);
+    if (reason == EXPORT_FITS)
+        row_keep(work, row, marks);
+    else
+        export_leave_out(work, reason, row.id);
+    return work->error;
+}
+
 static void values_take(struct export *work, const struct answer *answer) {
     const struct item *item = &answer->item;
-    struct export_row row = {.tlp = answer->tlp,
-                             .pap = markrefs_label_of(item, answer->tlp).pap,
+    struct export_row row = {.pair = export_pair_in(work->options.format, &answer->blockable),
+                             .id = item->id,
+                             .author = answer->author,
+                             .tlp = answer->tlp,
                              .modified_ms = item->modified_ms,
                              .arrived_ms = answer->arrived_ms,
                              .valid_until_ms = item->valid_until_ms};
@@ -307,24 +340,11 @@ static void values_take(struct export *work, const struct answer *answer) {
         row.value = item->observables[i];
         row.print = (enum tlsprint)answer->blockable.prints[i];
         if (value_passed_over(&work->options, answer, i)) continue;
-        enum export_reason reason = value_judge(work->options.format, answer, i);
-        if (reason != EXPORT_FITS) {
+        const enum export_reason reason = value_judge(work->options.format, answer, i);
+        if (reason == EXPORT_FITS)
+            row_keep(work, row, item->marks);
+        else
             export_leave_out(work, reason, item->id);
-            continue;
-        }
-        if (row.id.size == 0) {
-            const struct bytes pair = export_pair_of(work->options.format, answer);
-            row.id = export_keep(work, item->id);
-            if (pair.size > 0) row.pair = export_keep(work, pair);
-            if (row.pair.size != pair.size) work->error = ERR_MEMORY;
-            if (export_conditions_told(work->options.format)) row.conditions = conditions_of(work, item->marks);
-        }
-        if (!bytes_equal(work->author_last, answer->author)) work->author_last = export_keep(work, answer->author);
-        row.author = work->author_last;
-        struct export_row kept = row;
-        kept.value.value = export_keep(work, row.value.value);
-        if (row.value.value.size != kept.value.value.size) work->error = ERR_MEMORY;
-        if (work->error == OK) work->error = export_rows_add(&work->rows, &kept);
     }
     const enum verdict_reason stripped = answer->verdict.own;
     for (size_t i = 0; work->options.format->blocking && i < answer->blockable.missing; i++)

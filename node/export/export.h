@@ -44,6 +44,7 @@ enum export_reason {
     EXPORT_LONG,        /* a URL that is longer than the format allows */
     EXPORT_PORT,        /* a URL that is only a host and a port, in a format without ports */
     EXPORT_STALE,       /* not reported again within the policy's stale_after */
+    EXPORT_SITE,        /* a URL that differs from its site's front page only in what the format drops */
     EXPORT_REASON_COUNT
 };
 const char *export_reason_name(enum export_reason reason); /* "public-suffix" */
@@ -82,6 +83,8 @@ extern const struct export_format *const export_formats[];
 const struct export_format *export_format_find(const char *name);
 /* The policy's exit for files of this format. */
 enum policy_exit export_exit(const struct export_format *format);
+/* The kinds of values that the format may carry, of those that are wanted (0: all). */
+unsigned export_kinds(const struct export_format *format, unsigned wanted);
 /* May a response policy zone have this name? */
 #define EXPORT_ZONE_BYTES_MAX 128
 bool export_zone_valid(const char *zone);
@@ -103,6 +106,8 @@ struct export *export_new(const struct export_options *options);
 void export_free(struct export *work);
 /* Takes one object. ERR_MEMORY, or what the sink returned. */
 enum err export_add(struct export *work, const struct answer *answer) MUST_USE;
+/* Of a format with `row`, takes one value of an object that was judged already. The row's PAP and conditions are set from `marks`. */
+enum err export_add_row(struct export *work, struct export_row row, struct bytes marks) MUST_USE;
 /* Ids of marking-definitions that objects refer to and that were not added: at most `max`, and only of formats that carry whole STIX objects.
    They live as long as the export. Returns how many there are. */
 size_t export_definitions_missing(struct export *work, struct bytes *ids, size_t max);
@@ -141,7 +146,7 @@ bool export_carries_values(struct bytes type);
 bool export_object_fits(const struct export_options *options, const struct answer *answer);
 bool export_value_fits(const struct export_options *options, const struct answer *answer, size_t index);
 /* If the object is a pair, and the format carries it: what goes with its first value. Otherwise empty. */
-struct bytes export_pair_of(const struct export_format *format, const struct answer *answer);
+struct bytes export_pair_in(const struct export_format *format, const struct blockable *said);
 
 struct export_counts {
     uint64_t objects; /* taken */

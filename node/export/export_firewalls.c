@@ -15,7 +15,8 @@ static enum export_reason url_read(struct export_url *url, struct observable val
         if (memchr(url->form.host.data, *wildcard, url->form.host.size) ||
             memchr(url->form.request.data, *wildcard, url->form.request.size))
             return EXPORT_CHARACTERS;
-    return EXPORT_FITS;
+    /* These makers take HOST// and HOST/? for HOST/, which is the whole site. */
+    return url->form.front && url->form.request.size > 1 ? EXPORT_SITE : EXPORT_FITS;
 }
 
 /* Different URLs may make the same line, so the lines are gathered, and written at the end. */
@@ -66,7 +67,7 @@ static enum export_reason paloalto_judge(struct observable value) {
     const enum export_reason reason = url_read(&url, value, "*^");
     if (reason != EXPORT_FITS) return reason;
     if (url.form.host.size + url.form.request.size > PALO_ALTO_BYTES_MAX) return EXPORT_LONG;
-    return url.form.port != 0 && url.form.request.size == 1 ? EXPORT_PORT : EXPORT_FITS;
+    return url.form.port != 0 && url.form.front ? EXPORT_PORT : EXPORT_FITS;
 }
 
 static void paloalto_row(struct export *work, const struct export_row *row) {

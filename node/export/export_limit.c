@@ -15,11 +15,6 @@ struct candidate {
     size_t entry; /* the index of the candidate that stands for it; its own, if it is an entry */
 };
 
-static int stored_order(const void *a, const void *b) {
-    const struct candidate *x = a, *y = b;
-    return x->row < y->row ? -1 : x->row > y->row;
-}
-
 static int best_first(const void *a, const void *b) {
     const struct candidate *x = a, *y = b;
     if (x->score != y->score) return x->score > y->score ? -1 : 1;
@@ -37,13 +32,9 @@ static size_t candidates_find(const struct export_rows *rows, struct candidate *
             count++;
         }
         out[count - 1].count++;
+        if (row->score > out[count - 1].score) out[count - 1].score = row->score;
     }
     return count;
-}
-
-static int place_order(const void *a, const void *b) {
-    const struct candidate *x = a, *y = b;
-    return x->place < y->place ? -1 : x->place > y->place;
 }
 
 /* --- what needs no entry of its own --- */
@@ -113,22 +104,6 @@ static void names_cover(struct candidate *all, size_t count) {
 
 /* --- the best entries --- */
 
-/* Asks in the order of the store, so that each of its pages is opened once. */
-static enum err candidates_score(const struct export_limit *limit, struct candidate *all, size_t count) {
-    struct observable values[EXPORT_SCORES_MAX];
-    uint8_t scores[EXPORT_SCORES_MAX];
-    qsort(all, count, sizeof *all, stored_order);
-    for (size_t at = 0; at < count; at += EXPORT_SCORES_MAX) {
-        const size_t some = count - at < EXPORT_SCORES_MAX ? count - at : EXPORT_SCORES_MAX;
-        for (size_t i = 0; i < some; i++) values[i] = all[at + i].row->value;
-        const enum err err = limit->score(limit->context, values, some, scores);
-        if (err != OK) return err;
-        for (size_t i = 0; i < some; i++) all[at + i].score = scores[i];
-    }
-    qsort(all, count, sizeof *all, place_order);
-    return OK;
-}
-
 /* Gives each entry the best of what it stands for, and moves the entries to the front. */
 static void entries_gather(struct candidate *all, size_t count) {
     for (size_t i = 0; i < count; i++) {
@@ -165,7 +140,6 @@ enum err export_limit_apply(const struct export_limit *limit, bool below, struct
     for (size_t i = 0; i < count; i++) entries += all[i].entry == i;
     const size_t first = limit->offset < entries ? limit->offset : entries;
     const size_t kept = limit->values > 0 && limit->values < entries - first ? limit->values : entries - first;
-    if (err == OK && kept < entries) err = candidates_score(limit, all, count);
     if (err == OK) {
         entries_gather(all, count);
         if (kept < entries) qsort(all, entries, sizeof *all, best_first);

@@ -6,13 +6,8 @@
 #include "node/export/export_rows.h"
 #include "node/formats/text/arena.h"
 
-#define EXPORT_SCORES_MAX 256 /* values in one call of `score` */
-
 struct export_limit {
     size_t values; /* 0: no limit */
-    /* Writes a score for each value. Called only if there are too many. */
-    enum err (*score)(void *context, const struct observable *values, size_t count, uint8_t *scores);
-    void *context;
     size_t offset; /* so many of the best entries are passed over */
     bool merges;   /* two halves of a network become that network */
 };
@@ -25,7 +20,7 @@ struct export_cut {
 
 /* Keeps the rows of the best entries; of equal scores, the one that arrived last. An entry has the best score of all that it
    covers. `below`: the format blocks all names below a listed one. `rows` are sorted, before and after; merged networks are in
-   `arena`. ERR_MEMORY, or what `score` returned. */
+   `arena`. ERR_MEMORY. */
 enum err export_limit_apply(const struct export_limit *limit, bool below, struct export_rows *rows, struct arena *arena,
                             struct export_cut *out) MUST_USE;
 

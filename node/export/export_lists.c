@@ -16,12 +16,8 @@ static bool remark_like(struct export *work, const struct export_row *row) {
 }
 
 static void list_row(struct export *work, const struct export_row *row) {
-    struct url_comparable url;
     if (remark_like(work, row)) return;
-    if (row->value.kind == OBSERVABLE_URL && url_comparable(&url, row->value.value))
-        buf_put(export_out(work), url.text);
-    else
-        observable_text(export_out(work), row->value);
+    observable_text(export_out(work), row->value);
     buf_put_u8(export_out(work), '\n');
 }
 
@@ -131,7 +127,7 @@ static bool zeek_url(struct export *work, const struct export_row *row) {
 static enum export_reason zeek_judge(struct observable value) {
     struct url_comparable url;
     const bool read = value.kind == OBSERVABLE_URL && url_comparable(&url, value.value);
-    return read && !url.server && url.port == 80 && url.request.size == 1 ? EXPORT_PORT : EXPORT_FITS;
+    return read && url.port == 80 && url.front ? EXPORT_PORT : EXPORT_FITS;
 }
 
 static void zeek_row(struct export *work, const struct export_row *row) {

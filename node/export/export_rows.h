@@ -15,6 +15,7 @@ struct export_row {
     enum tlp tlp;
     enum pap pap;
     enum tlsprint print; /* the value is this fingerprint, and no hash of a file */
+    uint8_t score;       /* for a limit: the best of a value's rows counts */
     uint64_t modified_ms, arrived_ms, valid_until_ms;
 };
 

@@ -97,7 +97,7 @@ static void domain_rules(struct buf *out, const struct export_row *row, struct h
 }
 
 /* The buffer begins with this text; `whole`: and holds nothing else. */
-static void buffer_match(struct buf *out, const char *buffer, struct bytes text, bool whole) {
+static void buffer_match(struct buf *out, const char *buffer, struct bytes text, bool whole, bool any_case) {
     buf_put_text(out, buffer);
     for (size_t at = 0; at < text.size; at += CONTENT_MAX) {
         size_t size = text.size - at < CONTENT_MAX ? text.size - at : CONTENT_MAX;
@@ -106,6 +106,7 @@ static void buffer_match(struct buf *out, const char *buffer, struct bytes text,
         buf_put_text(out, at > 0 ? "\"; distance:0; within:" : whole && size == text.size ? "\";" : "\"; startswith;");
         if (at > 0) buf_put_decimal(out, size);
         if (at > 0) buf_put_text(out, ";");
+        if (any_case) buf_put_text(out, " nocase;");
     }
     if (!whole) return;
     buf_put_text(out, " bsize:");
@@ -120,7 +121,7 @@ static void host_match(struct buf *out, const struct export_url *url) {
     char port[16] = "";
     bool name = url->form.port == 0 && url->form.host.data[0] != '[';
     if (url->form.port != 0) snprintf(port, sizeof port, ":%u", url->form.port);
-    if (name) buffer_match(out, " http.host;", host, true);
+    if (name) buffer_match(out, " http.host;", host, true, false);
     buf_put_text(out, " http.host.raw;");
     if (!name) { /* here http.host has letters as they were sent */
         buf_put_text(out, " content:\"");
@@ -134,7 +135,8 @@ static void host_match(struct buf *out, const struct export_url *url) {
 }
 
 /* A path stands for all that is asked for by it: with a query, and below it. The root alone, and a query, stand for themselves.
-   http.uri has its escapes undone; where that depends on how Suricata is set up, the request is compared as it was sent. */
+   http.uri has its escapes undone; where that depends on how Suricata is set up, the request is compared as it was sent,
+   and then in any case, for a client sends %2f or %2F as the link has it. */
 static enum export_reason url_rule(struct buf *out, const struct export_row *row, struct hashtable *sids) {
     struct export_url url;
     enum export_reason reason = export_url_read(&url, row->value.value);
@@ -145,9 +147,10 @@ static enum export_reason url_rule(struct buf *out, const struct export_row *row
     rule_message(out, row, "a URL");
     host_match(out, &url);
     if (url.steady)
-        buffer_match(out, " http.uri;", bytes_of(url.decoded, url.decoded_size), whole);
+        buffer_match(out, " http.uri;", bytes_of(url.decoded, url.decoded_size), whole, false);
     else
-        buffer_match(out, " http.uri.raw;", url.form.request, whole);
+        buffer_match(out, " http.uri.raw;", url.form.request, whole,
+                     memchr(url.form.request.data, '%', url.form.request.size) != NULL);
     rule_end(out, row, sid_of(sids, row, row->value.kind));
     return EXPORT_FITS;
 }

@@ -1,5 +1,6 @@
 #include "node/export/export_table.h"
 
+#include "node/export/export_value.h"
 #include "crypto/bisect.h"
 
 #include <assert.h>
@@ -193,16 +194,22 @@ static enum err order_add(struct export_table *table, const uint8_t *record) {
     return OK;
 }
 
+static struct bytes value_written(const struct export_table *table, struct observable value,
+                                  uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    return table->options->format->blocking ? export_value_sent(value, room).value : value.value;
+}
+
 /* Null with *err OK: no value of it fits. */
 static struct export_held *held_make(const struct export_table *table, const struct answer *answer, size_t author,
                                      struct bytes conditions, enum err *err) {
     const struct item *item = &answer->item;
     bool fits[ITEM_OBSERVABLES_MAX];
-    const struct bytes pair = export_pair_of(table->options->format, answer);
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const struct bytes pair = export_pair_in(table->options->format, &answer->blockable);
     size_t count = 0, bytes = sizeof(struct export_held) + item->id.size + conditions.size + pair.size;
     for (size_t i = 0; i < item->observable_count; i++) {
         fits[i] = export_value_fits(table->options, answer, i);
-        if (fits[i]) count++, bytes += RECORD_BYTES + item->observables[i].value.size;
+        if (fits[i]) count++, bytes += RECORD_BYTES + value_written(table, item->observables[i], room).size;
     }
     *err = OK;
     if (count == 0) return NULL;
@@ -229,7 +236,7 @@ static struct export_held *held_make(const struct export_table *table, const str
     if (pair.size > 0) memcpy(at, pair.data, pair.size);
     at += pair.size;
     for (size_t i = 0; i < item->observable_count; i++) {
-        struct bytes value = item->observables[i].value;
+        struct bytes value = value_written(table, item->observables[i], room);
         uint32_t back = (uint32_t)(at - (uint8_t *)held);
         uint16_t size = (uint16_t)value.size;
         if (!fits[i]) continue;

@@ -53,7 +53,15 @@ static enum export_reason address_judge(struct bytes value) {
 static enum export_reason url_judge(struct bytes text) {
     struct url_comparable url;
     if (!url_comparable(&url, text)) return EXPORT_NAME;
-    return url.site.kind == OBSERVABLE_DOMAIN ? EXPORT_FITS : address_judge(url.site.value);
+    const enum export_reason reason = url.site.kind == OBSERVABLE_DOMAIN ? EXPORT_FITS : address_judge(url.site.value);
+    /* Every page of such an application, as in https://shop.example/#/pay/7, is requested as its front page. */
+    return reason == EXPORT_FITS && url.front && url.fragment ? EXPORT_SITE : reason;
+}
+
+struct observable export_value_sent(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
+    struct url_comparable url;
+    if (value.kind != OBSERVABLE_URL || !url_comparable(&url, value.value) || url.text.size > ITEM_VALUE_BYTES_MAX) return value;
+    return (struct observable){value.kind, bytes_of(memcpy(room, url.text.data, url.text.size), url.text.size)};
 }
 
 /* --- names --- */

@@ -15,4 +15,7 @@ enum export_reason export_value_judge(struct observable value);
 /* Appends the row's fingerprint as sensors compute it: hexadecimal digits in lower case. */
 void export_fingerprint_put(struct buf *out, const struct export_row *row);
 
+/* What a tool is to block: of a URL, the request that it stands for, which is then in `room`. Other values stay as they are. */
+struct observable export_value_sent(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
+
 #endif

@@ -208,7 +208,7 @@ static struct lists_verdict url_judge(const struct lists *lists, struct bytes te
     struct url_comparable url;
     if (!url_comparable(&url, text)) return unlisted;
     const struct observable host = url.site;
-    const bool named = host.kind == OBSERVABLE_DOMAIN, front = url.server || (url.port == 0 && url.request.size == 1);
+    const bool named = host.kind == OBSERVABLE_DOMAIN, front = url.server || (url.port == 0 && url.front);
     if (!front &&
         (!named || (!above_find(lists, &lists->trees, url.host) && !table_find(lists, &lists->trees, host.kind, url.host))))
         return unlisted;

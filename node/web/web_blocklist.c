@@ -1,5 +1,6 @@
 #include "node/web/web_blocklist.h"
 
+#include "node/export/export_value.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 
@@ -16,11 +17,12 @@ void web_blocklist_free(struct web_blocklist *list) {
 static enum err changes_take(void *context, const struct frame *frame) {
     struct web_blocklist *list = context;
     struct blocklist_change change;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (frame->type != FRAME_ANSWER_VALUES) return ERR_FORMAT;
     if (!list->sorting) spool_put(&list->changes, frame->body);
     for (struct pack_reader reader = pack_reader_of(frame->body); list->sorting && reader.cursor.left > 0;) {
         if (!schema_next(&change, blocklist_change_schema(), &reader)) return ERR_FORMAT;
-        value_sort_add(&list->values, change.value);
+        value_sort_add(&list->values, export_value_sent(change.value, room));
     }
     return list->values.failed ? ERR_MEMORY : spool_result(&list->changes);
 }
@@ -71,13 +73,14 @@ enum err web_blocklist_lines(struct web_blocklist *list, struct spool *out) {
     struct blocklist_change change;
     struct buf value = {0}, lines = {0};
     char digits[17];
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
     struct json_out json = json_out_of(&lines);
     if (list->told.reset) buf_put_text(&lines, "{\"reset\":true}\n");
     while (web_blocklist_next(list, &change)) {
         const char *kind = observable_kind_name(change.value.kind);
         snprintf(digits, sizeof digits, "%016" PRIx64, change.key);
         buf_clear(&value);
-        if (change.value.value.size > 0) observable_text(&value, change.value);
+        if (change.value.value.size > 0) observable_text(&value, export_value_sent(change.value, room));
         if (change.value.value.size > 0)
             json_out_map(&json, KEY("block", bytes_of_buf(&value)), KEY("kind", kind), KEY("key", bytes_of_text(digits)));
         else

@@ -1,8 +1,6 @@
 #include "node/web/web_list_make.h"
 
 #include "node/base/clock.h"
-#include "node/control/bodies.h"
-#include "node/control/protocol.h"
 #include "node/web/web_blocklist.h"
 
 #include <inttypes.h>
@@ -22,19 +20,20 @@ static struct {
     pthread_mutex_t lock;
     struct known_list {
         char etag[WEB_LIST_ETAG_BYTES];
-        uint8_t name[HASH_BYTES]; /* a hash of what was asked for and, of an export, of the token */
-        uint64_t position;        /* of a blocklist */
-        struct fetch_end end;     /* of an export */
+        uint8_t name[HASH_BYTES]; /* a hash of what was asked for */
+        uint64_t position;        /* of the values, or the stamp of the rows */
+        uint64_t until_ms;        /* of the rows */
+        struct web_list_headers headers;
     } lists[KNOWN_MAX];
     size_t next;
 } known = {.lock = PTHREAD_MUTEX_INITIALIZER};
 
-static struct known_list known_of(const struct web_list_wish *wish, struct bytes token) {
+static struct known_list known_of(const struct web_list_wish *wish) {
     struct known_list list = {0};
-    char text[2 * EXPORT_ZONE_BYTES_MAX];
-    snprintf(text, sizeof text, "%s %u %.64s %s", wish->format->name, web_list_kinds(wish), wish->file ? wish->file : "",
-             wish->zone ? wish->zone : "");
-    hash_of(list.name, "comity-web-list-name", token, bytes_of_text(text));
+    char text[2 * EXPORT_ZONE_BYTES_MAX + SUBSCRIPTION_NAME_BYTES_MAX + 100];
+    snprintf(text, sizeof text, "%s %u %zu %zu %d %s %s %.64s", wish->format->name, wish->kinds, wish->limit, wish->offset,
+             wish->merges, wish->taking.subscription, wish->zone ? wish->zone : "", wish->file ? wish->file : "");
+    hash_of(list.name, "comity-web-list-name", bytes_of_text(text), bytes_of_text(wish->taking.filter));
     return list;
 }
 
@@ -70,12 +69,8 @@ struct making {
     struct web_list_made *made;
     struct known_list list;
     struct export_options options;
-    struct export *export; /* null: only news is looked for */
-    bool writing, found;   /* the file under way is the one that is asked for; some file was */
-    bool dated;            /* a head tells the time, and is no part of the ETag */
-    enum err err;
-    bool news, withdrawn;
-    bool steady; /* list.end describes all that was read: the terms stayed the same, and there was no reset */
+    bool writing, found; /* the file under way is the one that is asked for; some file was */
+    bool dated;          /* a head tells the time, and is no part of the ETag */
 };
 
 static enum err sink_open(void *context, const char *name) {
@@ -106,14 +101,12 @@ static void etag_make(struct making *making) {
     snprintf(making->list.etag, sizeof making->list.etag, "%s\"%s\"", making->dated ? "W/" : "", digits);
 }
 
-/* --- from the blocklist --- */
+/* --- from bare values, in little memory --- */
 
-static enum err blocklist_make(struct making *making) {
+static enum err values_make(struct making *making, bool held) {
     struct web_blocklist reply = {.sorting = true};
     struct known_list *list = &making->list;
-    const unsigned kinds = web_list_kinds(making->wish);
-    *list = known_of(making->wish, bytes_of(NULL, 0));
-    const bool held = known_find(list, making->request);
+    const unsigned kinds = export_kinds(making->wish->format, making->wish->kinds);
     enum err err = web_blocklist_ask(&reply, making->request, kinds, held ? list->position : 0);
     const bool same = held && !reply.told.more && reply.told.position == list->position;
     if (err == OK && !same && !reply.told.reset) err = web_blocklist_ask(&reply, making->request, kinds, 0);
@@ -127,75 +120,34 @@ static enum err blocklist_make(struct making *making) {
     return err;
 }
 
-/* --- from the objects --- */
+/* --- from rows --- */
 
-static void until_lower(struct making *making, uint64_t until_ms) {
-    uint64_t *so_far_ms = &making->list.end.until_ms;
-    if (until_ms != 0 && (*so_far_ms == 0 || until_ms < *so_far_ms)) *so_far_ms = until_ms;
-}
-
-static bool on_record(void *context, const struct web_record *record) {
-    struct making *making = context;
-    const struct blockable *said = &record->facts.blockable;
-    const bool gone = (record->versions & CONTROL_VERSION_GONE) != 0;
-    making->news = true;
-    making->withdrawn |= gone;
-    if (!making->export || making->err != OK || gone) return true;
-    const struct answer answer = {.cursor = record->cursor,
-                                  .author = record->author,
-                                  .arrived_ms = record->added_us / 1000,
-                                  .tlp = record->tlp,
-                                  .item = *record->item,
-                                  .verdict = record->verdict,
-                                  .blockable = *said};
-    if (making->wish->format->blocking && said->from_ms > making->options.now_ms) until_lower(making, said->from_ms);
-    if (making->wish->format->blocking && said->until_ms > making->options.now_ms) until_lower(making, said->until_ms);
-    making->err = export_add(making->export, &answer);
-    return true;
-}
-
-/* Reads on from list.end, and moves it. */
-static enum err objects_take(struct making *making) {
-    struct web_request *request = making->request;
-    struct web_taking *taking = &making->wish->taking;
-    struct fetch_end *end = &making->list.end;
-    enum err err;
-    taking->list_exit = export_exit(making->wish->format);
-    taking->limit = making->export ? TAXII_LIMIT_MAX : 1;
-    taking->end = *end;
-    making->steady = true;
-    making->news = making->withdrawn = false;
-    do {
-        err = web_take(request->web, taking, token_labels_any(&request->user.token), on_record, making);
-        if (end->terms == 0) end->terms = taking->end.terms;
-        until_lower(making, taking->end.until_ms);
-        end->at = taking->end.at;
-        making->steady = making->steady && !taking->end.reset && taking->end.terms == end->terms;
-    } while (err == OK && taking->end.more && !taking->end.reset && (making->export || !making->news));
-    if (err == OK && taking->end.reset) err = ERR_BUSY;
-    return err != OK ? err : making->err;
-}
-
-static enum err scores_ask(void *context, const struct observable *values, size_t count, uint8_t *scores) {
-    const struct web_request *request = context;
-    struct buf list = {0}, done = {0};
-    struct told_scores told;
-    for (size_t i = 0; i < count; i++) observable_write(&list, &values[i]);
-    const struct ask_values ask = {{(uint32_t)count, bytes_of_buf(&list)}};
-    enum err err = buf_result(&list);
-    if (err == OK) err = web_ask(request->web, &request->user.proof, QUESTION_OF(SCORES, ask_values, &ask), NULL, &done);
-    if (err == OK && (!told_scores_read(&told, bytes_of_buf(&done)) || told.scores.size != count)) err = ERR_FORMAT;
-    if (err == OK) memcpy(scores, told.scores.data, count);
-    buf_free(&list);
-    buf_free(&done);
+static enum err rows_take(void *export, const struct frame *frame) {
+    struct listed_row row;
+    enum err err = frame->type == FRAME_ANSWER_VALUES ? OK : ERR_FORMAT;
+    for (struct pack_reader reader = pack_reader_of(frame->body); err == OK && reader.cursor.left > 0;) {
+        if (!schema_next(&row, listed_row_schema(), &reader)) return ERR_FORMAT;
+        err = export_add_row(export,
+                             (struct export_row){.value = row.value,
+                                                 .pair = row.pair,
+                                                 .id = row.id,
+                                                 .author = row.author,
+                                                 .tlp = row.tlp,
+                                                 .print = (enum tlsprint)row.print,
+                                                 .score = (uint8_t)row.score,
+                                                 .modified_ms = row.modified_ms,
+                                                 .arrived_ms = row.arrived_ms,
+                                                 .valid_until_ms = row.valid_until_ms},
+                             row.marks);
+    }
     return err;
 }
 
 /* Both are dictionaries of RFC 8941. Only values that this format cannot carry are told: the others are in no list. */
-static void headers_make(const struct making *making) {
-    static const enum export_reason told[] = {EXPORT_CHARACTERS, EXPORT_SCHEME, EXPORT_LONG, EXPORT_PORT};
-    const struct export_counts *counts = export_counted(making->export);
-    char *limit = making->made->limit, *left_out = making->made->left_out;
+static void headers_make(struct making *making, const struct export_counts *counts) {
+    static const enum export_reason told[] = {EXPORT_CHARACTERS, EXPORT_SCHEME, EXPORT_LONG, EXPORT_PORT, EXPORT_SITE};
+    char *limit = making->list.headers.limit, *left_out = making->list.headers.left_out;
+    limit[0] = left_out[0] = 0;
     if (making->wish->limit || making->wish->merges)
         snprintf(limit, WEB_LIST_HEADER_BYTES, "kept=%zu, cut=%zu", counts->limit.kept, counts->limit.cut);
     if (counts->limit.cut > 0 && counts->limit.kept > 0)
@@ -210,42 +162,50 @@ static void headers_make(const struct making *making) {
     }
 }
 
-/* A selection or a limit can change with the scores, of which no consumer hears: such a list is made for each request. */
-static enum err export_make(struct making *making, bool selected) {
+static enum err rows_make(struct making *making, bool held) {
+    const struct web_list_wish *wish = making->wish;
     struct known_list *list = &making->list;
-    *list = known_of(making->wish, bytes_of(making->request->user.token.hash, HASH_BYTES));
-    if (!selected && known_find(list, making->request) &&
-        (list->end.until_ms == 0 || making->options.now_ms < list->end.until_ms) && objects_take(making) == OK && making->steady &&
-        !making->news) {
-        known_add(list);
-        return OK;
-    }
-    list->end = (struct fetch_end){0};
-    making->export = export_new(&making->options);
-    enum err err = making->export ? objects_take(making) : ERR_MEMORY;
-    if (err == OK) err = export_finish(making->export);
-    if (err == OK && !making->found) err = ERR_NOT_FOUND;
-    if (err == OK) {
-        headers_make(making);
+    struct told_listed told = {0};
+    held = held && (list->until_ms == 0 || making->options.now_ms < list->until_ms);
+    const struct ask_listing ask = {.format = bytes_of_text(wish->format->name),
+                                    .kinds = wish->kinds,
+                                    .filter = bytes_of_text(wish->taking.filter),
+                                    .subscription = bytes_of_text(wish->taking.subscription),
+                                    .scored = wish->limit > 0,
+                                    .stamp = held ? list->position : 0};
+    struct export *export = export_new(&making->options);
+    if (!export) return ERR_MEMORY;
+    enum err err =
+        web_ask(making->request->web, &making->request->user.proof,
+                QUESTION_OF(LISTED, ask_listing, &ask, .part = rows_take, .context = export, TOLD(told_listed, &told)), NULL, NULL);
+    const bool same = told.stamp == ask.stamp;
+    if (err == OK && !same) err = export_finish(export);
+    if (err == OK && !same && !making->found) err = ERR_NOT_FOUND;
+    if (err == OK && !same) {
+        list->position = told.stamp;
+        list->until_ms = told.until_ms;
+        headers_make(making, export_counted(export));
         etag_make(making);
+        known_add(list);
     }
-    if (err == OK && making->steady && !making->withdrawn && !selected) known_add(list);
-    export_free(making->export);
+    export_free(export);
     return err;
 }
 
 enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out) {
-    struct making making = {.request = request, .wish = wish, .made = out};
+    struct making making = {.request = request, .wish = wish, .made = out, .list = known_of(wish)};
     const bool selected = wish->limit > 0 || wish->merges || wish->taking.filter[0] || wish->taking.subscription[0];
     making.options = (struct export_options){.format = wish->format,
                                              .sink = {&making, sink_open, sink_write},
                                              .now_ms = clock_wall_ms(),
                                              .zone = wish->zone,
                                              .kinds_wanted = wish->kinds,
-                                             .limit = {wish->limit, scores_ask, request, wish->offset, wish->merges}};
+                                             .limit = {wish->limit, wish->offset, wish->merges}};
     crypto_generichash_init(&making.hash, NULL, 0, HASH_BYTES);
     hash_add(&making, bytes_of_text(ETAG_LABEL));
-    const enum err err = wish->format == &export_list && !selected ? blocklist_make(&making) : export_make(&making, selected);
+    const bool held = known_find(&making.list, request);
+    const enum err err = (wish->format == &export_list && !selected ? values_make : rows_make)(&making, held);
+    out->headers = making.list.headers;
     memcpy(out->etag, making.list.etag, sizeof out->etag);
     return err;
 }

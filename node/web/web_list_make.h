@@ -1,5 +1,5 @@
-/* web_list_make: the body of a list (web_lists.c). The plain list of the values to block comes from the engine's blocklist, which
-   is kept current. Every other list is an export of the objects. If the client has the list, no body is made. */
+/* web_list_make: the body of a list (web_lists.c), written from what the engine's block list has: the bare values for a plain list,
+   and their rows (ASK_LISTED) for a format, a selection or a limit. If the client has the list, no body is made. */
 #ifndef NODE_WEB_LIST_MAKE_H
 #define NODE_WEB_LIST_MAKE_H
 
@@ -24,12 +24,10 @@ struct web_list_wish {
 struct web_list_made {
     struct spool body;
     char etag[WEB_LIST_ETAG_BYTES];
-    char limit[WEB_LIST_HEADER_BYTES], left_out[WEB_LIST_HEADER_BYTES]; /* the headers' values; "": no header */
+    struct web_list_headers {
+        char limit[WEB_LIST_HEADER_BYTES], left_out[WEB_LIST_HEADER_BYTES]; /* "": no such header */
+    } headers;
 };
-
-static inline unsigned web_list_kinds(const struct web_list_wish *wish) {
-    return wish->format->kinds & (wish->kinds ? wish->kinds : ~0u);
-}
 
 /* `out` is zeroed, and its body is the caller's also after an error. ERR_NOT_FOUND: the format has no such file. */
 enum err web_list_make(struct web_request *request, struct web_list_wish *wish, struct web_list_made *out) MUST_USE;

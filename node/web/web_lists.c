@@ -90,8 +90,8 @@ static enum MHD_Result list_send(struct web_request *request, struct web_list_ma
     const char *held = web_header(request, "If-None-Match"), *encodings = web_header(request, "Accept-Encoding");
     size_t at = header_add(&answer, 0, "ETag", made->etag);
     at = header_add(&answer, at, "Vary", "Authorization, Accept-Encoding");
-    at = header_add(&answer, at, "X-Comity-Limit", made->limit);
-    at = header_add(&answer, at, "X-Comity-Left-Out", made->left_out);
+    at = header_add(&answer, at, "X-Comity-Limit", made->headers.limit);
+    at = header_add(&answer, at, "X-Comity-Left-Out", made->headers.left_out);
     if (made->etag[0] && held && (strstr(held, made->etag) || strcmp(held, "*") == 0)) {
         answer.status = MHD_HTTP_NOT_MODIFIED;
         spool_free(&made->body);
@@ -116,17 +116,12 @@ static const char *argument(const struct web_request *request, const char *name)
     return value && *value ? value : NULL;
 }
 
-static bool kinds_read(struct bytes name, unsigned *out) {
-    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
-        if (bytes_equal_text(name, observable_kind_name((enum observable_kind)kind))) *out = EXPORT_KIND(kind);
-    return *out != 0 || bytes_equal_text(name, "all");
-}
-
 /* KIND.FORMAT, and /FILE behind a format that has several. */
 static bool name_read(const char *name, struct web_list_wish *wish, bool *changes) {
     const char *dot = strchr(name, '.'), *slash = dot ? strchr(dot, '/') : NULL;
     char format[32];
-    if (!dot || !kinds_read(bytes_of(name, (size_t)(dot - name)), &wish->kinds)) return false;
+    const struct bytes kinds = bytes_of(name, dot ? (size_t)(dot - name) : 0);
+    if (!dot || (!bytes_equal_text(kinds, "all") && !filter_kinds_read(&wish->kinds, kinds))) return false;
     snprintf(format, sizeof format, "%.*s", (int)strcspn(dot + 1, "/"), dot + 1);
     *changes = strcmp(format, "jsonl") == 0;
     wish->format = *changes || strcmp(format, "txt") == 0 ? &export_list : export_format_find(format);
@@ -139,10 +134,11 @@ static enum MHD_Result name_refuse(struct web_request *request, const char *name
     for (const struct export_format *const *format = export_formats; *format; format++)
         if ((*format)->row && *format != &export_list)
             snprintf(formats + strlen(formats), sizeof formats - strlen(formats), ", %s", (*format)->name);
-    return web_error(request, MHD_HTTP_NOT_FOUND,
-                     "There is no list %.60s; write KIND.FORMAT. Kinds: all, ipv4, ipv6, domain, url, email, md5, sha1, sha256, "
-                     "sha512, text. Formats: %s. Whole objects are at /taxii2/, /feed.jsonl and /misp/",
-                     name, formats);
+    return web_error(
+        request, MHD_HTTP_NOT_FOUND,
+        "There is no list %.60s; write KIND.FORMAT. Kinds: all, ip, hash, ipv4, ipv6, domain, url, email, md5, sha1, sha256, "
+        "sha512, text. Formats: %s. Whole objects are at /taxii2/, /feed.jsonl and /misp/",
+        name, formats);
 }
 
 static bool count_read(const char *text, size_t *out) {
@@ -181,8 +177,7 @@ static const char *wish_read(const struct web_request *request, struct web_list_
     if (limit && !wish->format->unique) return "limit: a table has a row for each report of a value: select with filter";
     if (wish->zone && wish->format != &export_rpz) return "zone: only the format rpz has one";
     if (wish->zone && !export_zone_valid(wish->zone)) return "zone: write a name such as rpz.example, without a dot at its end";
-    if (web_list_kinds(wish) == 0 && wish->format != &export_list &&
-        !(wish->format->takes && wish->kinds >= EXPORT_KIND(OBSERVABLE_MD5)))
+    if (export_kinds(wish->format, wish->kinds) == 0 && wish->format != &export_list)
         return "This format does not carry this kind of value: use KIND.txt";
     return parts_read(request, wish, changes);
 }
@@ -194,7 +189,7 @@ static enum MHD_Result changes_send(struct web_request *request, const struct we
     const char *after = MHD_lookup_connection_value(request->connection, MHD_GET_ARGUMENT_KIND, "after");
     if (after && (strlen(after) != 2 * sizeof position || !hex_decode(position, sizeof position, bytes_of_text(after))))
         return web_error(request, MHD_HTTP_BAD_REQUEST, "after: give the position from the last line of the previous answer");
-    enum err err = web_blocklist_ask(&reply, request, web_list_kinds(wish), get_be64(position));
+    enum err err = web_blocklist_ask(&reply, request, export_kinds(wish->format, wish->kinds), get_be64(position));
     if (err == OK) err = web_blocklist_lines(&reply, &made.body);
     web_blocklist_free(&reply);
     return err == OK ? list_send(request, &made, "application/x-ndjson") : list_failed(request, &made, err);

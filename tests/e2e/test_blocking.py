@@ -142,6 +142,8 @@ def lists_that_fit(place):
     check_equal(best.body.split(), [b"203.0.114.70", b"203.0.114.90"], "the best of what the token may see")
     check(best.headers["x-comity-limit"].startswith("kept=2, cut=2, lowest-score="), "a header says what was cut", best.headers)
     check_equal(web("/lists/ipv4.txt", {"limit": "4"}).headers["x-comity-limit"], "kept=4, cut=0", "or that nothing was")
+    again = web("/lists/ipv4.txt", {"limit": "2"}, If_None_Match=best.headers["etag"])
+    check_equal((again.status, again.headers["x-comity-limit"]), (304, best.headers["x-comity-limit"]), "also if it is unchanged")
     check_equal(lines("ipv4.txt", limit="1", filter="confidence < 50"), ["203.0.114.40"], "the limit follows the selection")
     check_equal(b("subscription", "add", "sure", "--filter", "confidence >= 80", "--exit", "live").code, OK, "a subscription")
     check_equal([lines("all.txt", subscription="sure") for _ in range(2)], [["203.0.114.90"]] * 2, "it selects, and does not move")
@@ -251,6 +253,7 @@ def urls(place):
 def pairs(place):
     """MISP's composite attributes alarm when both halves are seen, in an export and in a hook's file. Neither half is blocked."""
     a, b = place.mesh("agency.a", "agency.b", start=False)
+    enable(b)
     path = place.path("kept.rules")
     with open(os.path.join(b.dir, "hooks.yaml"), "w", encoding="ascii") as file:
         file.write("version: 1\nhooks:\n  kept:\n    file: %s\n    format: suricata\n    max-label: TLP:GREEN\n" % path)
@@ -269,6 +272,8 @@ def pairs(place):
     must(lambda: read().count(b"alert ") == 9, 20, "a rule for each address, and two for each name that may be looked for", read)
     check_equal((b("export", "suricata", "--quiet").out, b("export", "list", "--quiet").out), (read(), b""),
                 "only the sensor gets them")
+    must(lambda: listens(b), 20, "the web process listens", b.log_tail)
+    check_equal(Web(b, "ids", token(b, "ids"))("/lists/all.suricata").body, read(), "and pulls the same")
     if not shutil.which("suricata"):
         skip("suricata is not installed")
     request = lambda host: capture.http(host, "/")

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/sources/sources.h"
+#include "node/formats/values/observable.h"
 #include "tests/world/helpers/blockers.h"
 #include "tests/world/parts.h"
 #include "node/base/dir.h"
@@ -32,6 +33,47 @@ static void follow(struct world *world) {
     asker_close(&asker);
 }
 
+static enum err rows_keep(void *rows, const struct frame *frame) {
+    buf_put(rows, frame->body);
+    return OK;
+}
+
+static struct told_listed rows_ask(struct world *world, const struct ask_listing *ask, struct buf *rows) {
+    struct asker asker;
+    struct principal principal;
+    struct told_listed told;
+    principal_of_login(&principal, 0);
+    asker_of_principal(&asker, world, A, &principal);
+    asker_exchange(&asker, QUESTION_OF(LISTED, ask_listing, ask, .part = rows_keep, .context = rows, TOLD(told_listed, &told)));
+    asker_close(&asker);
+    return told;
+}
+
+/* The rows have the values of the plain list; and whoever is told that they are unchanged has what a fresh answer has. */
+static void rows_agree(struct world *world) {
+    static struct told_listed last;
+    static uint64_t last_digest;
+    struct ask_listing ask = {.format = bytes_of_text("list")};
+    struct buf rows = {0}, text = {0};
+    struct hashtable values = {0};
+    struct listed_row row;
+    const struct told_listed told = rows_ask(world, &ask, &rows);
+    if (told.stamp == last.stamp) assert_int_equal(hashtable_hash(bytes_of_buf(&rows)), last_digest);
+    last = told;
+    last_digest = hashtable_hash(bytes_of_buf(&rows));
+    for (struct pack_reader in = pack_reader_of(bytes_of_buf(&rows)); in.cursor.left > 0; buf_clear(&text)) {
+        assert_true(schema_next(&row, listed_row_schema(), &in));
+        observable_text(&text, row.value);
+        buf_put_u8(&text, 0);
+        assert_true(blocker_has(&blocker, (const char *)text.data));
+        assert_int_not_equal(hashtable_note(&values, hashtable_hash(row.value.value)), ERR_MEMORY);
+    }
+    assert_int_equal(values.count, blocker.count);
+    hashtable_free(&values);
+    buf_free(&rows);
+    buf_free(&text);
+}
+
 static void equals_export(struct world *world) {
     char value[64];
     size_t count = 0;
@@ -40,6 +82,7 @@ static void equals_export(struct world *world) {
     for (const char *line = world_must(world, A, "export list"); sscanf(line, "%63s%n", value, &size) == 1; line += size, count++)
         if (!blocker_has(&blocker, value)) fail_msg("the list lacks %s", value);
     assert_int_equal(blocker.count, count);
+    rows_agree(world);
 }
 
 /* Own names that fill a span of cursors, so that it has a summary. */
@@ -406,18 +449,39 @@ static void random_stories(void **state) {
     }
 }
 
+/* A firewall polls the addresses of the last hour. Only they and the clock have its rows made anew. */
+static void unchanged_rows(void **state) {
+    struct world *world = world_open(2, 31);
+    struct ask_listing ask = {bytes_of_text("nftables"), .filter = bytes_of_text("age < 1h")};
+    struct buf rows = {0};
+    (void)state;
+    world_publish(world, B, "45.61.7.1", "green", "a");
+    world_run(world, 5 * SECOND);
+    const struct told_listed first = rows_ask(world, &ask, &rows);
+    const size_t one = rows.size;
+    assert_true(one > 0);
+    assert_in_range(first.until_ms - engine_wall_ms(world->nodes[A].engine), 59 * MINUTE, HOUR);
+    world_publish(world, B, "beside.example", "green", "a");
+    world_run(world, 5 * SECOND);
+    ask.stamp = first.stamp;
+    assert_int_equal(rows_ask(world, &ask, &rows).stamp, first.stamp);
+    assert_int_equal(rows.size, one);
+    world_publish(world, A, "45.61.7.1", "amber", "b"); /* the same value, and a stricter label for the file's head */
+    world_run(world, 5 * SECOND);
+    assert_int_not_equal(rows_ask(world, &ask, &rows).stamp, first.stamp);
+    assert_true(rows.size > 2 * one);
+    ask = (struct ask_listing){bytes_of_text("list"), .scored = true};
+    assert_in_range(rows_ask(world, &ask, &rows).until_ms - engine_wall_ms(world->nodes[A].engine), 59 * MINUTE, HOUR);
+    buf_free(&rows);
+    world_close(world);
+}
+
 int main(int count, char **words) {
-    const struct CMUnitTest tests[] = {world_test(erased_and_rebuilt),
-                                       world_test(only_changes),
-                                       world_test(benign_network),
-                                       world_test(random_stories),
-                                       world_test(left_stays_out),
-                                       world_test(stale_reports),
-                                       world_test(stale_editions),
-                                       world_test(summaries_of_both_forms),
-                                       world_test(list_is_handed_over),
-                                       world_test(other_circumstances),
-                                       world_test(handover_is_damaged_or_old)};
+    const struct CMUnitTest tests[] = {
+        world_test(erased_and_rebuilt),  world_test(only_changes),        world_test(unchanged_rows),
+        world_test(benign_network),      world_test(random_stories),      world_test(left_stays_out),
+        world_test(stale_reports),       world_test(stale_editions),      world_test(summaries_of_both_forms),
+        world_test(list_is_handed_over), world_test(other_circumstances), world_test(handover_is_damaged_or_old)};
     if (count > 1) cmocka_set_test_filter(words[1]);
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

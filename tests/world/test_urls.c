@@ -104,6 +104,48 @@ static void a_numeric_host_is_found_dotted_and_stored_as_written(void **state) {
     world_close(world);
 }
 
+static void a_link_is_found_as_any_client_sends_it(void **state) {
+    static const char *const links[] = {"https://kit.example/%7Bid%7d/a?q=%27x%27|y",
+                                        "https://kit.example/{id%7D/a?q='x%27%7Cy#anna",
+                                        "https://me@kit.example:443/{id}/a?q='x'|y"};
+    struct world *world = world_open(2, 8);
+    char line[128];
+    (void)state;
+    list_send(world, "https://kit.example/{id}/a?q=%27x%27|y\nhttps://kit.example/b#one\nhttps://kit.example/b#two\n");
+    for (size_t i = 0; i < COUNT(links); i++) {
+        snprintf(line, sizeof line, "\"%s\"", links[i]);
+        assert_true(world_finds(world, B, line));
+        snprintf(line, sizeof line, "GET %s 200\n", links[i]);
+        assert_true(log_matches(world, line));
+    }
+    assert_false(world_finds(world, B, "https://kit.example/{id}%2Fa"));
+    /* A fragment still tells apart what a filter or a recall names. */
+    assert_null(strstr(world_must(world, B, "feed --filter value=https://kit.example/b#one"), "#two"));
+    assert_non_null(strstr(world_must(world, B, "feed --filter value=https://kit.example/b"), "#two"));
+    world_must(world, A, "recall https://kit.example/b#one --reason wrong");
+    assert_non_null(strstr(world_must(world, A, "feed"), "#two"));
+    world_close(world);
+}
+
+static void no_format_widens_a_url(void **state) {
+    static const char *const formats[] = {"list", "paloalto", "fortinet", "zeek", "suricata"};
+    struct world *world = world_open(2, 9);
+    (void)state;
+    protect(world, "portal.firm.example\n");
+    list_send(world, "https://app.example/#/pay/7\nhttps://portal.firm.example//\nhttps://portal.firm.example/?\n"
+                     "https://twice.example//\nhttps://u@page.example/a#x\nhttps://page.example/a#y\nhttp://raw.example/a%2fb\n");
+    for (size_t i = 0; i < COUNT(formats); i++) {
+        const char *file = world_must(world, B, "export %s", formats[i]);
+        assert_true(strstr(file, "page.example") && !strstr(file, "app.example") && !strstr(file, "portal."));
+    }
+    assert_string_equal(world_must(world, B, "export list"),
+                        "http://raw.example/a%2Fb\nhttps://page.example/a\nhttps://twice.example//\n");
+    assert_string_equal(world_must(world, B, "export paloalto"), "page.example/a\nraw.example/a%2Fb\n");
+    assert_non_null(strstr(world_must(world, B, "export suricata"), "\"/a%2Fb\"; startswith; nocase;"));
+    assert_non_null(strstr(world_must(world, B, "search https://app.example/#/pay/7"), "detect only"));
+    world_close(world);
+}
+
 static void a_server_is_found_by_its_host(void **state) {
     struct world *world = world_open(2, 3);
     (void)state;
@@ -182,6 +224,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(no_export_has_what_the_verdict_forbids),
         world_test(a_numeric_host_is_found_dotted_and_stored_as_written),
+        world_test(a_link_is_found_as_any_client_sends_it),
+        world_test(no_format_widens_a_url),
         world_test(a_server_is_found_by_its_host),
         world_test(a_pattern_with_a_blank_is_found_as_requested),
         world_test(shared_addresses_are_spared),

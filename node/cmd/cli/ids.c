@@ -217,7 +217,8 @@ static enum outcome objects_look(struct client *client, struct candidates *found
     struct ask_meant ask = {.text = bytes_of_text(found->typed)};
     char beginning[ITEM_ID_BYTES_MAX + 1];
     uint64_t next = 0;
-    ask.values = observables_list(&values, meanings, found->wanted.or_value ? 0 : observable_guess(meanings, ask.text, &arena));
+    ask.values =
+        observables_list(&values, meanings, found->wanted.or_value ? 0 : observable_guess_named(meanings, ask.text, &arena));
     enum outcome outcome = client_counts(client, QUESTION_OF(MEANT, ask_meant, &ask), object_take, found, &next, 1);
     ask.from = may_begin_id(found->typed) ? 1 : 0;
     ask.text = bytes_of_text(lower(beginning, found->typed));

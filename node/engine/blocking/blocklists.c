@@ -31,6 +31,7 @@
 #define UNUSED_MS        (48 * HOUR_MS) /* a blocklist that nobody has requested for this long is freed */
 #define TURNS_MAX        5
 #define FACTS_SHIFT      16
+#define STALLED_MS       2000 /* a list stays frozen for a client that reads nothing for no longer than this */
 #define HAND_OVER_MS     1500 /* then no further list is begun: a stopping engine has PROC_STOP_MS */
 
 /* --- values to decide again --- */
@@ -81,6 +82,10 @@ static void doubts_hand_out(struct engine *engine) {
     doubts_clear(&all->coming);
 }
 
+static void change_note(const struct engine *engine, struct blocklist *list, enum observable_kind kind) {
+    list->changed[kind] = ++blocklists_of(engine)->changes;
+}
+
 static enum err doubts_decide(struct verdict_reader *reader, struct blocklist *list) {
     struct doubts *doubts = &list->doubts;
     struct cursor in = cursor_of(bytes_of_buf(&doubts->values));
@@ -91,6 +96,7 @@ static enum err doubts_decide(struct verdict_reader *reader, struct blocklist *l
         value.value = cursor_take(&in, cursor_u16(&in));
         const uint64_t key = claim_key(reader->engine, value);
         uint64_t witness;
+        change_note(reader->engine, list, value.kind);
         const struct read_mark mark = store_read_mark(reader->engine->store);
         doubts->work += work;
         const bool known = verdict_witness(reader, value, &work, &witness);
@@ -201,7 +207,9 @@ static bool claim_weigh(struct verdict_reader *reader, struct blocklist *list, s
     /* If the policy blocks only values that several agencies report (min_sources), queue this indicator's values for a new verdict:
        even if the indicator does not block by itself, it may be the second source that a quarantined report waits for. */
     if (!list->passing && quarantine_min_sources(engine) > 1) claim_doubt(engine, list, claims);
-    if (!(reader->sight.labels >> item->tlp & 1) || !claims_stands(claims, engine)) return true;
+    if (!(reader->sight.labels >> item->tlp & 1)) return true;
+    for (size_t i = 0; i < item->observable_count; i++) change_note(engine, list, item->observables[i].kind);
+    if (!claims_stands(claims, engine)) return true;
     if (!verdict_weigh(reader, &claims->view, &claims->claim, reasons)) return true;
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable value = item->observables[i];
@@ -264,6 +272,7 @@ static void pass_begin(struct engine *engine, struct blocklist *list) {
     doubts_clear(&list->doubts);
     blockset_doubt(&list->set);
     if (list->span_count > 0) memset(list->turns_ms, 0, list->span_count * sizeof *list->turns_ms);
+    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++) change_note(engine, list, (enum observable_kind)kind);
     list->turn_ms = 0;
     list->at = 0;
     list->passing = true;
@@ -279,6 +288,15 @@ struct blocklist_goal blocklist_goal(const struct engine *engine, const struct b
     return (struct blocklist_goal){claims_end(engine), list->passes};
 }
 
+uint64_t blocklist_stamp(const struct blocklist *list, unsigned kinds) {
+    uint64_t stamp = 0;
+    for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
+        if ((kinds >> kind & 1) && list->changed[kind] > stamp) stamp = list->changed[kind];
+    return stamp;
+}
+
+uint64_t blocklist_frozen_ms(const struct blocklist *list) { return list->senders > 0 ? list->sent_ms + STALLED_MS : 0; }
+
 bool blocklist_current(struct engine *engine, struct blocklist *list) {
     doubts_hand_out(engine);
     return !list->passing && list->at >= claims_end(engine) && list->doubts.values.size == 0 && !needs_pass(engine, list) &&
@@ -287,6 +305,8 @@ bool blocklist_current(struct engine *engine, struct blocklist *list) {
 
 enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) {
     struct verdict_reader reader;
+    if (blocklist_current(engine, list)) return OK;
+    if (engine_monotonic_ms(engine) < blocklist_frozen_ms(list)) return ERR_BUSY;
     if (!overrules_reach(engine, goal.cursor)) return overrules_of(engine)->stalled == OK ? ERR_BUSY : overrules_stalled(engine);
     doubts_hand_out(engine);
     /* a request starts at most one rebuild of the blocklist: any rebuild that began after the request arrived is recent enough */

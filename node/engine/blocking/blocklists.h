@@ -45,6 +45,8 @@ struct blocklist {
     /* turn_ms: the next time at which any indicator comes into force or ends (0: never); looked_ms: when the list was last
        refreshed, to detect a clock that is set back (both wall clock) */
     uint64_t turn_ms, looked_ms;
+    /* For each kind of value, the count of `changes` at which one of its reports was last weighed, or a value decided again. */
+    uint64_t changed[OBSERVABLE_KIND_COUNT];
     /* users: replies in progress that use this blocklist; senders: how many of these replies are sending values now */
     unsigned users, senders;
     /* monotonic times at which this blocklist was last requested, and at which its values were last sent to a client */
@@ -56,6 +58,7 @@ struct blocklists {
     /* values that need a new verdict in every blocklist; handed to the lists once no removal of objects is being written to disk */
     struct doubts coming;
     struct claims claims;
+    uint64_t changes; /* to any list */
 };
 MODULE_STATE(blocklists);
 
@@ -74,9 +77,13 @@ struct blocklist_goal {
 struct blocklist_goal blocklist_goal(const struct engine *engine, const struct blocklist *list);
 /* True if the blocklist is up to date, so that blocklist_refresh has nothing to do. */
 bool blocklist_current(struct engine *engine, struct blocklist *list);
-/* Updates the blocklist for a few milliseconds. OK: the list is as up to date as `goal` demands. ERR_BUSY: call again. ERR_IO,
-   ERR_CORRUPT, ERR_MEMORY. */
+/* Updates the blocklist for a few milliseconds. OK: the list is as up to date as `goal` demands. ERR_BUSY: call again, not before
+   blocklist_frozen_ms. ERR_IO, ERR_CORRUPT, ERR_MEMORY. */
 enum err blocklist_refresh(struct engine *engine, struct blocklist *list, struct blocklist_goal goal) MUST_USE;
+/* The monotonic time until which the list must not change, because its changes are being sent; 0: it may. */
+uint64_t blocklist_frozen_ms(const struct blocklist *list);
+/* A number that stays the same for as long as the reports of these kinds (bit n: enum observable_kind n) and their verdicts do. */
+uint64_t blocklist_stamp(const struct blocklist *list, unsigned kinds);
 
 /* For node/store/handover.h: the lists that need no pass and have no value left to decide, without their histories of changes. */
 struct handover;

@@ -56,8 +56,7 @@ void quarantine_profile_read(struct engine *engine) {
 static bool hits_profile(const struct lists *profile, struct observable value) {
     struct url_comparable url;
     if (value.kind != OBSERVABLE_URL) return lists_judge(profile, value).word == LISTS_STOPPED;
-    return url_comparable(&url, value.value) && (url.server || url.request.size <= 1) &&
-           lists_judge(profile, url.site).word == LISTS_STOPPED;
+    return url_comparable(&url, value.value) && (url.server || url.front) && lists_judge(profile, url.site).word == LISTS_STOPPED;
 }
 
 /* Has a person here chosen the values of this author, which is a list for self? */

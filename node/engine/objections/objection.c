@@ -80,7 +80,7 @@ static enum err name_take(struct finding_state *state, struct bytes name) {
     const bool id = references_is_id(name), report = id && bytes_equal_text(stixid_type(name), "report");
     const bool ours =
         (name.size == OBJECTION_ID_CHARS || name.size == REGISTER_ID_CHARS) && hex_decode(digits, name.size / 2, name);
-    const size_t count = id || ours ? 0 : observable_guess(values, name, &arena);
+    const size_t count = id || ours ? 0 : observable_guess_named(values, name, &arena);
     enum err err = OK;
     id_want(state, name, REFERENCE_PROPERTY);
     state->everywhere |= ours;

@@ -303,7 +303,7 @@ static struct versions_found hidden_add(struct recalling *recalling, struct byte
     struct versions_found found = {0};
     struct walk walk = {.engine = recalling->engine, .depth = WALK_STORED};
     struct object_view view;
-    const size_t count = observable_guess(values, text, &arena);
+    const size_t count = observable_guess_named(values, text, &arena);
     for (size_t i = 0; i < count; i++) walk_find(&walk, values[i]);
     while (count > 0 && found.err == OK && walk_next(&walk, &view)) {
         bool has = false;

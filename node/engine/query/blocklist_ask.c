@@ -10,8 +10,6 @@
 
 #define STEP_SPANS  4
 #define FRAME_BYTES (128 * 1024)
-/* a reply freezes the block list while sending it; the freeze ends if the client reads nothing for this long */
-#define STALLED_MS 2000
 /* The first list of a large store takes longer than a client waits for a silent engine. So a reply sends a frame this often, even
    an empty one. */
 #define SILENT_MS 5000
@@ -109,19 +107,12 @@ static enum err sending_begin(struct engine *engine, struct blocklist_reply *rep
 
 /* --- the request --- */
 
-/* The monotonic time until which this reply waits before it updates the block list. Other replies are still sending that list, and
-   it must not change meanwhile. 0: no need to wait. */
-static uint64_t waits_until_ms(const struct blocklist_reply *reply) {
-    return !reply->sending && reply->list->senders > 0 ? reply->list->sent_ms + STALLED_MS : 0;
-}
-
 static enum err go_on(struct engine *engine, struct client *client) {
     struct blocklist_reply *reply = blocklist_reply_of(client);
     const uint64_t now_ms = engine_monotonic_ms(engine);
     enum err err = OK;
     if (!client_has_room(client)) return OK;
-    if (!reply->sending && !blocklist_current(engine, reply->list))
-        err = now_ms < waits_until_ms(reply) ? ERR_BUSY : blocklist_refresh(engine, reply->list, reply->goal);
+    if (!reply->sending) err = blocklist_refresh(engine, reply->list, reply->goal);
     if (err == OK && !reply->sending) err = sending_begin(engine, reply);
     if (err == OK) {
         const uint64_t before = reply->told.count;
@@ -166,7 +157,8 @@ uint64_t blocklist_ask_due_ms(const struct engine *engine) {
     for (size_t i = 0; i < CONTROL_CLIENTS_MAX; i++) {
         const struct client *client = &engine->clients[i];
         if (!client->used || client->go_on != go_on || !client_has_room(client)) continue;
-        const uint64_t until_ms = waits_until_ms(blocklist_reply_of(client));
+        const struct blocklist_reply *reply = blocklist_reply_of(client);
+        const uint64_t until_ms = reply->sending ? 0 : blocklist_frozen_ms(reply->list);
         if (until_ms < due_ms) due_ms = until_ms;
     }
     return due_ms;

@@ -85,6 +85,13 @@ bool selection_matches(const struct selection *selection, const struct sight *si
            takes(engine, selection->asked, &subject, selection->asked_names, known);
 }
 
+uint64_t selection_turn_ms(const struct selection *selection, const struct object_view *view, uint64_t now_ms) {
+    const struct filter_subject subject = {.item = &view->item, .arrived_ms = view->head.arrived_ms, .now_ms = now_ms};
+    const uint64_t own_ms = selection->own ? filter_turn_ms(selection->own, &subject) : 0;
+    const uint64_t asked_ms = selection->asked ? filter_turn_ms(selection->asked, &subject) : 0;
+    return own_ms == 0 || (asked_ms != 0 && asked_ms < own_ms) ? asked_ms : own_ms;
+}
+
 bool selection_may_match(struct engine *engine, const struct selection *selection, const struct tombstone_row *row,
                          uint64_t now_ms) {
     struct item item;

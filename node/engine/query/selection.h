@@ -30,6 +30,8 @@ void selection_free(struct selection *selection);
 /* Do the filters match the object? The label is checked separately. If a filter tests a score, it is made of the objects in
    `sight`, and other pages are read: the view must not point into the store's cache. */
 bool selection_matches(const struct selection *selection, const struct sight *sight, const struct object_view *view);
+/* When time alone next changes the answer of a test of the object's age; 0: never. */
+uint64_t selection_turn_ms(const struct selection *selection, const struct object_view *view, uint64_t now_ms);
 bool selection_asks_score(const struct selection *selection);
 static inline bool selection_label(const struct selection *selection, enum tlp tlp) { return (selection->labels >> tlp) & 1; }
 /* Could the filters have matched the withdrawn object? */

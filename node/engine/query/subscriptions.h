@@ -41,6 +41,7 @@ struct subscription {
     bool told;
     uint64_t high; /* the highest cursor ever sent: the consumer may hold objects up to it, even after a rewind */
     struct subscription_counts counts;
+    uint64_t sound_for; /* the state of the node's names in which the filter was last found to have no flaw (selection_flaws.h) */
     char name[SUBSCRIPTION_NAME_BYTES_MAX + 1];
     char *filter; /* the filter's text; owned */
 };

@@ -1,4 +1,4 @@
-/* Requests for the verdict on one value, and for the scores of many. */
+/* Requests for the verdict on one value. */
 #include "node/control/bodies.h"
 #include "node/control/requests_objects.h"
 #include "node/control/verdict_told.h"
@@ -90,24 +90,5 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
     }
     ledger_client_of(client)->look.shown += told.count;
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_verdict_schema(), &told);
-    return OK;
-}
-
-enum err scores_ask(struct engine *engine, struct client *client, const struct frame *frame) {
-    const struct ask_values *ask = frame->record;
-    const struct principal *principal = &client->principal;
-    struct pack_reader values = pack_reader_of(ask->values.values);
-    uint8_t scores[ASK_SCORES_MAX];
-    struct observable value;
-    struct sight sight;
-    size_t count = 0;
-    if (!(principal->exits >> POLICY_BLOCKING & 1)) return server_refuse(client, ERR_DENIED, PRINCIPAL_NOTHING);
-    if (ask->values.count > ASK_SCORES_MAX) return server_refuse(client, ERR_LIMIT, "ask for at most %d values", ASK_SCORES_MAX);
-    sight_open(&sight, engine, POLICY_BLOCKING, principal->scope.only ? principal->group_labels : principal->labels,
-               &principal->scope);
-    ledger_session_look(engine, client, POLICY_BLOCKING, principal->name[0] ? principal->name : "local");
-    while (count < ask->values.count && schema_next(&value, observable_schema(), &values))
-        scores[count++] = (uint8_t)value_score(&sight, value);
-    server_record(client, FRAME_ANSWER_DONE, frame->tag, told_scores_schema(), &(struct told_scores){bytes_of(scores, count)});
     return OK;
 }

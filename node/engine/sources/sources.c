@@ -58,6 +58,7 @@ struct word {
 
 struct sources {
     struct levels last;
+    uint64_t estimates; /* how many were made */
     struct follow heard;
     uint64_t end; /* the cursor at which the scan ends; 0: no scan is running */
     /* the cursor at which the last scan of all objects was meant to end. A scan that stopped short of its end, because the newest
@@ -416,6 +417,11 @@ static void estimate_end(struct sources *sources) {
     levels_free(&sources->last);
     sources->last = sources->next;
     sources->next = (struct levels){0};
+    sources->estimates++;
+}
+
+uint64_t sources_stamp(const struct engine *engine) {
+    return sighting_rows_of(engine)->next + (sources_of(engine) ? sources_of(engine)->estimates : 0);
 }
 
 /* A number that changes with the reports that count as passed on. */

@@ -58,6 +58,9 @@ const struct source_record *sources_record(const struct engine *engine, const ui
 void sources_evidence(struct engine *engine, const struct object_view *view, unsigned level, struct evidence_told *out,
                       struct buf *names);
 
+/* Changes with whatever bears on scores, but for stored objects and the time. */
+uint64_t sources_stamp(const struct engine *engine);
+
 enum err sources_load(struct engine *engine) MUST_USE;
 void sources_free(struct engine *engine);
 void sources_work(struct engine *engine);

@@ -329,3 +329,13 @@ void filter_free(struct filter *filter) {
 }
 
 bool filter_empty(const struct filter *filter) { return filter->root == 0; }
+
+void filter_and(struct buf *text, const char *field, const char *sign, struct bytes value) {
+    if (!value.data) return;
+    buf_put_format(text, "%s%s %s \"", text->size > 0 ? " and " : "", field, sign);
+    for (size_t i = 0; i < value.size; i++) {
+        if (value.data[i] == '"' || value.data[i] == '\\') buf_put_u8(text, '\\');
+        buf_put_u8(text, value.data[i]);
+    }
+    buf_put_u8(text, '"');
+}

@@ -22,6 +22,11 @@ struct filter_problem {
 enum err filter_parse(struct filter **out, struct bytes text, struct filter_problem *problem) MUST_USE;
 void filter_free(struct filter *filter);
 bool filter_empty(const struct filter *filter); /* it takes everything */
+/* Appends "and FIELD SIGN VALUE" to the text of a filter, which must be empty, in parentheses or made so. A null value adds nothing. */
+void filter_and(struct buf *text, const char *field, const char *sign, struct bytes value);
+/* Reads kinds of values as `kind =` does, such as "ip,domain", into bits of enum observable_kind. */
+#define FILTER_KINDS "ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text, and ip and hash for all of those"
+bool filter_kinds_read(unsigned *out, struct bytes text) MUST_USE;
 
 /* An object that is asked about. Views are borrowed for the call. */
 struct filter_subject {
@@ -52,5 +57,8 @@ bool filter_asks_group(const struct filter *filter); /* does some test look at t
 bool filter_asks_age(const struct filter *filter);   /* or at the time that has passed? Then its answer changes by itself */
 bool filter_asks_score(const struct filter *filter); /* or at the score of a value, which other objects decide? */
 size_t filter_requires_value(const struct filter *filter, struct observable *out);
+
+/* The first moment after now_ms at which a test of the age answers otherwise for this subject; 0: never. */
+uint64_t filter_turn_ms(const struct filter *filter, const struct filter_subject *subject);
 
 #endif

@@ -212,6 +212,17 @@ enum filter_verdict filter_ask(struct filter *filter, const struct filter_subjec
     return filter->root == 0 ? FILTER_YES : node_ask(&question, filter->root);
 }
 
+uint64_t filter_turn_ms(const struct filter *filter, const struct filter_subject *subject) {
+    uint64_t first_ms = 0;
+    for (const struct filter_node *node = filter->nodes + 1; node <= filter->nodes + filter->node_count; node++) {
+        if (node->kind != FILTER_TEST || node->field != FILTER_AGE) continue;
+        const uint64_t turn_ms =
+            changed_ms(subject) + filter->values[node->value].number + ((node->sign & (SIGN_LE | SIGN_GT)) != 0);
+        if (turn_ms > subject->now_ms && (first_ms == 0 || turn_ms < first_ms)) first_ms = turn_ms;
+    }
+    return first_ms;
+}
+
 /* --- what must hold of whatever it takes: for those who have an index --- */
 
 static const struct filter_node *required(const struct filter *filter, enum filter_field field) {

@@ -1,5 +1,6 @@
 #include "node/formats/filter/filter_tree.h"
 
+#include "node/base/fields.h"
 #include "node/formats/text/when.h"
 
 #include <ctype.h>
@@ -89,6 +90,15 @@ static bool kind_read(struct filter_value *out, struct bytes text) {
     for (int kind = 1; kind < OBSERVABLE_KIND_COUNT; kind++)
         if (text_is(text, observable_kind_name((enum observable_kind)kind))) out->number = 1u << kind;
     return out->number != 0;
+}
+
+bool filter_kinds_read(unsigned *out, struct bytes text) {
+    do {
+        struct filter_value value = {0};
+        if (!kind_read(&value, fields_split(&text, ','))) return false;
+        *out |= (unsigned)value.number;
+    } while (text.size > 0);
+    return true;
 }
 
 static bool small_letters(struct filter_value *out, struct bytes text, struct arena *arena) {
@@ -184,14 +194,14 @@ static bool value_read(struct filter_value *out, enum filter_sign sign, struct b
     }
     if (!quoted && text.size > 0 && memchr(text.data, '*', text.size)) return false;
     struct bytes copy = arena_copy(arena, text); /* the observables found are views into this copy */
-    out->observable_count = observable_guess_same(out->observables, copy, arena);
+    out->observable_count = observable_guess_named(out->observables, copy, arena);
     return out->observable_count > 0;
 }
 
 #define MOMENTS "a time such as 2026-05-12T08:17:27Z, or a day such as 2026-05-12; for a span write age < 7d"
 
 static const char *const possible_values[FILTER_FIELD_COUNT] = {
-    [FILTER_KIND] = "ipv4, ipv6, domain, url, email, md5, sha1, sha256, sha512, text, and ip and hash for all of those",
+    [FILTER_KIND] = FILTER_KINDS,
     [FILTER_TYPE] = "a STIX type, such as indicator",
     [FILTER_ID] = "an object's id",
     [FILTER_TLP] = LABELS,

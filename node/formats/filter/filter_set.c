@@ -100,6 +100,8 @@ bool filter_set_takes(const struct filter *filter, const struct filter_set *set,
     for (size_t i = 0; i < item->observable_count; i++) {
         const struct observable held = item->observables[i];
         if ((set->kinds >> held.kind & 1) && set_has(filter, set, search_key_for_identity(held, room))) return true;
+        if ((set->kinds >> held.kind & 1) && held.kind == OBSERVABLE_URL && set_has(filter, set, search_key_of(held, room)))
+            return true;
         if ((set->kinds >> SUFFIX & 1) && held.kind == OBSERVABLE_DOMAIN && set_has_above(filter, set, held.value)) return true;
     }
     return false;

@@ -11,7 +11,7 @@
 
 /* Reads the PAP label from an item's encoded marks. The marks are a map with ascending keys, and PAP has the lowest key, so it
    comes first (gossip/records/marks.h). */
-static enum pap pap_of_marks(struct bytes marks) {
+enum pap markrefs_pap(struct bytes marks) {
     struct pack_reader reader = pack_reader_of(marks);
     if (marks.size == 0 || pack_read_map(&reader) == 0 || pack_read_uint(&reader) != 1) return PAP_NONE;
     uint64_t pap = pack_read_uint(&reader);
@@ -19,7 +19,7 @@ static enum pap pap_of_marks(struct bytes marks) {
 }
 
 struct markrefs_label markrefs_label_of(const struct item *item, enum tlp tlp) {
-    return (struct markrefs_label){tlp_stricter(item->tlp, tlp), pap_of_marks(item->marks)};
+    return (struct markrefs_label){tlp_stricter(item->tlp, tlp), markrefs_pap(item->marks)};
 }
 
 /* --- fast path: an object_marking_refs list that holds only the label --- */

@@ -16,6 +16,7 @@ struct markrefs_label {
 /* Returns the item's TLP and PAP labels. The TLP label is the stricter of the item's own and `tlp`, a label that is stored outside
    the item. */
 struct markrefs_label markrefs_label_of(const struct item *item, enum tlp tlp);
+enum pap markrefs_pap(struct bytes marks); /* of an item's encoded marks */
 
 /* Collects the marking-definitions that objects refer to, while markrefs_put writes the objects' texts. */
 struct markrefs_seen {

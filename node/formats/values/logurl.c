@@ -55,37 +55,9 @@ static bool normal(struct logline *line, struct observable *out, struct bytes ur
     return observable_normalise(out, OBSERVABLE_URL, url, &line->scan->arena, &reason) == OK && out->kind == OBSERVABLE_URL;
 }
 
-/* Respells a URL's bytes that RFC 3986 allows only as escapes, but that some clients send raw. Returns the URL with all such bytes
-   escaped (if `escaped`), or with none; empty if that changes nothing. */
-static struct bytes respelled(struct logline *line, struct bytes url, bool escaped) {
-    static const char marks[] = "|{}^\"<>`";
-    uint8_t *out = arena_take(&line->scan->arena, 3 * url.size + 1), byte;
-    size_t size = 0;
-    line->scan->failed |= !out;
-    for (size_t i = 0; out && i < url.size; i++) {
-        if (escaped && among(url.data[i], marks)) {
-            size += (size_t)snprintf((char *)out + size, 4, "%%%02X", url.data[i]);
-        } else if (!escaped && url.data[i] == '%' && url.size - i > 2 && hex_decode(&byte, 1, bytes_of(url.data + i + 1, 2)) &&
-                   among(byte, marks)) {
-            out[size++] = byte;
-            i += 2;
-        } else {
-            out[size++] = url.data[i];
-        }
-    }
-    return bytes_of(out, size == url.size ? 0 : size);
-}
-
 static bool url_tell(struct logline *line, struct bytes url, enum logscan_doubt doubt) {
     struct observable value;
-    if (!normal(line, &value, url)) return false;
-    bool held = logline_sought(line, value, doubt);
-    for (int escaped = 0; escaped < 2 && !held; escaped++) {
-        const struct bytes other = respelled(line, value.value, escaped);
-        held = other.size > 0 && other.size <= ITEM_VALUE_BYTES_MAX &&
-               logline_sought(line, (struct observable){OBSERVABLE_URL, other}, doubt);
-    }
-    return held;
+    return normal(line, &value, url) && logline_sought(line, value, doubt);
 }
 
 static void beginning_tell(struct logline *line, enum valueset_beginning which, struct bytes url, enum logscan_doubt doubt) {

@@ -50,7 +50,9 @@ enum err observable_of_list(struct observable *out, struct bytes text, struct ar
    indexed; always the text itself; then the terms of identifiers (term.h), or a URL's comparable form (url_form.h). Returns their number (0: empty or too long).
    Surrounding whitespace is ignored. */
 size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena);
-/* The same without the comparable form, for erasures and filters, which must reach no other URL than the one that they name. */
+/* For filters, and for a value that names an object to act on. A URL's user or fragment may tell two objects apart, so here they count. */
+size_t observable_guess_named(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena);
+/* The same without the comparable form, for erasures, which must reach no other URL than the one that they name. */
 size_t observable_guess_same(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena);
 
 /* The kind of a hash algorithm's name as STIX and others write it ("SHA-256", "sha256"); OBSERVABLE_TEXT for others. */

@@ -111,9 +111,14 @@ size_t observable_guess(struct observable out[static OBSERVABLE_CANDIDATES_MAX],
     struct guesses guesses = {out, observable_guess_same(out, text, arena), arena};
     if (guesses.count == 0) return 0;
     struct observable url = out[0];
-    if (url.kind == OBSERVABLE_URL) url.value = search_key_url(url.value, room);
+    if (url.kind == OBSERVABLE_URL) url = search_key_of(url, room);
     if (url.kind == OBSERVABLE_TEXT && !search_key_implied(&url, out[guesses.count - 1], room)) return guesses.count;
     if (url.kind == OBSERVABLE_URL && url.value.data == room)
         add(&guesses, (struct observable){url.kind, arena_copy(arena, url.value)});
     return guesses.count;
+}
+
+size_t observable_guess_named(struct observable out[static OBSERVABLE_CANDIDATES_MAX], struct bytes text, struct arena *arena) {
+    const bool personal = text.size > 0 && (memchr(text.data, '#', text.size) || memchr(text.data, '@', text.size));
+    return (personal ? observable_guess_same : observable_guess)(out, text, arena);
 }

@@ -48,13 +48,6 @@ static struct bytes url_form_sent(struct bytes url, uint8_t *room) {
     return bytes_of(room, front + rest);
 }
 
-struct bytes search_key_url(struct bytes url, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    struct url_comparable form;
-    if (!url_comparable(&form, url) || form.text.size > ITEM_VALUE_BYTES_MAX || bytes_equal(form.text, url)) return url;
-    memcpy(room, form.text.data, form.text.size);
-    return bytes_of(room, form.text.size);
-}
-
 static struct bytes text_key(struct bytes text, uint8_t *room) {
     struct identifier identifier;
     return identifier_evident(&identifier, text) ? identifier_term(&identifier, (char *)room) : hive_cut(lowered(text, room), room);
@@ -69,8 +62,12 @@ struct observable search_key_for_hits(struct observable value, uint8_t room[stat
 }
 
 struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {
-    if (value.kind == OBSERVABLE_URL) value.value = search_key_url(value.value, room);
-    return search_key_for_hits(value, room);
+    struct url_comparable url;
+    if (value.kind != OBSERVABLE_URL || !url_comparable(&url, value.value)) return search_key_for_hits(value, room);
+    url_fold(&url);
+    if (url.text.size > ITEM_VALUE_BYTES_MAX) return search_key_for_hits(value, room);
+    if (!bytes_equal(url.text, value.value)) value.value = bytes_of(memcpy(room, url.text.data, url.text.size), url.text.size);
+    return value;
 }
 
 bool search_key_implied(struct observable *out, struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]) {

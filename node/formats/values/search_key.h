@@ -1,20 +1,17 @@
 /* search_key: the search key of a value: the one form under which logs and people find it, however its author wrote it. E-mail
    addresses, file names, registry keys and other texts are in lower case, HKEY_LOCAL_MACHINE is HKLM, and a URL has its comparable
-   form (url_form.h), without user and fragment. A text that shows itself to be a telephone number, IBAN, wallet or VIN becomes its
+   form (url_form.h), folded. A text that shows itself to be a telephone number, IBAN, wallet or VIN becomes its
    term (term.h). Objects keep the author's form. Pure. */
 #ifndef NODE_SEARCH_KEY_H
 #define NODE_SEARCH_KEY_H
 
 #include "gossip/records/item.h"
 
-#define SEARCH_KEY_REVISION 1 /* a new one has the store's index made anew */
+#define SEARCH_KEY_REVISION 2 /* a new one has the store's index made anew */
 
 /* `value` must be in normal form (observable.h). Returns it unchanged if that is its search key, or else the key, written into
    `room`. */
 struct observable search_key_of(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
-
-/* The comparable form of a URL, with its user and fragment; the URL itself if it has none that fits a value. */
-struct bytes search_key_url(struct bytes url, uint8_t room[static ITEM_VALUE_BYTES_MAX]);
 
 /* Like search_key_of, but a URL keeps its normal form: partners of every release must derive the same key for hit/no-hit. */
 struct observable search_key_for_hits(struct observable value, uint8_t room[static ITEM_VALUE_BYTES_MAX]);

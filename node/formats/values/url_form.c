@@ -249,7 +249,7 @@ static bool site_put(struct url_comparable *out, struct bytes host) {
     return true;
 }
 
-/* Appends user:password@host:port. */
+/* Appends host:port of user:password@host:port. */
 static bool authority_put(struct url_comparable *out, struct bytes text, const char *default_port) {
     const uint8_t *end = text.data + text.size, *user = memrchr(text.data, '@', text.size), *host = user ? user + 1 : text.data;
     const uint8_t *colon = memrchr(host, ':', (size_t)(end - host));
@@ -258,7 +258,6 @@ static bool authority_put(struct url_comparable *out, struct bytes text, const c
     if (colon && end[-1] == ']') colon = NULL;
     if (colon && (!number_read(&port, between(colon + 1, end), 10) || port > UINT16_MAX)) return false;
     if (memchr(text.data, ' ', text.size)) return false;
-    (void)comparable_put(out, between(text.data, host));
     if (!site_put(out, between(host, colon ? colon : end))) return false;
     out->port = (unsigned)port;
     if (out->port == 0) return true;
@@ -270,7 +269,7 @@ static bool authority_put(struct url_comparable *out, struct bytes text, const c
     return true;
 }
 
-/* Appends a path, query or fragment with the escapes that every client adds. On quotes, braces and the like they differ. */
+/* Appends a path or query with the escapes that every client adds. On quotes, braces and the like they differ. */
 static void escaped_put(struct url_comparable *out, struct bytes text, bool path) {
     static const char digits[] = "0123456789ABCDEF";
     uint8_t *at = out->room + out->text.size;
@@ -319,14 +318,28 @@ bool url_comparable(struct url_comparable *out, struct bytes url) {
     out->server = !default_port;
     while (path < fragment && *path != '/' && *path != '?' && (out->server || *path != '\\')) path++;
     if (!authority_put(out, between(mark + 3, path), default_port)) return false;
-    if (out->server) {
+    if (out->server)
         out->request = comparable_put(out, between(path, fragment));
-        (void)comparable_put(out, between(fragment, end));
-        return true;
-    }
-    request_put(out, between(path, fragment));
-    const size_t requested = out->text.size;
-    escaped_put(out, between(fragment, end), false);
-    escapes_settle(out, requested);
+    else
+        request_put(out, between(path, fragment));
+    size_t slashes = 0;
+    while (slashes < out->request.size && out->request.data[slashes] == '/') slashes++;
+    const size_t rest = out->request.size - slashes;
+    out->front = !out->server && (rest == 0 || (rest == 1 && out->request.data[slashes] == '?'));
+    out->fragment = end - fragment > 1;
     return true;
+}
+
+void url_fold(struct url_comparable *url) {
+    const uint8_t *escape = memchr(url->request.data, '%', url->request.size);
+    if (!escape) return;
+    size_t size = (size_t)(escape - url->room);
+    for (size_t i = size; i < url->text.size; i++) {
+        uint8_t byte;
+        const bool folds = url->room[i] == '%' && url->text.size - i > 2 && hex_decode(&byte, 1, bytes_of(url->room + i + 1, 2)) &&
+                           byte != 0 && strchr("\"'<>[]^`{|}", byte);
+        url->room[size++] = folds ? byte : url->room[i];
+        i += folds ? 2 : 0;
+    }
+    url->text.size = size;
 }

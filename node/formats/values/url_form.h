@@ -21,7 +21,7 @@ struct bytes url_form(struct bytes url, struct arena *arena);
 
 /* The views point into the struct itself, so it cannot be copied. */
 struct url_comparable {
-    struct bytes text; /* all of it, with user and fragment */
+    struct bytes text; /* what is requested: all of it but user and fragment */
     struct bytes scheme;
     struct bytes host;      /* never empty; an IPv6 address is in brackets */
     struct observable site; /* the host as a domain or an address */
@@ -29,6 +29,8 @@ struct url_comparable {
     struct bytes request;   /* path and query; begins with a slash unless `server` is set */
     /* No browser requests this scheme (tcp, ldap, smb ...), and no proxy logs its path: the URL stands for its host and port. */
     bool server;
+    bool front;    /* of a browser's URL: the request has only slashes and an empty query, so it asks for the front page */
+    bool fragment; /* the URL had one that is not empty */
     uint8_t address[ADDRESS_IPV6_BYTES];
     uint8_t room[URL_COMPARABLE_BYTES];
 };
@@ -37,6 +39,9 @@ struct url_comparable {
    port its leading zeros, a backslash before the query is a slash, and blanks are escaped. False: it has
    no valid host or port, or is longer than a value may be. */
 bool url_comparable(struct url_comparable *out, struct bytes url) MUST_USE;
+
+/* Undoes the escapes on which clients differ, those of quotes, braces and the like. Only `text` is valid afterwards. */
+void url_fold(struct url_comparable *url);
 
 /* Reads a host as browsers read an IPv4 address: one to four numbers, each decimal, octal (0...) or hexadecimal (0x...). */
 bool url_numeric_host(uint8_t out[static ADDRESS_IPV4_BYTES], struct bytes host) MUST_USE;

@@ -78,7 +78,7 @@ static const struct {
     {BY_SSO, ",sso found,sso next,sso token,"},
     {BY_FETCH,
      ",fetch done,publish,publish items,publish commit,publication draft,edition,edition end,notify begin,notify send,notify end,"},
-    {BY_TOKEN, ",publish,publish items,publish commit,verdict,scores,blocklist,page,take,taken,subscription "
+    {BY_TOKEN, ",publish,publish items,publish commit,verdict,blocklist,listed,page,take,taken,subscription "
                "show,recall,groups,kept,matter list,matter show,misp feed,misp search,"},
     {BY_LIVE, ",page,watch,held,live clients,"},
     {BY_CLIENT, ",take,taken,subscription show,"},
