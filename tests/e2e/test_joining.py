@@ -226,6 +226,25 @@ def counted(place):
 
 
 @story
+def name_gives_no_rights(place):
+    """A guest of `invite --yes` that calls itself by a name of the policy, or by that of a token's recipient, waits for a person."""
+    host, gone = place.mesh("host.example", "gone.example", start=False)
+    place_policy(host, "version: 1\nagencies: {police.example: {police: yes}}\n")
+    place.start(host, link=False)
+    check_equal(host("token", "add", "tip", "--write", "--max-label", "amber", "--publish-to", "gone.example").code, OK, "a token")
+    check_equal(host("trust", "remove", "gone.example", "--yes").code, OK, "its recipient is removed")
+    os.rename(gone.dir, gone.dir + ".old")
+    for name in ("police.example", "gone.example"):
+        waiting = joining(place.node(name), invite(host, "--yes"))
+        must(lambda: [each for each in host("matter", "--json").value["matters"] if "invite accept" in each["command"]], 20,
+             "a person is asked about " + name, host.log_tail)
+        check_equal(pinned(host), [], "and until then it is not pinned")
+        check_equal(host("invite", "end").code, OK, "the person declines")
+        waiting.terminate()
+        waiting.communicate(timeout=60)
+
+
+@story
 def removed_stay_out(place):
     """`join` does not pin an introduced agency that was removed, and limits the others; `invite --yes` does not let a removed one
     back in."""

@@ -177,10 +177,10 @@ static void card_hear(struct engine *engine, struct bytes binary) {
                           invitation->name);
         }
         if (invitation->accepted && !engine_agency(engine, id) && !invitation->wanted[0] &&
-            pin_name_reserved(engine, invitation->name)) {
+            (pin_name_reserved(engine, invitation->name) || pin_name_addressed(engine, invitation->name))) {
             invitation->accepted = false;
             engine_notice(engine,
-                          "the guest of `invite --yes` calls itself %s, a name with rights in the policy file: compare its "
+                          "the guest of `invite --yes` calls itself %s, a name that the policy file or a token has: compare its "
                           "fingerprint, and run `comity invite accept`",
                           invitation->name);
         }

@@ -1,5 +1,8 @@
 #include "node/engine/trust/pins.h"
 
+#include "node/access/tokens.h"
+#include "node/base/dir.h"
+#include "node/base/fields.h"
 #include "node/engine/runtime/request.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/shared_pins.h"
@@ -45,6 +48,21 @@ static bool name_in_force(const struct policy_settings *policy, const char *name
     const struct bytes word = bytes_of_text(name);
     return policy_names_has(&policy->trust_rules, word) || policy_names_has(&policy->tell_sightings, word) ||
            policy_names_has(&policy->introductions.by, word);
+}
+
+bool pin_name_addressed(const struct engine *engine, const char *name) {
+    struct buf file = {0};
+    struct tokens tokens = {0};
+    size_t line;
+    enum err err = dir_read(&file, engine->settings.dir, DIR_TOKENS, TOKENS_FILE_BYTES_MAX);
+    if (err == OK) err = tokens_parse(&tokens, bytes_of_buf(&file), &line);
+    bool addressed = err != OK && err != ERR_NOT_FOUND;
+    for (size_t i = 0; !addressed && i < tokens.count; i++)
+        for (struct bytes rest = tokens.items[i].recipients; !addressed && rest.size > 0;)
+            addressed = bytes_equal_text(fields_split(&rest, ','), name);
+    tokens_free(&tokens);
+    buf_free(&file);
+    return addressed;
 }
 
 bool pin_name_reserved(const struct engine *engine, const char *name) {

@@ -18,6 +18,8 @@ struct pinner {
 
 /* Does the policy mention the name, in its file or as it is in force? */
 bool pin_name_reserved(const struct engine *engine, const char *name);
+/* Is the name among a token's recipients? It stays there after that partner was removed. */
+bool pin_name_addressed(const struct engine *engine, const char *name);
 
 /* Pins the card as NAME, on disk and in the core. Writes a ledger row that names the introducers; without any, there was an
    invitation. On an error, `problem` contains a message for the operator. ERR_UNCONFIRMED: no person chose the
