@@ -202,7 +202,7 @@ static enum err export_make(struct view *view) {
                                      .now_ms = clock_wall_ms(),
                                      .zone = view->hook->zone,
                                      .kinds_wanted = view->hook->kinds,
-                                     .misp_source = view->work->hooks->agency};
+                                     .misp_source = view->hook->for_source ? view->work->hooks->agency : NULL};
     view->export = export_new(&options);
     return view->export ? OK : ERR_MEMORY;
 }
@@ -240,7 +240,8 @@ static enum err feed_write(struct view *view, char why[static HOOK_WHY_BYTES]) {
     const struct misp_choice choice = {.kinds = hook->kinds,
                                        .filter = bytes_of_text(hook->filter ? hook->filter : ""),
                                        .subscription = bytes_of_text(hook->subscription ? hook->subscription : "")};
-    const struct misp_feed_source source = {&(struct asking){view->work, why}, feed_ask, {.choice = choice}};
+    const struct misp_feed_source source = {
+        &(struct asking){view->work, why}, feed_ask, {.others = !hook->for_source, .choice = choice}};
     const enum err err = misp_feed_write(&source, &export_options_of(view->export)->sink);
     if (err == ERR_LIMIT) snprintf(why, HOOK_WHY_BYTES, MISP_FEED_TOO_LARGE);
     return err;

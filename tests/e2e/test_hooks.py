@@ -180,13 +180,14 @@ def firewall(place):
 @story
 def many_files(place):
     """A format of several files gets a folder of its own: what is recalled leaves it, and a folder of others is left alone."""
-    out, other = folder(place, "feed"), folder(place, "other")
+    out, other, source = folder(place, "feed"), folder(place, "other"), folder(place, "source")
     place.path("other/precious", "mine")
     place.path("other/precious.tmp-17", "mine")
     place.path("feed/.comity-hook", "given")
     place.path("feed/event.json.tmp-17", "left by a process that was ended")
     a, b = pair(place, "  feed:\n    file: %s\n    format: misp-feed\n    max-label: TLP:GREEN\n"
-                "  wrong:\n    file: %s\n    format: misp-feed\n    max-label: TLP:GREEN\n" % (out, other))
+                "  source:\n    file: %s\n    format: misp-feed\n    max-label: TLP:GREEN\n    for-source: yes\n"
+                "  wrong:\n    file: %s\n    format: misp-feed\n    max-label: TLP:GREEN\n" % (out, source, other))
     bad = indicator("bad.example.org")
     a.publish_good([bad], "TLP:GREEN", [b])
     events = lambda: [name for name in os.listdir(out) if name.endswith(".json") and name != "manifest.json"]
@@ -195,6 +196,16 @@ def many_files(place):
     check_equal([name for name in os.listdir(out) if "tmp-" in name], [], "what an ended process left is removed")
     check_equal(a("recall", bad["id"], "--reason", "a mistake").code, OK, "its object is recalled")
     must(lambda: '"deleted":true' in read(os.path.join(out, events()[0])), 30, "the event has the deletion", lambda: (os.listdir(out), b("hook", "list")))
+    keys = ["3f1c9d52-7a44-4e0b-9c61-00000000000%d" % number for number in range(3)]
+    own = {"uuid": keys[0], "info": "ours", "date": "2026-01-01", "timestamp": "1767225600", "distribution": "3", "Tag": [{"name": "tlp:green"}],
+           "Attribute": [{"uuid": key, "type": "domain", "category": "Network activity", "value": "own%s.example.net" % key[-1], "to_ids": True,
+                          "timestamp": "1767225600"} for key in keys[1:]]}
+    listed = lambda where: int(json.loads(read(where + "/manifest.json") or "{}").get(keys[0], {}).get("timestamp", 0))
+    check_equal(b("publish", "-", "--to", "agency.a", input=json.dumps({"Event": own}).encode()).code, OK, "an event of the agency's own MISP")
+    must(lambda: listed(out) and listed(source), 30, "is in both feeds")
+    check_equal(b("recall", "indicator--" + keys[2], "--reason", "a mistake").code, OK, "one of its attributes is recalled")
+    must(lambda: listed(out) > 1767225600 and '"deleted":true' in read("%s/%s.json" % (out, keys[0])), 30, "a subscriber hears of that")
+    check_equal(listed(source), 1767225600, "for its source the event keeps its time")
     check_equal(sorted(os.listdir(other)), ["precious", "precious.tmp-17"], "the other folder is as it was")
     check("it contains other files" in row(b, "wrong")["problem"], "and the hook says why", lambda: row(b, "wrong"))
 

@@ -135,6 +135,8 @@ static bool hook_whole(struct yaml_tree *tree, const struct yaml_node *map, void
     if ((hook->mode & 0777) == 0) hook->mode |= outfile_mode(hook->label_max);
     if (hook->zone && strcmp(hook->format->name, "rpz") != 0)
         return yaml_tree_refuse_key(tree, map, "zone: only rpz has a zone, %s has none", hook->format->name);
+    if (hook->for_source && hook->format != &export_misp && hook->format != &export_misp_feed)
+        return yaml_tree_refuse_key(tree, map, "for-source: it is for misp and misp-feed, not for %s", hook->format->name);
     if (hook->kinds && !hook->format->row && !hook->format->values)
         return yaml_tree_refuse_key(tree, map, "kinds: %s carries objects, not values", hook->format->name);
     bool callee = hook->runs.count || hook->reads.count || hook->writes.count || hook->network || yaml_tree_find(map, "time-limit");
@@ -171,6 +173,7 @@ static YAML_TABLE(file_table, hook, "line in a hook that writes a file", hook_wh
                       OWN("format", format, .read = format_read, .needed = "rpz"),
                       TEXT("zone", zone, .problem = zone_problem, .such = "rpz.example"),
                       OWN("kinds", kinds, .read = kind_read, .each = YAML_LIST, .least_rows = 1),
+                      FLAG("for-source", for_source, "no", "yes"),
                       OWN("mode", mode, .read = mode_read),
                       DURATION("interval", interval_ms, SECOND_MS, DAY_MS),
                       OF_EVERY_HOOK,

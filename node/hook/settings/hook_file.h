@@ -46,6 +46,7 @@ struct hook {
     const struct export_format *format;
     const char *zone;     /* null: the format's own */
     unsigned kinds;       /* of values; 0: all */
+    bool for_source;      /* of misp and misp-feed: as `comity export --for-source` */
     unsigned mode;        /* of the file, perhaps with OUTFILE_ANY_MODE */
     uint64_t interval_ms; /* between two writings, at least */
     /* of a one-way link, which has neither file nor command; `labels` is 0, for it gets no object but in a parcel */
