@@ -55,6 +55,10 @@ static void basic_partner_is_left_out_of_the_rest(void **state) {
     world_refused(world, A, "ask it to upgrade", ASK "c");
     assert_int_equal(world_ask(world, A, ASK "b --own-source '  '"), 2);
     assert_non_null(strstr(world_blamed(world), "only blanks"));
+    world_refused(world, A, "nothing was sent", ASK "b --copy c");
+    assert_says(world, A, "request list --json", "\"count\":0");
+    assert_says(world, A, "peers", "basic");
+    assert_silent(world, C, "peers", "basic");
     world_must(world, A, ASK "b --copy group:ring");
     world_run(world, TALK_SETTLE);
     assert_says(world, B, "feed --type x-comity-request", "Whose is it?");

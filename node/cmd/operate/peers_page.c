@@ -65,12 +65,21 @@ static void why_cell(struct buf *out, struct bytes node, struct bytes document) 
     buf_put(out, why);
 }
 
-static const struct print_own cells[] = {{"for", since_cell}, {"received", in_cell}, {"sent", out_cell}, {"why", why_cell}, {0}};
+/* Empty for a node that speaks all that this one does, so that the column appears only if it says something. */
+static void level_cell(struct buf *out, struct bytes node, struct bytes document) {
+    const struct bytes level = document_string(node, "level");
+    (void)document;
+    if (bytes_equal_text(level, "basic")) buf_put_text(out, "basic");
+    if (bytes_equal_text(level, "earlier")) buf_put_text(out, "full, earlier release");
+}
+
+static const struct print_own cells[] = {{"level", level_cell}, {"for", since_cell}, {"received", in_cell},
+                                         {"sent", out_cell},    {"why", why_cell},   {0}};
 
 enum err peers_page(struct buf *out, struct bytes document) {
     uint64_t refused = document_number(document, "strangers_refused"), more = document_number(document, "unlinked_more");
     buf_put_text(out, "nodes:\n");
-    size_t nodes = print_table(out, document, "nodes", "agency, node 8, state, for, received, sent, why", cells);
+    size_t nodes = print_table(out, document, "nodes", "agency, node 8, state, level, for, received, sent, why", cells);
     if (more > 0) buf_put_format(out, "and %llu more without a link: `comity peers --json`\n", (unsigned long long)more);
     if (nodes < 2) buf_put_text(out, "\nNo partner is pinned here: `comity trust add CARD --as NAME`.\n");
     if (refused > 0)

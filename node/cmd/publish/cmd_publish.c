@@ -290,12 +290,12 @@ static enum outcome publish(struct work *work, int fd) {
     progress_start(&work->progress, command_has(work->invocation, "quiet"));
     if (!command_has(work->invocation, "quiet")) work->neverblock_warning = neverblock_warning_new(work->invocation->dir);
     outcome = finish(work, work->folder ? folder_read(work) : input_read(work, fd));
-    if (outcome != OUTCOME_USAGE) publish_report(work, outcome);
+    const bool short_of = send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
+    if (outcome != OUTCOME_USAGE && (short_of || !task->silent)) publish_report(work, outcome);
     neverblock_warning_end(work->neverblock_warning, work->invocation);
     if (task->talk && !told_before(work)) task->talk->others = send->counts.refused + send->unread - task->talk->objects;
     if (task->recalled) *task->recalled = work->recalled.count;
     if (task->missing) *task->missing = send->losses.kept;
-    const bool short_of = send->cut || send->torn || send->counts.refused + send->unread + send->losses.kept_events > 0;
     return outcome == OUTCOME_SUCCESS && short_of ? OUTCOME_REFUSED : outcome;
 }
 

@@ -49,6 +49,7 @@ struct publish_task {
     /* The id of the publication that the input continues, or ""; afterwards, that of its own. Null: a publication of its own. */
     char *continues;
     bool whole;          /* `data` is a file and its content, which go together or not at all */
+    bool silent;         /* it is reported only if something is refused */
     bool closed;         /* comments on it are not passed on to its other readers */
     bool strict;         /* objects that are no valid STIX are refused */
     bool drafts;         /* MISP events go although they are not published */

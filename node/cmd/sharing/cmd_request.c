@@ -97,7 +97,8 @@ static enum outcome send_run(const struct invocation *invocation) {
     enum outcome outcome = send_read(invocation, &ask, &marks);
     if (outcome == OUTCOME_SUCCESS) outcome = request_options_read(invocation, &ask.inquiry, &files);
     if (outcome == OUTCOME_SUCCESS) outcome = attachments_check(invocation, &files, ask.tlp);
-    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy")) outcome = request_copy_check(invocation);
+    if (outcome == OUTCOME_SUCCESS && command_has(invocation, "copy"))
+        outcome = request_copy(invocation, bytes_of(NULL, 0), &ask.inquiry);
     if (outcome == OUTCOME_SUCCESS) outcome = client_fetch(invocation, QUESTION_OF(REQUEST, ask_request_send, &ask), &document);
     if (outcome == OUTCOME_SUCCESS) outcome = client_document_print(invocation, bytes_of_buf(&document), sent_words);
     if (outcome == OUTCOME_SUCCESS && files.count > 0) outcome = files_send(invocation, &files, ask.tlp, bytes_of_buf(&document));

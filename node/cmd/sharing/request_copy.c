@@ -23,34 +23,29 @@ static void object_write(const struct invocation *invocation, struct buf *out, c
     json_out_object_end(&json);
 }
 
-enum outcome request_copy_check(const struct invocation *invocation) {
-    struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
-    struct buf audience = {0};
-    enum outcome outcome = dealing_label(invocation, "tlp", &request.tlp);
-    if (outcome == OUTCOME_SUCCESS) outcome = audience_check(invocation, &request, &audience);
-    buf_free(&audience);
-    return outcome;
-}
-
 enum outcome request_copy(const struct invocation *invocation, struct bytes id, const struct inquiry *inquiry) {
-    struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy")};
+    const bool dry = id.size == 0;
+    struct audience_request request = {.tlp = TLP_AMBER, .to = command_value(invocation, "copy"), .lint = dry};
     struct marks marks;
     struct buf object = {0};
-    uint8_t raw[UUID_BYTES];
+    uint8_t raw[UUID_BYTES] = {0};
     char uuid[UUID_CHARS + 1];
     uint64_t now_ms = clock_wall_ms();
     enum outcome outcome = marking_options(invocation, &marks);
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &request.tlp);
     if (outcome == OUTCOME_SUCCESS) outcome = audience_source_option(invocation, &request.own_source);
-    if (outcome == OUTCOME_SUCCESS && !hex_decode(raw, sizeof raw, id))
+    if (outcome == OUTCOME_SUCCESS && !dry && !hex_decode(raw, sizeof raw, id))
         outcome = command_fail(invocation, OUTCOME_INTERNAL, "the node's answer cannot be read");
     if (outcome != OUTCOME_SUCCESS) return outcome;
     if (inquiry_kind_personal(inquiry->kind)) marks.personal = marks.police = true;
     if (marks.retain_until_ms == 0 && (marks.personal || marks.police)) marks.retain_until_ms = inquiry->deadline_ms + KEPT_MORE_MS;
     request_object_uuid(uuid, raw);
     object_write(invocation, &object, uuid, now_ms);
-    outcome = own_object_publish(invocation, (struct publish_task){.request = &request, .marks = &marks, .path = "the copy"},
+    outcome = own_object_publish(invocation,
+                                 (struct publish_task){.request = &request, .marks = &marks, .path = "the copy", .silent = dry},
                                  &object, NULL, NULL);
-    if (outcome != OUTCOME_SUCCESS) command_fail(invocation, outcome, "the request was sent, but its copy was not");
+    if (outcome != OUTCOME_SUCCESS)
+        command_fail(invocation, outcome,
+                     dry ? "the copy cannot go, so nothing was sent" : "the request was sent, but its copy was not");
     return outcome;
 }

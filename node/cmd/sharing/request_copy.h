@@ -7,9 +7,8 @@
 #include "node/cmd/cli/command.h"
 
 /* Publishes a copy of a request for information, which has already been sent, to the agencies of --copy. `id`: the request's 32
-   hexadecimal digits. Personal or police data is kept for 30 days after the deadline, unless --retain-until says otherwise. */
+   hexadecimal digits. Personal or police data is kept for 30 days after the deadline, unless --retain-until says otherwise.
+   With an empty `id` it is a dry run, so that a refusal shows before the request is sent. */
 enum outcome request_copy(const struct invocation *invocation, struct bytes id, const struct inquiry *inquiry) MUST_USE;
-/* Checks the recipients of the copy, so that a wrong name shows before the request is sent. */
-enum outcome request_copy_check(const struct invocation *invocation) MUST_USE;
 
 #endif

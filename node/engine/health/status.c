@@ -4,6 +4,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/ends/awaited.h"
+#include "node/engine/ownlog/node_levels.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/delivery/delivery.h"
 #include "node/engine/siblings/history.h"
@@ -316,6 +317,13 @@ static const char *node_state(const struct gossip_peer_view *view, uint64_t now_
     return view->reachable ? "not linked" : "not linked: it has to dial";
 }
 
+/* "earlier": full, but of an earlier release. */
+static const char *node_level(const struct engine *engine, const struct gossip_peer_view *view) {
+    if (view->self) return "full";
+    if (node_is_basic(engine, view->node_id)) return "basic";
+    return node_is_behind(engine, view->node_id) ? "earlier" : node_level_known(engine, view->node_id) ? "full" : "unknown";
+}
+
 /* A node of a pinned agency: its link state, and its misbehaviour that no network fault explains. */
 static void put_node(struct engine *engine, struct buf *out, size_t index) {
     struct gossip_peer_view view;
@@ -324,7 +332,7 @@ static void put_node(struct engine *engine, struct buf *out, size_t index) {
     gossip_peer_view(engine->gossip, index, &view);
     bool refused = monotonic_ms < view.refused_until_ms;
     moment_text(until, view.not_after_ms);
-    document_map(out, KEY("agency", engine_agency_name(engine, view.agency_id)),
+    document_map(out, KEY("agency", engine_agency_name(engine, view.agency_id)), KEY("level", node_level(engine, &view)),
                  KEY("misdeed", view.misdeed == OK ? "" : err_text(view.misdeed)),
                  KEY("misdeed_ago_s", view.misdeed == OK ? 0 : (monotonic_ms - view.misdeed_ms) / 1000),
                  KEY("misdeeds", view.misdeeds), KEY_HEX("node", view.node_id, NODE_ID_BYTES),
