@@ -228,6 +228,7 @@ def deletions(place):
     later, mine = "2026-12-01T00:00:00.000Z", indicator("mine.example")
     for ending in ({"revoked": True}, {"valid_from": "2020-01-01T00:00:00Z", "valid_until": "2020-02-01T00:00:00Z"}):
         check("only what it alone has posted" in json.dumps(post(dict(colleagues, modified=later, **ending))), "nor ended by %s" % ending)
+    check("replaces only what it alone" in json.dumps(post(dict(colleagues, modified=later, name="Altered"))), "nor replaced")
     post(mine)
     check_equal(post(dict(mine, modified=later, revoked=True))["success_count"], 1, "the token revokes its own object")
     path = web.collection("green") + "objects/%s/" % other["id"]

@@ -70,20 +70,20 @@ bool addressing_publishes(struct engine *engine, const struct publication *publi
     return holders_reached(engine, item->id, item->modified_ms - 1, publication);
 }
 
-bool addressing_of_others(struct engine *engine, const struct item *item) {
+enum posted addressing_posted(struct engine *engine, const struct item *item) {
     const struct client *client = acting_of(engine)->client;
     char by[PRINCIPAL_TEXT_BYTES];
     bool posted = false;
-    if (!client || client->principal.role != BY_TOKEN) return false;
-    if (register_open(engine) != OK) return true;
+    if (!client || client->principal.role != BY_TOKEN) return POSTED_ALONE;
+    if (register_open(engine) != OK) return POSTED_BY_OTHERS;
     principal_text(by, &client->principal);
     const struct inclusions inclusions = register_of_object(engine, item->id);
     for (const struct inclusion *each = inclusions.list; each < inclusions.list + inclusions.count; each++) {
         struct publication_head head;
         const struct registered *entry = each->version == part_version(item) ? register_find(engine, each->id, &head) : NULL;
         if (!entry || entry->recalled_ms != 0) continue;
-        if (strcmp(head.by, by) != 0) return true;
+        if (strcmp(head.by, by) != 0) return POSTED_BY_OTHERS;
         posted = true;
     }
-    return !posted;
+    return posted ? POSTED_ALONE : POSTED_UNRECORDED;
 }

@@ -22,7 +22,12 @@ bool addressing_ends(struct engine *engine, struct bytes id, uint64_t upto_ms);
 /* May the item go to the publication's recipients, and replace its older versions? `flags`: CONTROL_ITEM_ bits. */
 bool addressing_publishes(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags);
 
-/* A TAXII client deletes only what it has posted itself. Has anybody else published this version of an own object? */
-bool addressing_of_others(struct engine *engine, const struct item *item);
+/* A TAXII client deletes and replaces only what it has posted itself. Who has published this version of an own object? For any
+   other client it is always POSTED_ALONE. */
+enum posted { POSTED_ALONE, POSTED_UNRECORDED, POSTED_BY_OTHERS };
+enum posted addressing_posted(struct engine *engine, const struct item *item);
+static inline bool addressing_of_others(struct engine *engine, const struct item *item) {
+    return addressing_posted(engine, item) != POSTED_ALONE;
+}
 
 #endif

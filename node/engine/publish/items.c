@@ -178,12 +178,34 @@ static bool ends_for_others(struct engine *engine, const struct item *item, unsi
     return of_others;
 }
 
-/* True: the item ends its object, or would, and has its verdict. */
+/* Would the item be a TAXII client's later version of what somebody else has published first? */
+static bool replaces_for_others(struct engine *engine, const struct item *item, unsigned flags) {
+    const struct client *client = acting_of(engine)->client;
+    if (!client || client->principal.role != BY_TOKEN || (flags & (CONTROL_ITEM_GENERATED | CONTROL_ITEM_CONVERTED))) return false;
+    if (versions_none(engine, item->id)) return false;
+    const struct stored_versions held = stored_versions(engine, item->id);
+    const struct stored_version *current = stored_current(held, engine->agency_id), *first = current;
+    if (!current || item->modified_ms <= current->version.modified_ms) return false;
+    for (const struct stored_version *each = held.list; each < held.list + held.count; each++)
+        if (each->shown && holders_own(engine, each) && each->version.modified_ms < first->version.modified_ms) first = each;
+    struct page_head head;
+    struct item stored;
+    struct bytes encoded;
+    return store_item(engine->store, first->cursor, &head, &stored, &encoded) != OK ||
+           addressing_posted(engine, &stored) == POSTED_BY_OTHERS;
+}
+
+/* True: the item ends its object, or would end or replace another's, and has its verdict. */
 static bool ends_judge(struct engine *engine, const struct publication *publication, const struct item *item, unsigned flags,
                        bool allowed, struct item_verdict *verdict) {
     uint64_t upto_ms;
     if (ends_for_others(engine, item, flags)) {
         refuse(verdict, ERR_DENIED, ADDRESSING_RULE, "a token revokes or ends only what it alone has posted");
+        return true;
+    }
+    if (allowed && replaces_for_others(engine, item, flags)) {
+        refuse(verdict, ERR_DENIED, ADDRESSING_RULE,
+               "a token replaces only what it alone has posted: give the object an id of its own");
         return true;
     }
     if (!ends_object(engine, publication, item, flags, allowed, &upto_ms)) return false;
