@@ -7,7 +7,7 @@
 
 bool policy_in_force(const struct policy_question *question, const struct policy_agreement *agreement) {
     uint64_t now_ms = question->context->now_ms;
-    return agreement->signed_by_all && !agreement->terminated && agreement->text->from_ms <= now_ms &&
+    return agreement->signed_by_all && !agreement->terminated && !agreement->suspended && agreement->text->from_ms <= now_ms &&
            (agreement->text->until_ms == 0 || agreement->text->until_ms > now_ms);
 }
 
@@ -23,7 +23,7 @@ static bool binds(const struct policy_question *question, const struct policy_ag
     if (policy_in_force(question, agreement)) return true;
     for (size_t i = 0; i < count; i++)
         if (policy_in_force(question, &agreements[i])) return false;
-    return lapsed(question, agreement);
+    return agreement->suspended || lapsed(question, agreement);
 }
 
 static bool binds_reader(const struct policy_question *question, const struct policy_agreement *agreement) {
@@ -76,6 +76,12 @@ bool rule_third_country(struct policy_question *question) {
 
 bool rule_agreement_over(struct policy_question *question) {
     const struct policy_agreement *agreement = policy_to_agency(question) ? first_binding(question) : NULL;
+    for (size_t i = 0; agreement && !any_in_force(question) && i < question->reader->agreement_count; i++)
+        if (question->reader->agreements[i].suspended)
+            return policy_deny(question,
+                               "agreement %s with %s is suspended, because a stolen node has signed or ended it: decide about it "
+                               "in `comity grant list`",
+                               question->reader->agreements[i].id, policy_reader_name(question));
     if (!agreement || !lapsed(question, agreement)) return false;
     /* These data always have a legal basis, so it shows no decision to send them without an agreement. */
     if ((question->marks->personal || question->marks->police) && !question->object->reply)

@@ -3,16 +3,17 @@
 
 #include "gossip/codec/schema_table.h"
 
-SCHEMA(ask_group_create, WORD("create"), STR(name, 0, LIMIT_GROUP_NAME_BYTES), UINT(ceiling, 0, TLP_RED), BOOL(hidden),
-       UINT(starts_ms), UINT(ends_ms), STR(purpose, 0, LIMIT_GROUP_TEXT_BYTES), UINT(history, 0, ROSTER_HISTORY_ALL), STRS(admins),
-       UINT(threshold, 0, LIMIT_GROUP_ADMINS));
+SCHEMA_SHORT(ask_group_create, 10, NULL, WORD("create"), STR(name, 0, LIMIT_GROUP_NAME_BYTES), UINT(ceiling, 0, TLP_RED),
+             BOOL(hidden), UINT(starts_ms), UINT(ends_ms), STR(purpose, 0, LIMIT_GROUP_TEXT_BYTES),
+             UINT(history, 0, ROSTER_HISTORY_ALL), STRS(admins), UINT(threshold, 0, LIMIT_GROUP_ADMINS), STR(own_source));
 SCHEMA(ask_group_members, STR(verb), STR(name), STRS_BEHIND(agencies));
 SCHEMA(ask_group_admins, WORD("admins"), STR(name), STRS(admins), UINT(threshold), BOOL(foresee));
 SCHEMA(ask_group_link, WORD("link"), STR(name), STR(agreement), STR(case_ref));
 SCHEMA(ask_group_follow, WORD("follow"), STR(name), UINT(label_max, 0, TLP_RED), BIN(file));
 SCHEMA(ask_group_card, WORD("card"), STR(name), BIN(card));
-SCHEMA(ask_group_profile, WORD("profile"), STR(name), BOOL(anew), STR_OR_NIL(team), STR_OR_NIL(country), STR_OR_NIL(email),
-       STR_OR_NIL(phone), STR_OR_NIL(release), STR_OR_NIL(networks), STR_OR_NIL(asns), STR_OR_NIL(domains));
+SCHEMA_SHORT(ask_group_profile, 11, NULL, WORD("profile"), STR(name), BOOL(anew), STR_OR_NIL(team), STR_OR_NIL(country),
+             STR_OR_NIL(email), STR_OR_NIL(phone), STR_OR_NIL(release), STR_OR_NIL(networks), STR_OR_NIL(asns), STR_OR_NIL(domains),
+             STR(own_source));
 SCHEMA(ask_agreement_propose, WORD("propose"), BIN(text));
 SCHEMA(ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), STR(reason));
 SCHEMA_OF(ask_permission_grant, ask_permission, UINT(verb), STR(object), STR_OR_NIL(other), STRS(readers), UINT(until_ms),

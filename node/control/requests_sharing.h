@@ -8,7 +8,7 @@ VERB(ASK_GROUP, "show", "group show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS |
 /* Reply: {purpose, retain_until_ms, tlp_max}: the marks that the agreements with the members demand of the group's tasks. */
 VERB(ASK_GROUP, "terms", "group terms", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(SHARE), group_ask_terms)
 VERB(ASK_GROUP, "create", "group create", TABLE(ask_group_create), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAME | NEEDS(GROUPS) | WIDENS | IF_STOLEN(LISTED), group_ask_create)
+     CHANGES | NAME | NEEDS(GROUPS) | WIDENS | IF_STOLEN(UNDONE), group_ask_create)
 VERB(ASK_GROUP, "add", "group add", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), group_ask_members)
 VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN | BY_ANALYSTS,
@@ -16,16 +16,16 @@ VERB(ASK_GROUP, "remove", "group remove", TABLE(ask_group_members), BY_LOGIN | B
 /* With `foresee` it changes nothing, and replies {all_must_sign, shuts_out_older}. */
 VERB(ASK_GROUP, "admins", "group admins", TABLE(ask_group_admins), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE),
      group_ask_admins)
-VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(LISTED), group_ask_link)
+VERB(ASK_GROUP, "link", "group link", TABLE(ask_group_link), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE), group_ask_link)
 VERB(ASK_GROUP, "join", "group join", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | IF_STOLEN(LISTED), group_ask_reply)
+     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | IF_STOLEN(UNDONE), group_ask_reply)
 VERB(ASK_GROUP, "leave", "group leave", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | IF_STOLEN(LISTED), group_ask_reply)
 VERB(ASK_GROUP, "close", "group close", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAMES | NEEDS(GROUPS) | CLOSES | IF_STOLEN(LISTED), group_ask_close,
      SECOND(when_closing, shows_name, seen_in_every_group))
 VERB(ASK_GROUP, "confirm", "group confirm", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(LISTED), group_ask_confirm)
+     CHANGES | NAMES | NEEDS(GROUPS) | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), group_ask_confirm)
 /* `note`: "known" or "fork". It holds at this node alone. */
 VERB(ASK_GROUP, "choose", "group choose", TABLE(ask_noted), BY_LOGIN, CHANGES | NAMES | WIDENS | DISCLOSES | IF_STOLEN(HARMLESS),
      group_ask_choose)
@@ -59,17 +59,17 @@ VERB(ASK_AGREEMENT, "list", "agreement list", TABLE(ask_verb), BY_LOGIN | BY_ANA
 VERB(ASK_AGREEMENT, "copy", "agreement copy", TABLE(ask_verb), BY_LOGIN, CHANGES | IF_STOLEN(HARMLESS), agreement_ask_copy)
 VERB(ASK_AGREEMENT, "show", "agreement show", TABLE(ask_named), BY_LOGIN | BY_ANALYSTS, NEEDS_TO_READ(POLICY), agreement_ask_show)
 VERB(ASK_AGREEMENT, "propose", "agreement propose", TABLE(ask_agreement_propose), BY_LOGIN,
-     CHANGES | SIGNS | WIDENS | IF_STOLEN(LISTED), agreement_ask_propose, SECOND(when_signing, shows_agreement, seen_in_agency))
-VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | SIGNS | WIDENS | IF_STOLEN(LISTED),
+     CHANGES | SIGNS | WIDENS | IF_STOLEN(UNDONE), agreement_ask_propose, SECOND(when_signing, shows_agreement, seen_in_agency))
+VERB(ASK_AGREEMENT, "sign", "agreement sign", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | SIGNS | WIDENS | IF_STOLEN(UNDONE),
      agreement_ask_say, SECOND(when_signing, shows_name, seen_in_agency))
-VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(LISTED),
+VERB(ASK_AGREEMENT, "terminate", "agreement terminate", TABLE(ask_named), BY_LOGIN, CHANGES | NAMES | WIDENS | IF_STOLEN(UNDONE),
      agreement_ask_say)
 
 VERBS(120, ASK_PERMISSION)
 VERB(ASK_PERMISSION, "1", "permission ask", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(PASS_ON) | DISCLOSES | IF_STOLEN(LISTED), permission_ask)
 VERB(ASK_PERMISSION, "2", "permission grant", TABLE(ask_permission_grant), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES | IF_STOLEN(LISTED), permission_grant)
+     CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), permission_grant)
 VERB(ASK_PERMISSION, "3", "permission deny", TABLE(ask_permission), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(DECIDE) | DISCLOSES | IF_STOLEN(LISTED), permission_refuse)
 VERB(ASK_PERMISSION, "4", "permission list", TABLE(ask_number), BY_LOGIN | BY_ANALYSTS, 0, dialogue_list)

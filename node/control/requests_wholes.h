@@ -16,7 +16,7 @@ VERB(ASK_WHOLE, "share", "whole share", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS
 VERB(ASK_WHOLE, "ask", "whole ask", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(PASS_ON) | DISCLOSES | IF_STOLEN(LISTED), whole_ask_permission)
 VERB(ASK_WHOLE, "grant", "whole grant", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS,
-     CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES | IF_STOLEN(LISTED), permission_whole_answer)
+     CHANGES | NAME | NEEDS(DECIDE) | WIDENS | DISCLOSES | IF_STOLEN(UNDONE), permission_whole_answer)
 VERB(ASK_WHOLE, "deny", "whole deny", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS,
      CHANGES | NAME | NEEDS(DECIDE) | DISCLOSES | IF_STOLEN(LISTED), permission_whole_answer)
 VERB(ASK_WHOLE, "withdraw", "whole withdraw", TABLE(ask_whole), BY_LOGIN | BY_ANALYSTS,

@@ -20,6 +20,9 @@
 #include "node/engine/notify/finding_rows.h"
 #include "node/engine/notify/host_index.h"
 #include "node/engine/notify/notifications.h"
+#include "node/engine/publish/restrictions.h"
+#include "node/engine/siblings/bonds.h"
+#include "node/engine/siblings/restrictions_tell.h"
 #include "node/engine/notify/notified.h"
 #include "node/engine/notify/notify_run.h"
 #include "node/engine/objections/objection_matters.h"
@@ -86,6 +89,12 @@ const struct module modules_community[] = {
      CLIENT(notifying),
      .left = notify_left,
      .matters = notifications_matters},
+    {.name = "bonds", STATE(bonds), .arrived = bonds_arrived, .work = bonds_work},
+    {.name = "restrictions for later nodes",
+     STATE(restrictions_telling),
+     .work = restrictions_tell_work,
+     .withdrawn = restrictions_withdrawn,
+     .hidden = restrictions_withdrawn},
     {.name = "notified hosts",
      STATE(notified_hosts),
      .load = host_index_load,

@@ -80,6 +80,8 @@ const struct refusal_row refusals_of_objects[] = {
      ": see `comity matter list` [group.not-yet]; nothing was published"},
     {"recipient.group-removed", "group '{name}' does not count this agency as a member any more",
      " [group.removed]; nothing was published"},
+    {"recipient.group-suspended", "group '{name}' is suspended, because a stolen node has made or joined it",
+     ": decide about it in `comity grant list`; nothing was published"},
     {"recipient.group-unconfirmed",
      "group '{name}' does not count this agency as a member until more of its admins have confirmed it",
      " [group.member]; nothing was published"},

@@ -2,6 +2,7 @@
    objects and messages. */
 #include "node/formats/file_text.h"
 #include "tests/world/helpers/members.h"
+#include "tests/world/helpers/police.h"
 #include "tests/world/parts.h"
 
 #include <setjmp.h>
@@ -99,6 +100,41 @@ static void a_value_is_known_in_a_compound_and_with_a_query(void **state) {
     world_close(world);
 }
 
+static void a_url_is_known_under_another_scheme(void **state) {
+    struct world *world = *state = world_open(3, 10);
+    world_publish(world, B, "https://gate.example.org/in.php", "amber", "a");
+    world_run(world, SETTLE);
+    world_refused(world, A, "derived.held", "publish --value http://gate.example.org/in.php --tlp amber --to c");
+    world_refused(world, A, "derived.held", "request send --to c --kind context --text 'Is ftp://gate.example.org/in.php?a=1 up?'");
+    world_must(world, A, "request send --to b --kind context --text 'Is http://gate.example.org/in.php up?'");
+    world_close(world);
+}
+
+/* --- a node that lacks the objects --- */
+
+static void a_later_node_knows_older_restrictions(void **state) {
+    struct world *world = *state = world_open(3, 11);
+    world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "list", SECRET "\nknown.example.net\n"));
+    world_run(world, SETTLE);
+    world_publish(world, B, "ended.example.net", "amber", "a");
+    world_publish(world, C, "known.example.net", "green", "a");
+    world_publish(world, A, "ours.example.net", "red", "b");
+    world_run(world, MINUTE);
+    const size_t later = police_sibling(world, A);
+    world_run(world, MINUTE);
+    world_must(world, B, "recall ended.example.net --reason wrong");
+    world_run(world, MINUTE);
+    world_stop(world, A);
+    assert_false(world_finds(world, later, "ours.example.net"));
+    world_refused(world, later, "another of your nodes", "publish --value ours.example.net --tlp amber --to b");
+    world_refused(world, later, "derived.held", "publish --value " SECRET " --tlp amber --to c");
+    world_refused(world, later, "derived.held", "request send --to c --kind context --text 'Who runs www." SECRET "?'");
+    world_must(world, later, "request send --to b --kind context --about " SECRET);
+    world_must(world, later, "publish %s --tlp green --to c", world_file(world, "free", "ended.example.net\nknown.example.net\n"));
+    world_must(world, later, "publish --value " SECRET " --tlp green --to c --own-source 'our sinkhole'");
+    world_close(world);
+}
+
 /* --- profiles --- */
 
 static void a_profile_claims_only_what_its_group_may_know(void **state) {
@@ -114,6 +150,10 @@ static void a_profile_claims_only_what_its_group_may_know(void **state) {
     world_refused(world, A, "derived.held", "group profile net --domains " SECRET);
     world_refused(world, A, "derived.held", "group profile net --domains aside.example.net");
     world_must(world, A, "group profile net --domains for-all.example.net");
+    world_must(world, A, "group profile net --domains " SECRET " --own-source 'our register'");
+    world_refused(world, A, "--own-source", "group create ferry --purpose 'Against " SECRET "'");
+    world_must(world, A, "group create ferry --purpose 'Against " SECRET "' --own-source 'our sinkhole'");
+    assert_says(world, A, "ledger show --kind act", "our sinkhole");
     world_close(world);
 }
 
@@ -164,6 +204,21 @@ static void our_own_constituents_get_no_restricted_cell(void **state) {
     world_close(world);
 }
 
+static void a_received_finding_restricts_its_values(void **state) {
+    struct world *world = *state = routed(12);
+    assert_int_equal(notify(world, "timestamp,ip\n" SEEN ",198.51.100.7\n", "--text 'They call " SECRET "'"), 0);
+    for (int run = 0; run < 2; run++) {
+        world_refused(world, C, "derived.held", "publish --value 198.51.100.7 --tlp green --to d");
+        world_refused(world, C, "derived.held", "publish --value " SECRET " --tlp green --to d");
+        world_stop(world, C);
+        world_start(world, C);
+        world_run(world, SETTLE);
+    }
+    world_must(world, C, "request send --to a --kind context --about 198.51.100.7");
+    world_must(world, C, "publish --value " SECRET " --tlp green --to d --own-source 'our resolver'");
+    world_close(world);
+}
+
 static void a_notified_host_is_not_published(void **state) {
     struct world *world = routed(5);
     (void)state;
@@ -187,6 +242,9 @@ int main(void) {
         world_test(the_marking_of_stix_binds_its_text),
         world_test(a_typed_marking_binds),
         world_test(a_value_is_known_in_a_compound_and_with_a_query),
+        world_test(a_url_is_known_under_another_scheme),
+        world_test(a_later_node_knows_older_restrictions),
+        world_test(a_received_finding_restricts_its_values),
         world_test(a_profile_claims_only_what_its_group_may_know),
         world_test(a_cell_that_may_not_go_is_left_out),
         world_test(our_own_constituents_get_no_restricted_cell),

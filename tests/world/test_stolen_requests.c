@@ -30,7 +30,7 @@ static const struct {
     {"match --tell", "sighting"},        /* it sends sightings */
     {"publication settle", "recall"},    /* it makes recalls */
     {"user welcome", "user passphrase"}, /* its first step */
-    {"group confirm", "group remove"},   /* only a restored node takes it, after it has been told who left */
+    {"group confirm", "group create"},   /* only a restored node takes it; the same suspension stops the group */
     /* The rest of an erasure that another node has ordered, once a second person confirms it. */
     {"erase for another node", "erase"},
 };
@@ -78,6 +78,17 @@ static void test_each_declaration_has_its_scene(void **state) {
     }
 }
 
+/* These can only widen through a case's label or listing, which are undone as "case open" and "hit list" show. */
+#define CHANGES_OF_RECORDS "case add,case revise,case amend"
+
+static void test_nothing_that_gives_authority_is_only_listed(void **state) {
+    (void)state;
+    for (const struct request *request = requests; request->type != 0; request++)
+        if ((request->flags & (REQUEST_WIDENS | REQUEST_SIGNS)) && (request->flags & REQUEST_THEFT_LISTED) &&
+            !is_in(CHANGES_OF_RECORDS, request->name))
+            fail_msg("'%s' gives lasting authority, so `node revoke --stolen` has to undo it", request->name);
+}
+
 static bool has_effect(const struct scene *scene) {
     const bool done = step_take(&stage, scene->probe);
     if (!scene->text) return done;
@@ -102,8 +113,8 @@ static uint64_t listed_count(const char *kind, const uint8_t *node_id) {
     return counting.count;
 }
 
-/* Agreements, groups, permissions and requests are merged from several nodes' parts, so all of them are listed. */
-static bool has_origin(const char *kind) { return !is_in("agreement,group,permission,request", kind); }
+/* Groups, permissions and requests are merged from several nodes' parts, so all of them are listed. */
+static bool has_origin(const char *kind) { return !is_in("group,permission,request", kind); }
 
 static bool steps_take(const struct scene *scene, const char *const *steps) {
     for (size_t i = 0; i < SCENE_STEPS_MAX && steps[i]; i++) {
@@ -174,8 +185,90 @@ static void test_each_declaration_holds(void **state) {
     world_close(world);
 }
 
+/* --- what a person does with the suspensions --- */
+
+static void stolen_revoke(struct world *world, size_t at, size_t stolen) {
+    char hex[2 * NODE_ID_BYTES + 1];
+    hex_encode(hex, bytes_of(world->nodes[stolen].engine->node_id, NODE_ID_BYTES));
+    world_stop(world, stolen);
+    world_must(world, at, "node revoke %s --stolen --key %s/root.key", hex, world_dir(world, A));
+    world_run(world, MINUTE);
+}
+
+static void play(const char *const *steps) {
+    for (; *steps; steps++) {
+        if (!step_take(&stage, *steps)) fail_msg("%s: %s", *steps, stage.said);
+        world_run(stage.world, 12 * SECOND);
+    }
+}
+
+/* The id of the suspension of this kind. */
+static const char *suspension_of(struct world *world, const char *kind) {
+    static char id[16];
+    char named[40];
+    snprintf(named, sizeof named, "\",\"kind\":\"%s\"", kind);
+    const char *at = world_must(world, A, "grant list --json");
+    while ((at = strstr(at + 1, named)) && at[-1] == '"') continue;
+    assert_non_null(at);
+    snprintf(id, sizeof id, "%.12s", at - 12);
+    return id;
+}
+
+#define TO(whom)   "publish --value probe.example --tlp amber --dry-run --to " whom
+#define TERMS(max) "\nparties: [self, b]\nclauses: [{from: any, to: any, label_max: TLP:" max "}]\n> --json > id"
+
+/* a's honest agreement allows TLP:GREEN. The thief adds a wider one, and then ends the honest one too. */
+static void test_agreements_widen_nothing(void **state) {
+    static char kept[KEPT_BYTES];
+    char honest[KEPT_BYTES];
+    struct world *world = *state = world_open(2, 2);
+    stage = (struct stage){.world = world, .kept = kept, .thief = police_sibling(world, A)};
+    play((const char *[]){"a: agreement propose <agreement: Honest" TERMS("GREEN"), "b: agreement sign $kept", NULL});
+    memcpy(honest, kept, sizeof honest);
+    play((const char *[]){"t: agreement propose <agreement: Wider" TERMS("RED"), "b: agreement sign $kept", "a: " TO("b"), NULL});
+    stolen_revoke(world, A, stage.thief);
+    world_refused(world, A, "agreement.label", TO("b"));
+    world_must(world, A, "publish --value probe.example --tlp green --dry-run --to b");
+    world_refused(world, A, "comity agreement terminate", "grant discard %s", suspension_of(world, "agreement"));
+    play((const char *[]){"a: agreement terminate $kept --yes", NULL});
+    assert_false(police_says(world, A, "grant list --json", "\"suspended\""));
+
+    stage.thief = police_sibling(world, A);
+    memcpy(kept, honest, sizeof kept);
+    play((const char *[]){"t: agreement terminate $kept --yes", "a: " TO("b"), NULL});
+    stolen_revoke(world, A, stage.thief);
+    world_stop(world, A);
+    world_start(world, A);
+    world_refused(world, A, "a stolen node has signed or ended it", TO("b"));
+    world_must(world, A, "grant confirm %s", suspension_of(world, "agreement"));
+    world_must(world, A, TO("b"));
+    stage.thief = 0;
+    world_close(world);
+}
+
+/* What the agency itself did at the stolen node comes back with one command. */
+static void test_a_group_waits_for_a_person(void **state) {
+    static char kept[KEPT_BYTES];
+    struct world *world = *state = world_open(2, 3);
+    stage = (struct stage){.world = world, .kept = kept, .thief = police_sibling(world, A)};
+    play((const char *[]){"t: group create ours", "a: group add ours b", "a: group link ours --case Honest",
+                          "t: group link ours --case Forged", "a: group create other --admins b", NULL});
+    stolen_revoke(world, A, stage.thief);
+    world_must(world, A, TO("group:other"));
+    world_refused(world, A, "a stolen node has made or joined it", TO("group:ours"));
+    assert_true(police_says(world, A, "matter", "comity group close ours"));
+    assert_true(police_says(world, B, "group show ours", "Honest"));
+    world_must(world, A, "grant confirm %s", suspension_of(world, "group"));
+    world_run(world, MINUTE);
+    world_must(world, A, TO("group:ours"));
+    stage.thief = 0;
+    world_close(world);
+}
+
 int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_each_declaration_has_its_scene),
-                                       world_test(test_each_declaration_holds)};
+                                       cmocka_unit_test(test_nothing_that_gives_authority_is_only_listed),
+                                       world_test(test_each_declaration_holds), world_test(test_agreements_widen_nothing),
+                                       world_test(test_a_group_waits_for_a_person)};
     return cmocka_run_group_tests(tests, NULL, NULL);
 }

@@ -35,7 +35,7 @@ static const struct {
     {"YXR0YWNoZWR3b3Jk", GETS_DISCUSSIONS}, /* that file's content */
     {"taskword", GETS_TASKS},
     {"alertword", GETS_ALERTS},
-    {"waveword", GETS_ALERTS},
+    {"waveword", GETS_ALERTS | GETS_PERSONAL}, /* without a subject, it may be about anybody */
     {"hostword", GETS_ALERTS},
     {"dangerword", GETS_ALERTS | GETS_PERSONAL},
     {"reply.txt", GETS_REQUESTS},
@@ -240,6 +240,7 @@ static void test_requests_in_lists_and_matters(void **state) {
         if (given) world_must(world, A, "token change lookups --gets hidden-groups");
         asker_of_api(&asker, world, A, "lookups");
         assert_int_equal(asker_do(&asker, "group show", "{\"name\":\"dark\"}"), given ? OK : ERR_NOT_FOUND);
+        assert_int_equal(asker_do(&asker, "topic list", "{\"group\":\"dark\"}"), given ? ERR_DENIED : ERR_NOT_FOUND);
         assert_int_equal(answer_has(&asker, "group list", "{}", "dark"), given);
         assert_non_null(strstr(asker_said(), "ring"));
     }

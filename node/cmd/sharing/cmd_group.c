@@ -80,7 +80,8 @@ static enum outcome create_run(const struct invocation *invocation) {
                                    .ceiling = TLP_RED,
                                    .hidden = command_has(invocation, "hidden"),
                                    .history = history && strcmp(history, "all") == 0 ? ROSTER_HISTORY_ALL : ROSTER_HISTORY_NONE,
-                                   .threshold = 1};
+                                   .threshold = 1,
+                                   .own_source = dealing_value(invocation, "own-source")};
     struct buf admins = {0};
     if (!roster_name_valid(bytes_of_text(name)))
         return command_usage(invocation,
@@ -323,7 +324,7 @@ static const struct command_option options[] = {
     {"deadline", "TIME", "the deadline: 2026-12-31, 2026-12-31T12:00:00Z, or 3d from now", "task"},
     {"at", "TIME", "the common time of action, for all members", "task"},
     {"tlp", "LABEL", "the label; by default TLP:AMBER, or the highest that the group allows", "task, done"},
-    OWN_SOURCE_OPTION("task, done"),
+    OWN_SOURCE_OPTION("create, profile, task, done"),
     {"legal-basis", "TEXT", "the legal basis", "task, done"},
     {"retain-until", "TIME", "no agency keeps it after this time; by default as long as the members' agreement allows",
      "task, done"},

@@ -116,7 +116,8 @@ enum outcome group_profile(const struct invocation *invocation) {
                                           .release = dealing_value(invocation, "release"),
                                           .networks = dealing_value(invocation, "networks"),
                                           .asns = dealing_value(invocation, "asns"),
-                                          .domains = dealing_value(invocation, "domains")};
+                                          .domains = dealing_value(invocation, "domains"),
+                                          .own_source = dealing_value(invocation, "own-source")};
     if (invocation->given_count == 0)
         return client_print(invocation, QUESTION(GROUP, ask_noted, asked_text("profile-show"), ask.name, asked_text(member)),
                             profile_words);

@@ -10,6 +10,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/case_grants.h"
 #include "node/engine/siblings/route_grants.h"
@@ -204,16 +205,20 @@ enum err grants_ask_decide(struct engine *engine, struct client *client, const s
     struct suspension suspension;
     struct id_choice choice = {.typed = ask->name};
     uint64_t kind = 0;
+    char refusing[BOND_COMMAND_BYTES] = "";
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
         if (!id_choice_offer(&choice, bytes_of(line.key.data, SUSPENSION_ID_BYTES))) continue;
         memcpy(key, line.key.data, sizeof key);
         kind = suspension.kind;
+        if (origin_kind_stands(kind) && kind != ACCESS_PIN) bond_refusing(refusing, engine, kind, suspension.key);
     }
     if (choice.count > 1) return id_choice_refuse(&choice, client, "suspended grants");
     if (choice.count == 0)
         return server_refuse(client, ERR_NOT_FOUND, "no suspended grant has this id: `comity grant list` shows the ids");
     if (kind == ACCESS_PIN && !restore)
         return server_refuse(client, ERR_DENIED, "this is a partner: `comity trust remove NAME` removes it");
+    if (refusing[0] && !restore)
+        return server_refuse(client, ERR_DENIED, "other agencies have been told this, so refuse it with `%s`", refusing);
     enum err err = suspension_end(engine, client, bytes_of(key, sizeof key), restore);
     if (err == ERR_CHAIN)
         return server_refuse(

@@ -7,6 +7,7 @@
 #include "node/engine/community/told.h"
 #include "node/engine/groups/group_change.h"
 #include "node/engine/ownlog/publisher.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/origins.h"
 #include "node/engine/siblings/shared_access.h"
@@ -198,8 +199,8 @@ static void group_tell_members(struct engine *engine, struct group_known *known)
     if (group_led(engine, known)) proposed_tell(engine, known);
     /* Only pinned members can be told, so the answer waits a while for the others' cards. */
     const uint64_t quiet_ms = engine_monotonic_ms(engine) - following_of(engine)->changed_ms;
-    if (!group_chosen(engine, known) && (following_of(engine)->waiters.size == 0 || quiet_ms >= LOOK_MS))
-        (void)!group_agree(engine, known);
+    const bool answered = group_chosen(engine, known) || bond_suspended(engine, known->id);
+    if (!answered && (following_of(engine)->waiters.size == 0 || quiet_ms >= LOOK_MS)) (void)!group_agree(engine, known);
     if (terms.members.size > 0 || quiet_ms < SETTLED_MS || additions_count(engine, known, &terms) > FOLLOWS_CHANGES_MAX) return;
     /* From now on a date, which the admins choose, does not make a member one that was there before. */
     origins_asked(engine, ACCESS_FOLLOW, "the first roster");

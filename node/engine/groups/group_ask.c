@@ -139,13 +139,10 @@ enum err group_commit(struct engine *engine, struct client *client, const struct
     return document_send(engine, client, frame, known);
 }
 
+/* A token learns that a hidden group exists only if it gets that group's objects. */
 static bool group_seen(const struct client *client, const struct group_known *known) {
-    return scope_takes(&client->principal.scope, bytes_of(known->id, HASH_BYTES));
-}
-
-/* A token learns a hidden group's name and members only if it gets that group's objects. */
-static bool group_withheld(const struct client *client, const struct group_known *known) {
-    return (client->principal.scope.withheld & GETS_HIDDEN) && group_hidden(known);
+    const struct scope *scope = &client->principal.scope;
+    return scope_takes(scope, bytes_of(known->id, HASH_BYTES)) && !((scope->withheld & GETS_HIDDEN) && group_hidden(known));
 }
 
 /* Whoever creates a group or adds a member grants access to its objects, and so has to be allowed to read them all. */
@@ -154,10 +151,22 @@ static enum err ceiling_within(struct client *client, enum tlp ceiling) {
     return server_refuse_as(client, ERR_DENIED, "group.beyond", WITH(label, tlp_name(ceiling)));
 }
 
+/* The name means a group that the client does not see, or several. */
+static enum err seen_named(const struct engine *engine, const struct client *client, struct bytes name, struct group_known **out) {
+    size_t count = 0;
+    for (size_t i = 0; i < groups_of(engine)->count; i++) {
+        if (!group_is_named(groups_of(engine)->list[i], name) || !group_seen(client, groups_of(engine)->list[i])) continue;
+        *out = groups_of(engine)->list[i];
+        count++;
+    }
+    return count == 0 ? ERR_NOT_FOUND : count == 1 ? OK : ERR_EXISTS;
+}
+
 /* Groups outside a user's own do not exist for that user. */
 enum err group_named(struct engine *engine, struct client *client, struct bytes name, struct group_known **out) {
     enum err err = groups_named(engine, name, out);
-    if (!client->principal.scope.any && (err != OK || !group_seen(client, *out))) err = ERR_NOT_FOUND;
+    if (err == ERR_EXISTS || (err == OK && !group_seen(client, *out)))
+        err = client->principal.scope.any ? seen_named(engine, client, name, out) : ERR_NOT_FOUND;
     if (err == OK) return OK;
     return server_refuse_as(client, err == ERR_EXISTS ? ERR_DENIED : ERR_NOT_FOUND,
                             err == ERR_EXISTS ? "group.ambiguous" : "group.unknown", WITH(group, name));
@@ -215,8 +224,8 @@ enum err group_ask_create(struct engine *engine, struct client *client, const st
     if (!client->principal.scope.any) return server_refuse_as(client, ERR_DENIED, "group.create-right");
     enum err err = barred(engine, client);
     if (err == OK) err = ceiling_within(client, ask->ceiling);
-    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->name, TLP_GREEN);
-    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->purpose, TLP_GREEN);
+    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->name, TLP_GREEN, ask->own_source);
+    if (err == OK) err = outgoing_to_group(engine, client, ask->name, NULL, ask->purpose, TLP_GREEN, ask->own_source);
     if (err != OK) return err;
     err = exchange_agencies(engine, client, &ask->admins, ERR_NOT_FOUND, roster.admins, LIMIT_GROUP_ADMINS, &roster.admin_count);
     if (err != OK) return err;
@@ -339,7 +348,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
     struct document_rows groups = {0};
     for (size_t i = 0; i < groups_of(engine)->count; i++) {
         const struct group_known *each = groups_of(engine)->list[i];
-        if (group_belongs(engine, each) && group_seen(client, each) && !group_withheld(client, each))
+        if (group_belongs(engine, each) && group_seen(client, each))
             document_row(&groups, KEY_HEX("id", each->id, HASH_BYTES), KEY("membership", membership_name(engine, each)),
                          KEY("name", group_name(each)), KEY("standing", standing_name(engine, each)),
                          KEY("state", state_name(engine, each)), KEY("tlp_max", tlp_name(group_ceiling(each))));
@@ -352,9 +361,7 @@ enum err group_ask_list(struct engine *engine, struct client *client, const stru
 enum err group_ask_show(struct engine *engine, struct client *client, const struct frame *frame) {
     struct group_known *known;
     const struct bytes name = ((const struct ask_named *)frame->record)->name;
-    enum err err = group_named(engine, client, name, &known);
-    if (err == OK && group_withheld(client, known))
-        return server_refuse_as(client, ERR_NOT_FOUND, "group.unknown", WITH(group, name));
+    const enum err err = group_named(engine, client, name, &known);
     return err == OK ? document_send(engine, client, frame, known) : err;
 }
 

@@ -78,6 +78,9 @@ void group_reply_matter(const struct engine *engine, const struct matter_visitor
 
 /* group_link.c: handles an admin's statement that links a group to an agreement or a case. */
 void group_link_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen);
+/* Links the group anew, and tells its members. `agreement_id` may be null. The caller keeps the group. */
+enum err group_link_make(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agreement_id,
+                         struct bytes case_ref) MUST_USE;
 /* Tells these agencies which agreement and case the group is linked to. Sends nothing if it has no link. */
 enum err group_link_say(struct engine *engine, struct store_batch *batch, const struct group_known *known, const uint8_t *agencies,
                         size_t agency_count) MUST_USE;

@@ -11,6 +11,7 @@
 
 #include <stdio.h>
 #include <string.h>
+#include <sys/param.h>
 
 /* An admin links a group to an agreement, a case, or both. Every member's node shows the link, and assigns the case to objects for
    the group that have no case. PROTOCOL.md 5.7 */
@@ -37,8 +38,13 @@ enum err group_link_say(struct engine *engine, struct store_batch *batch, const 
     return recipients_tell(engine, batch, GROUP_LINK_TYPE, group_link_schema(), &link, agencies, agency_count);
 }
 
-static enum err members_tell(struct engine *engine, struct store_batch *batch, const struct group_known *known) {
+enum err group_link_make(struct engine *engine, struct store_batch *batch, struct group_known *known, const uint8_t *agreement_id,
+                         struct bytes case_ref) {
+    const struct group_link link = {.at_ms = MAX(engine_wall_ms(engine), known->linked_ms + 1),
+                                    .agreement = bytes_of(agreement_id, agreement_id ? HASH_BYTES : 0),
+                                    .case_ref = case_ref};
     struct group_listeners members = {0};
+    link_set(known, &link);
     group_members(engine, known, true, &members);
     return group_link_say(engine, batch, known, members.ids[0], members.count);
 }
@@ -47,7 +53,6 @@ enum err group_ask_link(struct engine *engine, struct client *client, const stru
     const struct ask_group_link *ask = frame->record;
     const struct bytes digits = ask->agreement;
     struct agreement_known *agreement = NULL;
-    struct group_link link = {.at_ms = engine_wall_ms(engine), .case_ref = ask->case_ref};
     struct group_known *known;
     enum err err = group_to_change(engine, client, ask->name, group_is_ours_to_change, &known);
     if (err != OK) return err;
@@ -56,16 +61,14 @@ enum err group_ask_link(struct engine *engine, struct client *client, const stru
         return server_refuse(client, ERR_FORMAT, "a case has at most %d bytes", MARKS_NAME_BYTES_MAX);
     if (!group_led(engine, known))
         return server_refuse(client, ERR_DENIED, "only an admin of %s may link it; `comity group show %s` names them", name, name);
-    if (group_phase(known, link.at_ms) == ROSTER_OVER)
+    if (group_phase(known, engine_wall_ms(engine)) == ROSTER_OVER)
         return server_refuse_as(client, ERR_DENIED, "group.ended", WITH(group, name));
     if (digits.size > 0 && agreements_named(engine, digits, &agreement) != OK)
         return server_refuse(client, ERR_NOT_FOUND, "no single agreement begins with '%.*s': `comity agreement list` shows them",
                              (int)(digits.size < 64 ? digits.size : 64), (const char *)digits.data);
     struct store_batch *batch = store_batch_new(engine->store);
-    if (agreement) link.agreement = bytes_of(agreement->id, HASH_BYTES);
-    if (link.at_ms <= known->linked_ms) link.at_ms = known->linked_ms + 1;
-    link_set(known, &link);
-    return group_commit(engine, client, frame, batch, known, members_tell(engine, batch, known));
+    err = group_link_make(engine, batch, known, agreement ? agreement->id : NULL, ask->case_ref);
+    return group_commit(engine, client, frame, batch, known, err);
 }
 
 void group_link_take(struct engine *engine, struct store_batch *batch, const struct statement_seen *seen) {

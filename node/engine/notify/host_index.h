@@ -1,4 +1,4 @@
-/* host_index: fills the table of notified hosts (publish/notified_hosts.h) from this agency's parts: from those that arrive, and
+/* host_index: fills the table of notified hosts (publish/notified_hosts.h) from parts of findings: from those that arrive, and
    in turns after a start from those that are stored. */
 #ifndef NODE_HOST_INDEX_H
 #define NODE_HOST_INDEX_H

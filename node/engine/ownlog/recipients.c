@@ -173,6 +173,8 @@ static bool group_put(struct resolving *resolving, struct setexpr_set *set, stru
     enum roster_phase phase = group_phase(known, engine_wall_ms(resolving->engine));
     if (group_unconfirmed(known, engine_wall_ms(resolving->engine)))
         return refuse_as(resolving, ERR_DENIED, "recipient.group-newer", WITH(name, name));
+    if (bond_suspended(resolving->engine, known->id))
+        return refuse_as(resolving, ERR_DENIED, "recipient.group-suspended", WITH(name, name));
     if (phase != ROSTER_RUNNING)
         return refuse_as(resolving, ERR_DENIED, phase == ROSTER_OVER ? "recipient.group-ended" : "recipient.group-early",
                          WITH(name, name));

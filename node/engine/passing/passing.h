@@ -21,6 +21,8 @@
    given. ERR_EXPIRED: it has ended. ERR_BUSY: the granting statement is not on disk yet. Also returns the errors of prove_item. */
 enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t leaf[static HASH_BYTES],
                           const uint8_t author[static AGENCY_ID_BYTES], const uint8_t reader[static AGENCY_ID_BYTES]) MUST_USE;
+/* Withdraws the permissions that this node of the agency has granted, after its theft. */
+enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) MUST_USE;
 struct permission_row;
 struct sharing;
 /* Asks the author of an opened object for permission to pass it on to `reader`. */

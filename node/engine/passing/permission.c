@@ -167,3 +167,38 @@ enum err permission_proof(struct engine *engine, struct buf *out, const uint8_t 
     }
     return ERR_BUSY;
 }
+
+/* Has this node of the agency made the statement that grants the permission? */
+static bool granted_at(struct engine *engine, const struct permission_row *row, const uint8_t *node_id) {
+    uint64_t cursors[4];
+    struct page_head head;
+    struct item item;
+    struct bytes encoded;
+    for (size_t count = store_find_id(engine->store, row->permit.grant_id, cursors, 4); count-- > 0;)
+        if (store_item(engine->store, cursors[count], &head, &item, &encoded) == OK && bytes_equal(item.id, row->permit.grant_id) &&
+            memcmp(head.node_id, node_id, NODE_ID_BYTES) == 0)
+            return true;
+    return false;
+}
+
+enum err permissions_withdraw_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES]) {
+    const struct read_mark reads = store_read_mark(engine->store);
+    struct store_batch *batch = NULL;
+    struct permission_row row;
+    size_t count = 0;
+    enum err err = OK;
+    for (size_t i = 0; err == OK && (i = dialogue_next(engine, &dialogue_permissions, i, NULL, 0, &row)) != SIZE_MAX; i++) {
+        if (!row.head.of_us || row.head.state != PERMISSION_GRANTED || !granted_at(engine, &row, node_id)) continue;
+        if (!batch) batch = store_batch_new(engine->store);
+        memcpy(row.permit.grantee, row.head.other, AGENCY_ID_BYTES);
+        row.permit.reason = bytes_of_text("it was granted at a node that was stolen");
+        struct dialogue_said said = {.type = PERMIT_WITHDRAW_TYPE, .message = &row.permit, .tlp = TLP_RED};
+        err = dialogue_answer(engine, batch, &dialogue_permissions, i, &said);
+        count += err == OK;
+    }
+    if (batch) store_commit(engine->store, batch, 0);
+    if (count > 0) engine_notice(engine, "%zu permissions of a stolen node are withdrawn; see `comity permission list`", count);
+    if (err == OK) err = store_read_since(engine->store, reads);
+    if (err != OK) engine_notice(engine, "permissions of a stolen node may NOT be withdrawn: %s", err_text(err));
+    return err;
+}

@@ -5,6 +5,7 @@
 #include "node/engine/policy/ended_agreements.h"
 #include "node/engine/policy/hit_terms.h"
 #include "node/engine/policy/places.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
@@ -174,6 +175,7 @@ static bool fact_of(struct policy_agreement *out, const struct engine *engine, c
     const int own = agreement_party(&known->agreement, engine->agency_id), other = agreement_party(&known->agreement, agency_id);
     if (own < 0 || other < 0 || own == other) return false;
     *out = (struct policy_agreement){.signed_by_all = true, .text = &known->agreement, .own = own, .other = other};
+    out->suspended = bond_suspended(engine, known->id);
     hex_encode(out->id, bytes_of(known->id, 4));
     return true;
 }
@@ -184,14 +186,17 @@ size_t agreements_facts(struct engine *engine, unsigned slot, const uint8_t agen
     struct policy_agreement *facts = slots[slot & 1];
     uint64_t now_ms = engine_wall_ms(engine);
     size_t count = 0;
-    /* Collect this agency's agreements with the other agency that are in force; only if there is none, collect the expired ones,
-       which block the sharing that they covered. */
+    /* Collect this agency's agreements with the other agency that are in force; only if there is none, collect the expired and
+       suspended ones, which block the sharing that they covered. */
     for (int over = 0; over <= 1 && count == 0; over++)
         for (size_t i = 0; i < agreements_of(engine)->count && count < AGREEMENTS_OF_PAIR_MAX; i++) {
             const struct agreement_known *known = agreements_of(engine)->list[i];
             if (!fact_of(&facts[count], engine, known, agency_id)) continue;
-            count += over ? ended_agreements_has(engine, known, now_ms)
-                          : agreement_phase(&known->state, &known->agreement, now_ms) == AGREEMENT_IN_FORCE;
+            const enum agreement_phase phase = agreement_phase(&known->state, &known->agreement, now_ms);
+            if (facts[count].suspended)
+                count += over && phase != AGREEMENT_PROPOSED && phase != AGREEMENT_BEFORE;
+            else
+                count += over ? ended_agreements_has(engine, known, now_ms) : phase == AGREEMENT_IN_FORCE;
         }
     *out = facts;
     return count;
@@ -203,7 +208,7 @@ size_t agreements_hit_facts(const struct engine *engine, const uint8_t agency_id
     size_t count = 0;
     for (size_t i = 0; i < agreements_of(engine)->count && count < PLACES_MAX; i++) {
         const struct agreement_known *known = agreements_of(engine)->list[i];
-        if (!fact_of(&facts[count], engine, known, agency_id)) continue;
+        if (!fact_of(&facts[count], engine, known, agency_id) || facts[count].suspended) continue;
         const enum agreement_phase phase = agreement_phase(&known->state, &known->agreement, engine_wall_ms(engine));
         count += (phase == AGREEMENT_BEFORE || phase == AGREEMENT_IN_FORCE) && hit_terms_of(&known->agreement).kinds != 0;
     }

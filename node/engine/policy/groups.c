@@ -2,6 +2,7 @@
 
 #include "gossip/codec/schema_table.h"
 #include "node/engine/runtime/rows.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/policy/follows.h"
@@ -145,7 +146,7 @@ static struct group_known *chosen_named(const struct engine *engine, struct byte
 
 bool group_chosen(const struct engine *engine, const struct group_known *known) {
     const bool made = memcmp(known->introducer, engine->agency_id, AGENCY_ID_BYTES) == 0;
-    return group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER &&
+    return group_standing(engine, known, engine->agency_id) == ROSTER_MEMBER && !bond_suspended(engine, known->id) &&
            (made || group_agreed_ms(known, engine->agency_id) != 0);
 }
 

@@ -10,6 +10,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/publish/notified_hosts.h"
 #include "node/engine/publish/origin.h"
+#include "node/engine/publish/restrictions.h"
 #include "node/engine/publish/sender.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/list_rows.h"
@@ -32,7 +33,8 @@ bool holding_known(const struct engine *engine) {
 
 void holding_ask_open(struct holding_ask *out, struct engine *engine, const struct stricter_question *question) {
     const struct value_labels *held = value_labels_of(engine);
-    const unsigned unknown = holding_known(engine) ? 0 : ~0u, hosts = notified_hosts_of(engine)->labels;
+    const unsigned unknown = (holding_known(engine) ? 0 : ~0u) | (restrictions_apply(engine) ? RESTRICTION_LABELS : 0);
+    const unsigned hosts = notified_hosts_of(engine)->labels;
     const unsigned readable = (question->user->labels | question->user->group_labels) & (held->labels | unknown);
     const unsigned up_to = (2u << question->item->tlp) - 1;
     *out = (struct holding_ask){.engine = engine, .question = question, .above = readable & ~up_to};
@@ -170,6 +172,42 @@ static void host_note(struct tally *tally, const struct notified_host *host) {
         object_note(tally, &view, false);
 }
 
+/* A victim that this agency has notified stays one, whatever a partner's findings say. */
+static void received_note(struct tally *tally, const struct notified_host *host, bool notified) {
+    const uint64_t cursors[] = {host->cursor, host->earlier};
+    const bool freed = tally->freed;
+    struct object_view view;
+    for (size_t i = 0; i < 2 && cursors[i] != 0; i++)
+        if (object_view_at(tally->ask->engine, &view, cursors[i]) == OK) object_note(tally, &view, false);
+    if (notified) tally->freed = freed;
+}
+
+/* An object that only an older node has counts as the first. */
+static void restriction_note(void *context, const struct restriction *restriction) {
+    struct tally *tally = context;
+    const struct holding_ask *ask = tally->ask;
+    const struct sender *user = ask->question->user;
+    const struct secrecy *secrecy = &restriction->secrecy;
+    struct holder holder = {.tlp = secrecy->tlp, .id = "an object at another of your nodes"};
+    if (!((user->labels | user->group_labels) >> holder.tlp & 1)) return;
+    if (user->exit != POLICY_LOCAL && ((secrecy->closed >> user->exit & 1) || !scope_takes(&user->scope, secrecy_group(secrecy))))
+        return;
+    holder.own = agency_is_own(ask->engine, restriction->author) || list_is_author(restriction->author);
+    memcpy(holder.author, restriction->author, AGENCY_ID_BYTES);
+    memcpy(holder.via, restriction->via, AGENCY_ID_BYTES);
+    memcpy(holder.group_id, secrecy->group_id, HASH_BYTES);
+    if (holder.own) {
+        tally->own_first = 0;
+        if (holder.tlp > ask->question->item->tlp) tally->own_stricter = holder;
+        return;
+    }
+    const bool restricting = restricts(ask, &holder);
+    tally->out->readers_own |= ask->reader && is_from(&holder, ask->reader);
+    tally->freed |= !restricting;
+    if (restricting) tally->foreign_first = 0;
+    if (restricting && tally->restricting_count < HOLDING_MAX) tally->restricting[tally->restricting_count++] = holder;
+}
+
 /* Could the own object go where it has gone only with a source of its own? */
 static bool needed_source(const struct tally *tally, uint64_t cursor) {
     struct engine *engine = tally->ask->engine;
@@ -217,16 +255,39 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     out->own = out->readers_own = false;
     if (ask->valued == 0 || !strictest_distinctive(value)) return OK;
     if ((hosts->labels & ask->valued) && hosts->unread != 0) return ERR_BUSY;
-    const struct notified_host *host = hosts->labels & ask->valued ? hashtable_find(&hosts->table, notified_host_key(value)) : NULL;
+    const bool findings = hosts->labels & ask->valued, older = restrictions_apply(engine);
+    const uint64_t key = findings ? notified_host_key(value) : 0;
+    const struct notified_host *host = findings ? hashtable_find(&hosts->table, key) : NULL;
+    const struct notified_host *received = findings ? hashtable_find(&hosts->table, key ^ NOTIFIED_HOST_RECEIVED) : NULL;
     const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;
-    const bool stored = (labels & ask->valued) != 0 && !is_everybodys(engine, value);
-    if (!stored && !host) return OK;
+    const bool held = ((labels & ask->valued) != 0 || received || older) && !is_everybodys(engine, value);
+    if (!held && !host) return OK;
     struct tally tally = {.ask = ask, .out = out, .foreign_first = UINT64_MAX, .own_first = UINT64_MAX};
     if (host) host_note(&tally, host);
-    if (stored || tally.restricting_count > 0) value_note(&tally, value, false);
+    if (held && received) received_note(&tally, received, host != NULL);
+    const enum err err = held && older ? restrictions_each(engine, value, restriction_note, &tally) : OK;
+    if (err != OK) return err;
+    if ((held && (labels & ask->valued)) || tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)
+        value_note(&tally, value, false);
     if (whole && (tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)) value_note(&tally, *whole, true);
     out->against = tally_against(&tally);
     return OK;
+}
+
+enum err holding_restricts(struct engine *engine, const struct object_view *view, struct observable value, bool *out) {
+    static const uint8_t anybody[AGENCY_ID_BYTES];
+    const struct item words = {.type = bytes_of_text(STRICTER_WORDS_TYPE), .tlp = TLP_GREEN};
+    struct sender node;
+    struct holding_ask ask;
+    struct holding holding;
+    *out = false;
+    if (!sender_take(&node, &(struct ask_publish){0})) return ERR_RANGE;
+    const struct stricter_question question = {.user = &node, .item = &words, .readers = bytes_of(anybody, sizeof anybody)};
+    holding_ask_open(&ask, engine, &question);
+    if (!counts(&ask, view)) return OK;
+    const enum err err = holding_of_value(&holding, &ask, value, NULL);
+    *out = err == OK && holding.against.tlp != TLP_NONE && holding.against.own == holder_of(engine, view).own;
+    return err;
 }
 
 void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id) {

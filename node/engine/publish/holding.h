@@ -2,7 +2,8 @@
 
    A partner's object *restricts* its values if its label is stricter, or if it is TLP:AMBER or stricter and a reader is outside
    its *audience*: its author, the agency that passed it on, its group, and those for whom its author has given a permission. A
-   host that this agency has notified restricts likewise, and its audience is the member that was told.
+   host that this agency has notified restricts likewise, and its audience is the member that was told. So do the values in a
+   partner's findings, and those of objects that only an older node of this agency has (restrictions.h).
 
    One partner's object that does not restrict the value frees it. So does an own object, but only if it shows that this agency
    has the value from elsewhere: it is the older one, it is from a fetched list, or it went where it needed an own source.
@@ -14,6 +15,8 @@
 #include "node/engine/publish/stricter.h"
 
 #define HOLDING_MAX 8
+
+struct object_view;
 
 struct holder {
     enum tlp tlp; /* TLP_NONE: there is none */
@@ -46,6 +49,8 @@ bool holding_known(const struct engine *engine); /* is the filter of stored valu
 /* `whole`: the item's own value that this one is a part of, such as a host's URL; may be null. ERR_BUSY: ask again. */
 enum err holding_of_value(struct holding *out, const struct holding_ask *ask, struct observable value,
                           const struct observable *whole) MUST_USE;
+/* Does this stored object, with the others, keep its value from going to anybody as TLP:GREEN? Views end, but for a walk's. */
+enum err holding_restricts(struct engine *engine, const struct object_view *view, struct observable value, bool *out) MUST_USE;
 /* Only a stricter label stands against an id. */
 void holding_of_id(struct holding *out, const struct holding_ask *ask, struct bytes id);
 

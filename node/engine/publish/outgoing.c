@@ -55,15 +55,16 @@ enum err outgoing_statement(struct engine *engine, const struct statement *state
 }
 
 enum err outgoing_to_group(struct engine *engine, struct client *client, struct bytes group, const uint8_t *group_id,
-                           struct bytes words, enum tlp tlp) {
+                           struct bytes words, enum tlp tlp, struct bytes own_source) {
     static const uint8_t anybody[AGENCY_ID_BYTES];
     struct sender user;
     struct stricter_answer answer;
-    const enum err err = sender_of_client(&user, client, bytes_of(NULL, 0));
+    const enum err err = sender_of_client(&user, client, own_source);
     if (err != OK || words.size == 0) return err;
     const struct stricter_question question = {
         .user = &user, .readers = bytes_of(group_id ? group_id : anybody, AGENCY_ID_BYTES), .more_readers = true, .words = words};
     words_judge(engine, question, tlp, &answer);
+    if (answer.relies) stricter_record(engine, NULL, client, &user);
     if (answer.err == ERR_BUSY) return server_refuse_as(client, ERR_BUSY, "node.starting");
     if (answer.err != ERR_DENIED) return answer.err;
     return server_refuse_as(client, ERR_DENIED, "message.policy", WITH(agency, group), WITH(rule, answer.rule),

@@ -189,13 +189,30 @@ static void value_judge(const struct look *look, struct observable value, const 
     if (indexed || !reader_knows(look, value, &holding)) value_refuse(look, value, &holding.against);
 }
 
+/* A page is the same page under another scheme. */
+static void schemes_judge(const struct look *look, struct observable url, const struct observable *whole) {
+    static const char *const schemes[] = {"http", "https", "ftp"};
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+    const uint8_t *colon = memchr(url.value.data, ':', url.value.size);
+    const struct bytes scheme = bytes_of(url.value.data, colon ? (size_t)(colon - url.value.data) : 0);
+    const size_t rest = url.value.size - scheme.size;
+    value_judge(look, url, whole);
+    for (size_t i = 0; colon && !decided(look) && i < sizeof schemes / sizeof *schemes; i++) {
+        const size_t size = strlen(schemes[i]);
+        if (bytes_equal_text(scheme, schemes[i]) || size + rest > sizeof room) continue;
+        memcpy(room, schemes[i], size);
+        memcpy(room + size, colon, rest);
+        value_judge(look, (struct observable){OBSERVABLE_URL, bytes_of(room, size + rest)}, whole);
+    }
+}
+
 /* A name also gives away the domains above it, and a URL the one without its query. */
 static void domains_judge(const struct look *look, struct observable value, const struct observable *whole) {
     const uint8_t *query = value.kind == OBSERVABLE_URL ? memchr(value.value.data, '?', value.value.size) : NULL;
-    value_judge(look, value, whole);
+    (value.kind == OBSERVABLE_URL ? schemes_judge : value_judge)(look, value, whole);
     if (query && !decided(look)) {
         value.value.size = (size_t)(query - value.value.data);
-        value_judge(look, value, whole);
+        schemes_judge(look, value, whole);
     }
     for (const uint8_t *dot; value.kind == OBSERVABLE_DOMAIN && (dot = memchr(value.value.data, '.', value.value.size));) {
         value.value = bytes_of(dot + 1, value.value.size - (size_t)(dot + 1 - value.value.data));

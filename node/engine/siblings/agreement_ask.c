@@ -8,6 +8,7 @@
 #include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/id_choice.h"
 #include "node/engine/policy/places.h"
+#include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/siblings/common_records.h"
 #include "node/engine/exchange/reply.h"
@@ -22,6 +23,7 @@
 /* Requests of local clients to propose, sign, show and end agreements. */
 
 static const char *state_of(const struct engine *engine, const struct agreement_known *known) {
+    if (bond_suspended(engine, known->id)) return "suspended";
     return agreement_phase_name(agreement_phase(&known->state, &known->agreement, engine_wall_ms(engine)));
 }
 

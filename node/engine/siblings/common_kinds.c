@@ -8,7 +8,7 @@
 #include "node/engine/policy/suspended.h"
 #include "node/engine/recall/ends/orders.h"
 #include "node/engine/runtime/runtime.h"
-#include "node/engine/siblings/origins.h"
+#include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/shared_pins.h"
 #include "node/engine/exchange/dialogue.h"
@@ -85,8 +85,8 @@ enum err common_record_take(struct engine *engine, struct store_batch *batch, st
     struct common_row row;
     if (!common_row_read(&row, record)) return ERR_FORMAT;
     switch (row.kind) {
-    case COMMON_AGREEMENT: return agreements_merge(engine, batch, row.value);
-    case COMMON_GROUP: return group_copy_take(engine, batch, row.value);
+    case COMMON_AGREEMENT: return bonds_agreement_take(engine, batch, row.value, origin);
+    case COMMON_GROUP: return bonds_group_take(engine, batch, row.value, origin);
     case COMMON_PERMISSION: return dialogue_copy_take(engine, batch, &dialogue_permissions, row.value);
     case COMMON_INQUIRY: return dialogue_copy_take(engine, batch, &dialogue_inquiries, row.value);
     case COMMON_SIGHTING: return dialogue_copy_take(engine, batch, &dialogue_sightings, row.value);

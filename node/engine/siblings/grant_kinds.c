@@ -4,6 +4,7 @@
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/case_grants.h"
 #include "node/engine/siblings/profile_grants.h"
 #include "node/engine/siblings/route_grants.h"
@@ -88,8 +89,8 @@ static enum err pin_state_read(struct buf *out, const struct engine *engine, str
     return buf_result(out);
 }
 
-/* A suspended partner stays pinned. */
-static enum err pin_leave(struct engine *engine, struct bytes key, struct bytes state, const char *by) {
+/* See origin_kind_stands. */
+static enum err leave(struct engine *engine, struct bytes key, struct bytes state, const char *by) {
     (void)engine;
     (void)key;
     (void)state;
@@ -127,7 +128,10 @@ static const struct grant_kind {
     {ACCESS_CLIENTS, "client", 0, line_name, rights_back, NULL, NULL},
     {ACCESS_USERS, "user", 0, line_name, rights_back, NULL, NULL},
     {ACCESS_RIGHTS, "user-rights", 0, line_name, rights_back, NULL, NULL},
-    {ACCESS_PIN, "partner", AGENCY_ID_BYTES, partner_name, whole_back, pin_state_read, pin_leave},
+    {ACCESS_PIN, "partner", AGENCY_ID_BYTES, partner_name, whole_back, pin_state_read, leave},
+    {ACCESS_AGREEMENT, "agreement", AGREEMENT_BOND_KEY_BYTES, agreement_bond_name, whole_back, agreement_bond_state, leave},
+    {ACCESS_GROUP, "group", HASH_BYTES, name_of_group, whole_back, group_bond_state, leave},
+    {ACCESS_GROUP_LINK, "group-link", HASH_BYTES, name_of_group, link_bond_take_back, link_bond_state, link_bond_impose},
     {ACCESS_LIMIT, "label-limit", AGENCY_ID_BYTES, partner_name, limit_back, NULL, NULL},
     {ACCESS_STANDING, "standing", AGENCY_ID_BYTES, partner_name, standing_back, NULL, NULL},
     {ACCESS_POLICY, "policy", 0, line_name, policy_back, policy_state_read, policy_state_impose},

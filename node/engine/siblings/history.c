@@ -49,7 +49,7 @@ void history_tell(struct engine *engine) {
     access_say(engine, ACCESS_HISTORY, self, bytes_of(since, sizeof since), false);
 }
 
-static uint64_t since_of(const struct engine *engine, const uint8_t *node_id) {
+uint64_t history_since(const struct engine *engine, const uint8_t *node_id) {
     struct access_line line;
     bool said = access_said(engine, ACCESS_HISTORY, bytes_of(node_id, NODE_ID_BYTES), &line) && line.text.size == 8;
     return said ? get_be64(line.text.data) : UINT64_MAX;
@@ -75,10 +75,10 @@ static bool block_lacks(struct engine *engine, const uint8_t *sibling) {
 
 static uint64_t older_find(struct engine *engine, bool revoked, const uint8_t **holder) {
     const struct agency *own = gossip_agency(engine->gossip, 0);
-    const uint64_t here_ms = since_of(engine, engine->node_id);
+    const uint64_t here_ms = history_since(engine, engine->node_id);
     uint64_t first_ms = here_ms;
     for (size_t i = 0; i < own->node_count; i++) {
-        const uint64_t since_ms = own->nodes[i].revoked != revoked ? UINT64_MAX : since_of(engine, own->nodes[i].id);
+        const uint64_t since_ms = own->nodes[i].revoked != revoked ? UINT64_MAX : history_since(engine, own->nodes[i].id);
         if (since_ms >= first_ms || (here_ms - since_ms <= TOGETHER_MS && !block_lacks(engine, own->nodes[i].id))) continue;
         first_ms = since_ms;
         *holder = own->nodes[i].id;

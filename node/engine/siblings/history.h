@@ -20,6 +20,8 @@ MODULE_STATE(history);
 
 void history_arrived(struct engine *engine, struct store_batch *batch, const struct arrived *object);
 void history_tell(struct engine *engine);
+/* When this own node stored its first item; UINT64_MAX: it has not said so. */
+uint64_t history_since(const struct engine *engine, const uint8_t *node_id);
 /* Returns the time before which this node lacks the agency's objects; *holder is set to a sibling node that has those older
    objects. UINT64_MAX: this node has no objects yet; 0: it is not known to lack any. */
 uint64_t history_lacks(struct engine *engine, const uint8_t **holder);

@@ -77,6 +77,10 @@ bool origin_kind_recorded(uint64_t kind);
 static inline bool origin_kind_of_partner(uint64_t kind) {
     return kind == ACCESS_PIN || kind == ACCESS_LIMIT || kind == ACCESS_STANDING;
 }
+/* Does such a grant stand while it is suspended, and only count for nothing (policy/suspended.h)? */
+static inline bool origin_kind_stands(uint64_t kind) {
+    return kind == ACCESS_PIN || kind == ACCESS_AGREEMENT || kind == ACCESS_GROUP;
+}
 bool origin_key_fits(uint64_t kind, struct bytes key);
 const char *origin_kind_name(uint64_t kind);
 /* The name of the token, client, user or partner. */
@@ -86,7 +90,7 @@ void origin_take_back(struct buf *out, const struct grant_change *change, struct
 bool origin_widens(const struct grant_change *change);
 /* Appends the grant's present state; nothing if it does not exist. */
 enum err grant_state(struct buf *out, const struct engine *engine, uint64_t kind, struct bytes key) MUST_USE;
-/* Sets a grant to `state` in the name of `by`; a pin stays as it is. `narrows`: as for access_impose. */
+/* Sets a grant to `state` in the name of `by`; one that stands is left as it is. `narrows`: as for access_impose. */
 enum err grant_impose(struct engine *engine, uint64_t kind, struct bytes key, struct bytes state, const char *by,
                       bool narrows) MUST_USE;
 

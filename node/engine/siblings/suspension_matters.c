@@ -4,6 +4,7 @@
 #include "node/engine/ownlog/preshared.h"
 #include "node/engine/policy/accounts.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/shared_access.h"
 #include "node/engine/siblings/suspensions.h"
 #include "node/sso/rules/sso_file.h"
@@ -22,7 +23,7 @@ static struct matter urgent_matter(bool once) {
 }
 
 static void grants_tell(const struct engine *engine, const struct matter_visitor *visitor) {
-    char id[2 * SUSPENSION_ID_BYTES + 1], name[ORIGIN_NAME_BYTES], node[9];
+    char id[2 * SUSPENSION_ID_BYTES + 1], name[ORIGIN_NAME_BYTES], node[9], refusing[BOND_COMMAND_BYTES];
     struct access_line line;
     struct suspension suspension;
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
@@ -32,13 +33,19 @@ static void grants_tell(const struct engine *engine, const struct matter_visitor
         hex_encode(node, bytes_of(suspension.origin.node_id, 4));
         origin_grant_name(name, engine, suspension.kind, suspension.key);
         matter_id(&matter, MATTER_TRUST, "suspended-%s", id);
+        const bool bond = origin_kind_stands(suspension.kind) && suspension.kind != ACCESS_PIN;
+        if (bond) bond_refusing(refusing, engine, suspension.kind, suspension.key);
         matter_cause(
             &matter, "theft.suspended",
             "%s %s: what the stolen node %s granted is suspended. Check it in `comity grant list`. Refuse it with %s%s`, or "
             "confirm it",
             origin_kind_name(suspension.kind), name, node,
-            suspension.kind == ACCESS_PIN ? "`comity trust remove " : "`comity grant discard ",
-            suspension.kind == ACCESS_PIN ? name : id);
+            bond                            ? "`"
+            : suspension.kind == ACCESS_PIN ? "`comity trust remove "
+                                            : "`comity grant discard ",
+            bond                            ? refusing
+            : suspension.kind == ACCESS_PIN ? name
+                                            : id);
         matter_command(&matter, "comity grant confirm %s", id);
         visitor->visit(visitor->context, &matter);
     }
@@ -206,7 +213,7 @@ static void decisions_tell(const struct matter_visitor *visitor, const struct th
     matter_id(&matter, MATTER_TRUST, "decisions-%s-%s", theft->stolen, theft->here);
     matter_cause(&matter, "theft.decisions",
                  "releases of rules and of held values at the stolen node %s are suspended. Its other decisions, such as holds and "
-                 "recalls, and those without an origin, such as agreements, are NOT: check them, then acknowledge this matter",
+                 "recalls, and those without an origin, such as requests, are NOT: check them, then acknowledge this matter",
                  theft->stolen);
     matter_command(&matter, "comity grant list --node %s", theft->stolen);
     visitor->visit(visitor->context, &matter);

@@ -3,9 +3,11 @@
 #include "gossip/codec/schema_table.h"
 #include "node/base/dir.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/passing/passing.h"
 #include "node/engine/policy/policy_gain.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/engine/siblings/bonds.h"
 #include "node/engine/siblings/decisions.h"
 #include "node/engine/siblings/descent.h"
 #include "node/engine/siblings/profile_grants.h"
@@ -67,11 +69,29 @@ static void kept_put(struct buf *kept, const struct access_line *line) {
     buf_put_raw(kept, &row, sizeof row);
 }
 
+static void bonds_list(struct engine *engine) {
+    struct buf *known = &suspended_partners_of(engine)->bonds, bonds = {0};
+    struct access_line line;
+    struct suspension suspension;
+    for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
+        if (suspension.kind == ACCESS_AGREEMENT || suspension.kind == ACCESS_GROUP)
+            buf_put_raw(&bonds, suspension.key.data, HASH_BYTES);
+    if (bonds.failed) engine_fail(engine, "out of memory for suspended agreements and groups");
+    if (!bytes_equal(bytes_of_buf(&bonds), bytes_of_buf(known))) {
+        engine->facts_changes++;
+        engine->recipients_changes++;
+        engine->recipients_changed = "an agreement or group was suspended or confirmed while publishing: publish the rest again";
+    }
+    buf_free(known);
+    *known = bonds;
+}
+
 void suspensions_partners_list(struct engine *engine) {
     struct buf *known = &suspended_partners_of(engine)->rows, *since = &suspended_partners_of(engine)->since;
     struct buf rows = {0}, followed = {0}, kept = {0};
     struct access_line line;
     struct suspension suspension;
+    bonds_list(engine);
     buf_clear(since);
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++)
         if (suspension.kind == ACCESS_PIN) partner_put(&rows, since, suspension.key, STANDING_PINNED_BY_THIEF, suspension.at_ms);
@@ -102,6 +122,7 @@ enum err suspensions_load(struct engine *engine) {
 void suspensions_free(struct engine *engine) {
     buf_free(&suspended_partners_of(engine)->rows);
     buf_free(&suspended_partners_of(engine)->since);
+    buf_free(&suspended_partners_of(engine)->bonds);
 }
 
 static bool is_revoked(const struct engine *engine, const uint8_t *node_id) {
@@ -116,18 +137,20 @@ static enum err row_settle(struct engine *engine, struct store_batch *batch, siz
     const struct grant_change *change = &row->change;
     struct buf state = {0}, narrowed = {0};
     struct origin_row other;
-    bool adopted = !row->reviewed && change->kind != ACCESS_PIN;
+    /* A bond stands, so nothing else would say who has confirmed it. */
+    const bool stands = origin_kind_stands(change->kind);
+    bool adopted = (stands || !row->reviewed) && change->kind != ACCESS_PIN;
     for (size_t i = 0; adopted && (i = origin_next(engine, i, change->kind, change->key, &other)) != SIZE_MAX; i++)
         adopted =
             memcmp(other.origin.node_id, decider->node_id, NODE_ID_BYTES) != 0 || !bytes_equal(other.change.after, change->after);
-    if (adopted && grant_state(&state, engine, change->kind, change->key) == OK) {
+    if (adopted && !stands && grant_state(&state, engine, change->kind, change->key) == OK) {
         origin_take_back(&narrowed, change, bytes_of_buf(&state));
         adopted = narrowed.failed || !bytes_equal(bytes_of_buf(&narrowed), bytes_of_buf(&state));
     }
     buf_free(&state);
     buf_free(&narrowed);
     row->origin = *decider;
-    row->inherited = false;
+    row->inherited = row->reviewed = false;
     if (adopted) return records_keep(&origins_of(engine)->rows, batch, at, origin_row_schema(), row, NULL);
     records_drop(&origins_of(engine)->rows, batch, at);
     return OK;
@@ -369,19 +392,26 @@ static void node_review(struct engine *engine, const uint8_t *node_id, struct de
     for (suspensions_partners_list(engine); news && introduced_attribute(engine, node_id); suspensions_partners_list(engine))
         complete &= grants_review(engine, node_id, &news);
     complete &= decisions_review(engine, node_id, decisions);
+    complete &= permissions_withdraw_of(engine, node_id) == OK;
     if (first) acknowledgements_void(engine);
     if (first) complete &= profile_grants_renew(engine) == OK;
     if (complete) stolen_say(engine, node_id, REVIEWED);
 }
 
-/* A partner that was removed needs no suspension. */
-static void removed_partners_forget(struct engine *engine) {
+/* Has the partner been removed, or the agreement or the place in the group ended? Not while this node has yet to hear of it. */
+static bool is_gone(const struct engine *engine, const struct suspension *suspension) {
+    struct pin pin;
+    if (suspension->kind == ACCESS_PIN) return pin_find(engine, suspension->key.data, &pin) != SIZE_MAX && !pin.pinned;
+    return bond_ended(engine, suspension->kind, suspension->key);
+}
+
+/* What is gone needs no suspension. */
+static void gone_forget(struct engine *engine) {
     struct access_line line;
     struct suspension suspension;
-    struct pin pin;
     uint8_t key[SUSPENSION_KEY_BYTES];
     for (size_t i = 0; suspension_next(engine, &i, &line, &suspension); i++) {
-        if (suspension.kind != ACCESS_PIN || pin_find(engine, suspension.key.data, &pin) == SIZE_MAX || pin.pinned) continue;
+        if (!is_gone(engine, &suspension)) continue;
         memcpy(key, line.key.data, sizeof key);
         access_say(engine, ACCESS_SUSPENDED, bytes_of(key, sizeof key), bytes_of(NULL, 0), false);
     }
@@ -404,7 +434,7 @@ bool suspensions_review(struct engine *engine) {
         state->stolen[i] = self && !self->revoked && is_stolen(engine, own, &own->nodes[i]);
         if (state->stolen[i]) node_review(engine, own->nodes[i].id, &state->decisions[i]);
     }
-    removed_partners_forget(engine);
+    gone_forget(engine);
     suspensions_partners_list(engine);
     state->web_key = file_exists(engine, DIR_WEB_KEY);
     state->live_key = file_exists(engine, DIR_LIVE_KEY);
@@ -436,7 +466,7 @@ enum err suspension_end(struct engine *engine, const struct client *client, stru
     if (access_said(engine, ACCESS_SUSPENDED, key, &line)) buf_put(&text, line.text);
     enum err err = entry_read(&suspension, bytes_of_buf(&text)) ? OK : ERR_NOT_FOUND;
     principal_text(by, &client->principal);
-    if (err == OK && restore && suspension.kind != ACCESS_PIN) {
+    if (err == OK && restore && !origin_kind_stands(suspension.kind)) {
         err = grant_state(&state, engine, suspension.kind, suspension.key);
         state_hash(hash, bytes_of_buf(&state));
         if (err == OK && memcmp(hash, suspension.left, HASH_BYTES) != 0) err = ERR_CHAIN;

@@ -49,12 +49,12 @@ static bool technical_value(struct bytes text) {
     return found;
 }
 
-/* The kind "warning" serves for dangerous persons and for waves of attacks alike. A tool that was given alerts must not miss the
-   latter, so here only the marks and the subject tell. */
+/* The kind "warning" serves for dangerous persons and for waves of attacks alike. No program can tell whether its text names
+   somebody, so only a subject that is no person shows it to be of the latter sort. */
 static bool warns_of_no_person(const struct item *item) {
     uint8_t room[ITEM_VALUE_BYTES_MAX];
     if (!is_a(item, ALERT_TYPE) || !jsonpick_has(item->text, "alert_kind", "warning") || marked_personal(item)) return false;
-    if (!jsonpick_exists(item->text, "about")) return true;
+    if (!jsonpick_exists(item->text, "about")) return false;
     const struct bytes about = about_text(item, room);
     return references_is_id(about) ? !person_record_type(stixid_type(about)) : technical_value(about);
 }

@@ -138,6 +138,14 @@ static bool card_add(const struct call *call) {
 
 /* --- others --- */
 
+/* The node reads its tokens when the web process first asks. */
+static bool token_use(const struct call *call) {
+    struct asker token;
+    asker_of_token(&token, call->world, call->node, call->rest);
+    asker_close(&token);
+    return true;
+}
+
 /* An earlier theft has left a suspended token. */
 static bool suspension_make(const struct call *call) {
     char id[2 * NODE_ID_BYTES + 1];
@@ -221,7 +229,8 @@ static const struct {
             {"login", thief_logs_in},    {"change", passphrase_change},   {"enrol", codes_enrol},
             {"tokens", token_forge},     {"policy", policy_loosen},       {"rule", rule_send},
             {"card", card_add},          {"suspension", suspension_make}, {"held", held_decide},
-            {"standing", standing_find}, {"amend", record_amend},         {"erase", person_erase}};
+            {"standing", standing_find}, {"amend", record_amend},         {"erase", person_erase},
+            {"use", token_use}};
 
 /* --- reading a step --- */
 

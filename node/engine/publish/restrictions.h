@@ -1,0 +1,32 @@
+/* restrictions: what the objects that this node lacks say against sending a value (holding.h).
+
+   B sends A1 a domain as TLP:RED in February, and A adds the node A2 in March. A2 never gets that object. So A1 puts a fact for
+   each value that it holds under TLP:AMBER or stricter (siblings/restrictions_tell.c): a keyed hash of the value, and the object's
+   label, author and group. A2 then refuses the domain as A1 does. The fact is lifted when the object ends. */
+#ifndef NODE_RESTRICTIONS_H
+#define NODE_RESTRICTIONS_H
+
+#include "node/control/secrecy.h"
+#include "node/engine/objects/object.h"
+#include "node/engine/runtime/module.h"
+
+#define RESTRICTION_LABELS (1u << TLP_AMBER | 1u << TLP_AMBER_STRICT | 1u << TLP_RED)
+
+struct restriction {
+    uint64_t at_ms;         /* first, so that the later fact wins */
+    uint64_t arrived_ms;    /* of the object, at the node that has it */
+    struct secrecy secrecy; /* of the object; TLP_NONE: it has ended */
+    uint8_t author[AGENCY_ID_BYTES], via[AGENCY_ID_BYTES];
+};
+SCHEMA_FOR(restriction);
+
+enum err restriction_put(struct engine *engine, const struct object_view *view, struct observable value) MUST_USE;
+void restrictions_withdrawn(struct engine *engine, struct store_batch *batch, const struct withdrawn *object);
+
+/* Could a restriction be of an object that this node lacks? */
+bool restrictions_apply(const struct engine *engine);
+/* Visits those of the value whose objects are older than this node's store. */
+typedef void restriction_visit(void *context, const struct restriction *restriction);
+enum err restrictions_each(struct engine *engine, struct observable value, restriction_visit *visit, void *context) MUST_USE;
+
+#endif
