@@ -159,6 +159,20 @@ static const struct word {
 static const char HOSTILE_TYPES[] = "spam harmful-speech violence c2-server malware-distribution malware-configuration scanner "
                                     "sniffing social-engineering ids-alert brute-force exploit copyright masquerade phishing";
 
+const char *affected_word_text(size_t word) {
+    static const char *const words[] = {"seen", "ip",    "hostname", "account", "port", "asn",  "country",
+                                        "type", "clock", "reverse",  "zone",    "site", "none", "send"};
+    return words[word];
+}
+
+size_t affected_word(struct bytes word) {
+    size_t at = 0;
+    if (bytes_equal_text(word, "domain")) return AFFECTED_NAME;
+    if (bytes_equal_text(word, "time")) return AFFECTED_SEEN;
+    while (at < AFFECTED_NO_WORD && !bytes_equal_text(word, affected_word_text(at))) at++;
+    return at;
+}
+
 void affected_header_add(struct affected_header *header, struct bytes name) {
     if (header->count == CSV_COLUMNS_MAX) return;
     char *key = header->keys[header->count++];
@@ -223,7 +237,7 @@ static bool of_targets(const struct affected_header *header, const char *name, b
 
 static void parts_find(struct affected_fit *out, const struct layout *layout, const struct affected_header *header) {
     *out = (struct affected_fit){.source = layout->source, .rows = layout->rows, .n6 = layout->source == N6};
-    out->utc = layout->source != PLAIN;
+    out->utc = out->known = layout->source != PLAIN;
     for (size_t part = 0; part < AFFECTED_PARTS; part++) {
         struct affected_fields *fields = &out->parts[part];
         struct bytes keys = bytes_of_text(layout->parts[part] ? layout->parts[part] : "");

@@ -21,8 +21,18 @@ enum affected_part {
     AFFECTED_ASN,
     AFFECTED_COUNTRY,
     AFFECTED_TYPE,
+    AFFECTED_CLOCK,   /* the time of day, if AFFECTED_SEEN has only the day */
+    AFFECTED_REVERSE, /* a name that the address resolves to, which says nothing about who answers for the host */
+    AFFECTED_ZONE,
+    AFFECTED_SITE, /* where a stolen account logs in */
     AFFECTED_PARTS
 };
+
+/* What an operator's word for a column says: a part, or one of these. */
+enum { AFFECTED_NONE = AFFECTED_PARTS, AFFECTED_SEND, AFFECTED_NO_WORD };
+#define AFFECTED_WORDS "ip, hostname, reverse, account, site, seen, clock, zone, port, asn, country, type, send or none"
+size_t affected_word(struct bytes word);
+const char *affected_word_text(size_t word);
 
 /* Which rows are about victims, so that `publish` leaves them out. */
 enum affected_rows {
@@ -44,6 +54,8 @@ struct affected_fit {
     const char *source; /* "Shadowserver"; "a table" if no source's layout fits */
     enum affected_rows rows;
     bool utc;                        /* the source writes UTC without saying so */
+    bool known;                      /* the format is a known one */
+    bool travels[CSV_COLUMNS_MAX];   /* it lists this column as one that goes along with a finding */
     bool n6;                         /* its types are n6's categories */
     const struct finding_type *type; /* of the whole report; null: its rows say it, or nothing does */
     struct affected_fields {
