@@ -1,5 +1,6 @@
 /* notify_send: reads a report, and streams its rows to the engine, which routes and seals them (node/engine/notify/notify_run.h).
-   The report is read twice: first for its label and its faults, so that a broken one sends nothing. */
+   The report is read twice: first for its label, its faults and its affected hosts, so that a broken one sends nothing, and no
+   row names another row's host. */
 #ifndef NODE_NOTIFY_SEND_H
 #define NODE_NOTIFY_SEND_H
 
@@ -16,13 +17,14 @@ struct notify_send {
     struct ask_notify_begin ask; /* without its marks. A stricter label of the report takes the place of `tlp` */
     struct marks marks;
     struct outer_label label;        /* that stands outside the report's text */
-    struct findings_options options; /* without `context` and `visit`; `skip` is called in the first reading */
+    struct findings_options options; /* without `context` and `visit`; `skip` is called once for each row */
     struct intake_input input;
     void *context;
     notify_unsent *unsent; /* may be null */
 
     struct findings_summary summary;
-    enum err lost; /* these two are what link_ask gave last */
+    uint64_t others_left_out; /* cells that named another row's host or account */
+    enum err lost;            /* these two are what link_ask gave last */
     struct link_end end;
 };
 

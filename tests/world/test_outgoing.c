@@ -174,7 +174,7 @@ static int notify(struct world *world, const char *rows, const char *options) {
 }
 
 static void a_cell_that_may_not_go_is_left_out(void **state) {
-    static const char rows[] = "timestamp,ip,contacted,seen_as\n" SEEN ",198.51.100.7," SECRET ",http://198.51.100.7/\n";
+    static const char rows[] = "timestamp,ip,threat,cve\n" SEEN ",198.51.100.7," SECRET ",http://198.51.100.7/\n";
     struct world *world = routed(4);
     (void)state;
     world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "list", SECRET "\n198.51.100.7\n"));
@@ -188,7 +188,7 @@ static void a_cell_that_may_not_go_is_left_out(void **state) {
     assert_int_equal(notify(world, rows, "--tlp green"), 0);
     assert_non_null(strstr(world_said(world), "\"sent\":0,\"repeated\":1"));
     /* A constituent may have a partner's TLP:AMBER. */
-    assert_int_equal(notify(world, "timestamp,ip,contacted\n" SEEN ",198.51.100.8," SECRET "\n", "--text " SECRET), 0);
+    assert_int_equal(notify(world, "timestamp,ip,threat\n" SEEN ",198.51.100.8," SECRET "\n", "--text " SECRET), 0);
     assert_says(world, C, "notify export", SECRET);
     world_close(world);
 }
@@ -199,7 +199,7 @@ static void our_own_constituents_get_no_restricted_cell(void **state) {
     world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "198.51.100.0/24,a\n"));
     world_publish(world, B, SECRET, "amber", "a");
     world_run(world, SETTLE);
-    assert_int_equal(notify(world, "timestamp,ip,contacted\n" SEEN ",198.51.100.7," SECRET "\n", "--tlp green"), 0);
+    assert_int_equal(notify(world, "timestamp,ip,threat\n" SEEN ",198.51.100.7," SECRET "\n", "--tlp green"), 0);
     assert_non_null(strstr(world_said(world), "\"cells_left_out\":1"));
     world_close(world);
 }

@@ -39,7 +39,7 @@ static const struct command_option options[] = {
     {"type", "TYPE", "what is wrong, for rows that do not say it: infected-system, vulnerable-system ...", "send"},
     {"type", "TYPE", "the rows of this class or type, such as vulnerable or infected-system", CHOOSING},
     {"column", "NAME=KIND", "read a column as " FINDINGS_COLUMN_WORDS, "send"},
-    {"zone", "ZONE", "the zone of times that name none: UTC or +02:00", "send"},
+    {"zone", "ZONE", "the zone of times that name none: UTC, +02:00 or Europe/Vienna", "send"},
     {"seen", "TIME", "when the rows without a time were seen", "send"},
     {"dates", "ORDER", "day-first or month-first: what 01/02/2031 means", "send"},
     ENCODING_OPTION("send, load"),

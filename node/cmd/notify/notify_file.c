@@ -123,7 +123,8 @@ static void note_cell(struct buf *out, struct bytes row, struct bytes document) 
 
 static void unsent_words(struct buf *out, struct bytes document) {
     static const char *const remedies[FATE_COUNT] = {[FATE_PERSONAL] = "; give --personal, --purpose and --legal-basis",
-                                                     [FATE_STRICTER] = "; change --text, or give --own-source"};
+                                                     [FATE_STRICTER] = "; change --text, or give --own-source",
+                                                     [FATE_UNREAD] = "; correct that cell"};
     uint64_t unsent = 0;
     for (enum finding_fate fate = FATE_UNROUTED; fate < FATE_COUNT; fate++) {
         const uint64_t count = document_number(document, finding_fate_name(fate));
@@ -136,6 +137,9 @@ static void unsent_words(struct buf *out, struct bytes document) {
     if (unsent > 0 && document_string(document, "out").size == 0) print_line(out, "written to", "no file; --out FILE writes them");
     if (document_number(document, "cells_left_out") > 0)
         print_facts(out, document, "cells left out: cells_left_out, for example: stricter_why");
+    if (document_number(document, "others_left_out") > 0)
+        print_line(out, "cells left out", "%llu: they name another row's host or account",
+                   (unsigned long long)document_number(document, "others_left_out"));
     if (document_number(document, "unreadable") > 0) print_fact(out, "unreadable rows", document, "unreadable");
 }
 
@@ -151,6 +155,8 @@ static enum err report_words(struct buf *out, struct bytes document) {
                 "notification: id, read as: layout, rows, label: tlp, label raised by: raised_by, ends (UTC): until_ms, columns "
                 "left out: withheld");
     unsent_words(out, document);
+    if (document_flag(document, "offers"))
+        buf_put_text(out, "Only known columns go to members. --column NAME=send adds one that is left out.\n");
     if (document_number(document, "undetermined") > 0)
         buf_put_format(out, "%llu rows do not say what is wrong: --type says it for them.\n",
                        (unsigned long long)document_number(document, "undetermined"));
@@ -172,8 +178,9 @@ static enum outcome report_print(struct sending *sending, struct buf *document) 
         bytes_equal_text(document_string(bytes_of_buf(document), "tlp"), tlp_name(summary->row_tlp)))
         (void)intake_line_text(line, &summary->label_place);
     document_map(&more, KEY("layout", summary->source ? summary->source : ""), KEY("unreadable", summary->skipped),
-                 KEY("undetermined", summary->undetermined), KEY("withheld", summary->withheld),
-                 KEY("raised_by", (const char *)line), KEY("out", sending->written > 0 ? sending->out_path : ""));
+                 KEY("undetermined", summary->undetermined), KEY("withheld", summary->withheld), KEY("offers", summary->offers),
+                 KEY("others_left_out", sending->send.others_left_out), KEY("raised_by", (const char *)line),
+                 KEY("out", sending->written > 0 ? sending->out_path : ""));
     document->failed |= document_merge(document, bytes_of_buf(&more)) != OK;
     buf_free(&more);
     for (enum finding_fate fate = FATE_PERSONAL; fate < FATE_COUNT; fate++)

@@ -57,20 +57,20 @@ static bool has_words(const struct finding *row, struct bytes words) {
     return contains(bytes_of_text(address), words) || contains(row->name, words) || contains(row->account, words);
 }
 
-static bool is_about(const struct finding *row, const struct route_scope *about) {
+/* `name`: the row's, as far as it counts. */
+static bool is_about(const struct finding *row, struct bytes name, const struct route_scope *about) {
     struct route_scope own = {.kind = about->kind, .first.low = row->asn, .last.low = row->asn};
     uint8_t room[FINDING_DOMAIN_BYTES];
     if (about->kind == ROUTE_COUNTRY) return bytes_equal_text(about->name, row->country);
     if (about->kind == ROUTE_AS) return row->asn != 0 && route_scope_holds(about, &own);
     if (about->kind != ROUTE_DOMAIN) return route_scope_of_network(&own, row->address) && route_scope_holds(about, &own);
     own.name = finding_domain(row, room);
-    return route_scope_holds(about, &own) ||
-           route_scope_holds(about, &(struct route_scope){.kind = ROUTE_DOMAIN, .name = row->name});
+    return route_scope_holds(about, &own) || route_scope_holds(about, &(struct route_scope){.kind = ROUTE_DOMAIN, .name = name});
 }
 
 static bool is_within(const struct finding_filter *filter, const struct finding *row) {
     for (size_t i = 0; i < filter->within_count; i++)
-        if (is_about(row, &filter->within[i])) return true;
+        if (is_about(row, finding_own_name(row), &filter->within[i])) return true;
     return !filter->limited;
 }
 
@@ -81,5 +81,6 @@ bool finding_filter_takes(const struct finding_filter *filter, const struct find
            row->seen_ms >= choice->since_ms &&
            (choice->rows.count == 0 || hashtable_find(&filter->ids, hashtable_hash(bytes_of_text(id)))) &&
            (choice->type.size == 0 || type_fits(row->type, choice->type)) &&
-           (choice->about.size == 0 || is_about(row, &filter->about)) && (choice->words.size == 0 || has_words(row, choice->words));
+           (choice->about.size == 0 || is_about(row, row->name, &filter->about)) &&
+           (choice->words.size == 0 || has_words(row, choice->words));
 }

@@ -16,6 +16,7 @@
 #include "node/engine/runtime/acting.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/request_answers.h"
+#include "node/formats/affected/finding_parties.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -224,18 +225,19 @@ static enum err member_give(struct engine *engine, struct client *client, struct
 
 static enum err row_route(struct engine *engine, struct client *client, struct notify_run *run, const struct finding *row,
                           enum finding_fate *fate) {
-    uint8_t room[FINDING_DOMAIN_BYTES];
-    const struct route_host host = {row->address, row->asn, finding_domain(row, room), bytes_of_text(row->country)};
     uint32_t members[LIMIT_GROUP_MEMBERS];
-    size_t count;
+    struct finding_parties parties = {.members = members};
     enum err err = OK;
-    const struct route_answer answer = route_table_members(&run->routes.table, &host, members, &count);
-    const bool tied = answer.rival || (count > 1 && row->account.size > 0); /* an account is of one member */
-    *fate = !answer.entry ? FATE_UNROUTED : tied ? FATE_TIED : FATE_PERSONAL;
-    if (!answer.entry || tied || (row->account.size > 0 && !run->terms.marks.personal)) return OK;
-    /* If one of a network's members may not get the row, the sender hears of that. */
-    *fate = FATE_REPEATED;
-    for (size_t i = 0; err == OK && i < count; i++) {
+    if (row->account.size > 0 && row->address.size > 0) return ERR_FORMAT; /* each goes in a finding of its own */
+    finding_parties_find(&parties, &run->routes.table, row);
+    const bool personal = row->account.size > 0 && !run->terms.marks.personal;
+    /* If one of the parties does not get the row, the sender hears of that. */
+    *fate = parties.unread       ? FATE_UNREAD
+            : parties.tied       ? FATE_TIED
+            : parties.count == 0 ? FATE_UNROUTED
+            : personal           ? FATE_PERSONAL
+                                 : FATE_REPEATED;
+    for (size_t i = 0; err == OK && !personal && i < parties.count; i++) {
         enum finding_fate own;
         err = member_give(engine, client, run, &run->members[run->places[members[i]]], row, &own);
         if (*fate < FATE_UNROUTED && own != FATE_REPEATED) *fate = own;
@@ -294,7 +296,7 @@ static void summary_put(struct buf *out, struct engine *engine, const struct not
 #define FATE(name) KEY(finding_fate_name(FATE_##name), run->fates[FATE_##name])
     document_map(out, KEY("id", id), KEY("dry_run", run->ask.dry_run), KEY("group", run->ask.group),
                  KEY("tlp", tlp_name(run->terms.tlp)), KEY("until_ms", run->until_ms), KEY("rows", rows), FATE(SENT),
-                 FATE(REPEATED), FATE(UNROUTED), FATE(TIED), FATE(PERSONAL), FATE(STRICTER), FATE(REFUSED),
+                 FATE(REPEATED), FATE(UNROUTED), FATE(TIED), FATE(PERSONAL), FATE(STRICTER), FATE(REFUSED), FATE(UNREAD),
                  KEY("stricter_why", run->stricter), KEY("cells_left_out", run->cells_left_out),
                  KEY("claims_waiting", run->routes.waiting), KEY("members", &members));
     buf_free(&members.values);

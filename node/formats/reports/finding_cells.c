@@ -1,72 +1,59 @@
 #include "node/formats/reports/finding_cells.h"
 
 #include "node/base/fields.h"
-#include "node/base/moment.h"
 #include "node/base/texts.h"
-#include "node/formats/reports/secrets.h"
-#include "node/formats/table/tablecells.h"
+#include "node/formats/affected/credentials.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
-#include "node/formats/values/address.h"
-#include "node/formats/values/valueset.h"
+#include "node/formats/text/zone_words.h"
+#include "node/formats/values/reading.h"
 
-#include <ctype.h>
 #include <stdio.h>
 
 #define SHOWN_BYTES 60
-#define TIME_BYTES  96
 
-/* In the order of enum affected_part. */
-static const char *const PART_WORDS[AFFECTED_PARTS + 1] = {"seen", "ip",      "hostname", "account", "port",
-                                                           "asn",  "country", "type",     "none"};
+/* The columns of any table that say what is wrong, by their keys. */
+static const char FLAW_KEYS[] =
+    " malware malware_name malware_family malware_type family infection threat threat_name botnet virus trojan "
+    "stealer cve cves cve_id cve_ids cve_number ";
 
 /* --- options --- */
 
-/* Splits NAME=WORD. AFFECTED_PARTS stands for "none", and one more for a wrong word. */
+/* Splits NAME=WORD, and returns what affected_word does. */
 static size_t choice_read(const char *choice, struct bytes *name) {
     const char *sign = strrchr(choice, '=');
-    size_t part = 0;
     *name = bytes_of(choice, sign ? (size_t)(sign - choice) : 0);
-    if (name->size == 0) return AFFECTED_PARTS + 1;
-    const char *word = strcmp(sign + 1, "domain") == 0 ? "hostname" : strcmp(sign + 1, "time") == 0 ? "seen" : sign + 1;
-    while (part <= AFFECTED_PARTS && strcmp(PART_WORDS[part], word) != 0) part++;
-    return part;
-}
-
-/* Only a time without a zone can still be read with one appended. */
-static enum date_said time_in_zone(uint64_t *out_ms, struct bytes text, const char *zone, enum date_order order) {
-    char whole[TIME_BYTES];
-    const int size = snprintf(whole, sizeof whole, "%.*s %s", (int)text.size, (const char *)text.data, zone);
-    return size > 0 && size < TIME_BYTES ? date_parse(out_ms, bytes_of(whole, (size_t)size), order) : DATE_NONE;
+    return name->size == 0 ? AFFECTED_NO_WORD : affected_word(bytes_of_text(sign + 1));
 }
 
 bool cells_options_check(struct cells_reader *reader) {
     const struct findings_options *options = reader->options;
     char *reason = reader->summary->reason, shown[EXCERPT_BYTES(SHOWN_BYTES)];
     struct bytes name;
-    uint64_t ms;
-    if (options->zone && (!options->zone[0] || !strchr("+-UuGgZz", options->zone[0]) ||
-                          time_in_zone(&ms, bytes_of_text("2026-01-01 12:00:00"), options->zone, DATE_DAY_FIRST) != DATE_GOOD))
-        snprintf(reason, FINDINGS_REASON_BYTES, "--zone %s: write UTC, or the offset that the times had, such as +02:00",
+    if (options->zone && !zone_words_usual(&reader->zone, bytes_of_text(options->zone)))
+        snprintf(reason, FINDINGS_REASON_BYTES, "--zone %s: write " ZONE_WORDS_FORMS,
                  excerpt(shown, SHOWN_BYTES, bytes_of_text(options->zone)));
     for (size_t i = 0; i < options->column_count && !reason[0]; i++)
-        if (choice_read(options->columns[i], &name) > AFFECTED_PARTS)
-            snprintf(reason, FINDINGS_REASON_BYTES, "--column %s: write NAME=WORD, where WORD is " FINDINGS_COLUMN_WORDS,
+        if (choice_read(options->columns[i], &name) == AFFECTED_NO_WORD)
+            snprintf(reason, FINDINGS_REASON_BYTES, "--column %s: write NAME=WORD, where WORD is " AFFECTED_WORDS,
                      excerpt(shown, SHOWN_BYTES, bytes_of_text(options->columns[i])));
     return !reason[0];
 }
 
 /* --- the header --- */
 
-static enum cells_use use_of(struct bytes name, const char *key) {
-    char words[4 * AFFECTED_KEY_BYTES];
-    const enum secrets_name secret = secrets_named(name);
-    if (secret == SECRETS_FLAG) return CELLS_FLAG;
-    if (secret == SECRETS_SECRET || !fold_scripts(words, sizeof words, name, true)) return CELLS_WITHHELD;
-    if (strcmp(key, "raw") == 0 || text_ends(words, "source raw") || strcmp(key, "extra_raw") == 0) return CELLS_WITHHELD;
-    if (bytes_equal_text(name, "__type")) return CELLS_DROPPED;
-    return strcmp(key, "taxonomy") == 0 || strcmp(key, "classification_taxonomy") == 0 ? CELLS_TAXONOMY : CELLS_KEPT;
+/* `listed`: the format says that it goes. */
+static struct cells_column column_of(struct bytes name, const char *key, bool listed) {
+    struct cells_column column = {.use = listed ? CELLS_KEPT : CELLS_OFFERED, .listed = listed, .zone = zone_words_heading(name)};
+    char word[AFFECTED_KEY_BYTES + 2];
+    snprintf(word, sizeof word, " %s ", key);
+    if (strstr(FLAW_KEYS, word)) column = (struct cells_column){.use = CELLS_KEPT, .side = CELLS_OF_BOTH};
+    if (strcmp(key, "taxonomy") == 0 || strcmp(key, "classification_taxonomy") == 0)
+        column.use = listed ? CELLS_TAXONOMY : column.use;
+    if (credentials_named(name) || strcmp(key, "raw") == 0 || strcmp(key, "output") == 0) column.use = CELLS_SECRET;
+    if (bytes_equal_text(name, "__type")) column.use = CELLS_DROPPED;
+    return column;
 }
 
 static bool name_taken(const struct cells_plan *plan, struct bytes name) {
@@ -79,8 +66,8 @@ static bool column_add(struct cells_plan *plan, struct bytes name, const char *k
     struct cells_column *column = &plan->columns[plan->count];
     char other[2 * AFFECTED_KEY_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES)];
     const enum scheme_name scheme = scheme_name_of(name);
-    *column = (struct cells_column){.use = use_of(name, key), .utc = strstr(key, "utc") != NULL};
-    if (name.size == 0) column->use = CELLS_UNNAMED;
+    *column = column_of(name, key, name.size > 0 && (plan->fit.travels[plan->count] || plan->fit.known));
+    column->may_be_asked = !plan->fit.known && strcmp(key, "host") == 0;
     if (scheme == SCHEME_NAME_TLP || scheme == SCHEME_NAME_PAP) column->scheme = scheme;
     (void)excerpt(shown, SHOWN_BYTES, name.size > 0 ? name : bytes_of_text("column"));
     for (size_t number = plan->count + 1; name.size == 0 || name_taken(plan, name); number++) {
@@ -121,13 +108,21 @@ static bool choices_apply(struct cells_plan *plan, const struct findings_options
                      excerpt(shown, SHOWN_BYTES, name));
         if (field == plan->count) continue;
         for (size_t other = 0; other < AFFECTED_PARTS; other++) field_remove(&parts[other], field);
-        if (part == AFFECTED_PARTS)
-            plan->columns[field].use = CELLS_DROPPED;
-        else if (plan->columns[field].use == CELLS_WITHHELD || plan->columns[field].use == CELLS_FLAG)
+        struct cells_column *column = &plan->columns[field];
+        column->side = CELLS_OF_BOTH;
+        column->listed = true;
+        column->may_be_asked = false;
+        if (part == AFFECTED_NONE) {
+            column->use = CELLS_DROPPED;
+        } else if (!credentials_named(column->name)) {
+            column->use = CELLS_KEPT;
+            if (part < AFFECTED_PARTS) parts[part] = (struct affected_fields){{field}, 1};
+        } else if (part == AFFECTED_SEND) {
+            column->use = CELLS_SECRET;
+        } else {
             snprintf(plan->fault, sizeof plan->fault, "--column %s: a column of passwords is never sent",
                      excerpt(shown, SHOWN_BYTES, name));
-        else
-            parts[part] = (struct affected_fields){{field}, 1};
+        }
         addressed |= part == AFFECTED_ADDRESS;
     }
     return addressed;
@@ -148,8 +143,7 @@ static void sides_settle(struct cells_plan *plan, const struct affected_header *
         for (size_t part = AFFECTED_NAME; side_of(host, "dst", "dest") && side_of(key, "src", "source") && part < AFFECTED_TYPE;
              part++)
             field_remove(&parts[part], i);
-        if (!addressed && plan->fit.rows == AFFECTED_IF_SAID && side_of(host, "src", "source") && side_of(key, "dst", "dest") &&
-            text_ends(key, "ip"))
+        if (!addressed && !plan->fit.known && side_of(host, "src", "source") && side_of(key, "dst", "dest") && text_ends(key, "ip"))
             snprintf(
                 plan->fault, sizeof plan->fault,
                 ADVISED("either of the columns \"%s\" and \"%s\" could be the affected host", ": name it with --column NAME=ip"),
@@ -202,6 +196,18 @@ enum cells_line cells_line_of(struct cells_reader *reader, const struct bytes *c
     return unclear ? CELLS_UNCLEAR : values ? CELLS_TITLE : CELLS_NAMES;
 }
 
+/* What is left of a column that has a part of the finding goes with that part. */
+static void parts_keep(struct cells_plan *plan) {
+    for (size_t part = 0; part < AFFECTED_PARTS; part++)
+        for (size_t i = 0; i < plan->fit.parts[part].count; i++) {
+            struct cells_column *column = &plan->columns[plan->fit.parts[part].list[i]];
+            if (column->use == CELLS_OFFERED) column->use = part == AFFECTED_SITE ? CELLS_OFFERED : CELLS_KEPT;
+            column->side = part == AFFECTED_ACCOUNT ? CELLS_OF_ACCOUNT : CELLS_OF_HOST;
+            if (part == AFFECTED_SEEN || part == AFFECTED_CLOCK || part == AFFECTED_TYPE || part == AFFECTED_SITE)
+                column->side = CELLS_OF_BOTH;
+        }
+}
+
 enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, const struct bytes *names, size_t count,
                          bool whole) {
     struct affected_header *header = &reader->header;
@@ -209,19 +215,17 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
     arena_reset(&plan->names);
     header->count = plan->count = 0;
     plan->fault[0] = 0;
-    for (size_t i = 0; i < count; i++) {
-        affected_header_add(header, names[i]);
-        if (!column_add(plan, names[i], header->keys[i])) return ERR_MEMORY;
-    }
+    for (size_t i = 0; i < count; i++) affected_header_add(header, names[i]);
     affected_fit(&plan->fit, header, reader->file);
-    for (size_t i = 0; i < count; i++) /* IntelMQ's "output" is a copy of the whole event */
-        if (plan->fit.rows == AFFECTED_UNLESS_HOSTILE && strcmp(header->keys[i], "output") == 0)
-            plan->columns[i].use = CELLS_WITHHELD;
+    for (size_t i = 0; i < count; i++)
+        if (!column_add(plan, names[i], header->keys[i])) return ERR_MEMORY;
     if (whole && count == 1 && names[0].size == 0) /* a plain list */
         plan->fit.parts[AFFECTED_ADDRESS] = (struct affected_fields){{0}, 1};
     sides_settle(plan, header, choices_apply(plan, reader->options, whole));
+    parts_keep(plan);
     if (plan->fault[0]) return OK;
-    if (parts[AFFECTED_ADDRESS].count + parts[AFFECTED_NAME].count + parts[AFFECTED_ACCOUNT].count == 0)
+    if (parts[AFFECTED_ADDRESS].count + parts[AFFECTED_SITE].count + parts[AFFECTED_NAME].count + parts[AFFECTED_ACCOUNT].count ==
+        0)
         snprintf(plan->fault, sizeof plan->fault, "%s", cells_no_host());
     else if (parts[AFFECTED_SEEN].count == 0 && reader->options->seen_ms == 0)
         snprintf(plan->fault, sizeof plan->fault, "%s",
@@ -230,18 +234,6 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
     return OK;
 }
 
-/* --- a row --- */
-
-struct row {
-    struct cells_reader *reader;
-    const struct cells_plan *plan;
-    const struct bytes *cells;
-    struct finding finding;
-    bool taken[CSV_COLUMNS_MAX]; /* the finding says all that the cell does */
-    struct bytes addresses;      /* the cell with one or several */
-    char reason[FINDINGS_REASON_BYTES];
-};
-
 void cells_skip(struct cells_reader *reader, const struct intake_place *place, const char *reason) {
     struct findings_summary *summary = reader->summary;
     if (summary->skipped++ == 0) {
@@ -249,235 +241,4 @@ void cells_skip(struct cells_reader *reader, const struct intake_place *place, c
         summary->place = *place;
     }
     if (reader->options->skip) reader->options->skip(reader->options->context, place, reason);
-}
-
-static bool refuse(struct row *row, size_t field, const char *why) {
-    char name[EXCERPT_BYTES(SHOWN_BYTES)], cell[EXCERPT_BYTES(SHOWN_BYTES)];
-    snprintf(row->reason, sizeof row->reason, "column %s: \"%s\" %.160s",
-             excerpt(name, SHOWN_BYTES, row->plan->columns[field].name), excerpt(cell, SHOWN_BYTES, row->cells[field]), why);
-    return false;
-}
-
-static bool filled(struct bytes cell) { return cell.size > 8 || (cell.size > 0 && !tablecells_empty(cell)); }
-
-/* The first of the part's columns that has a value; CSV_COLUMNS_MAX: none. */
-static size_t field_of(const struct row *row, enum affected_part part) {
-    const struct affected_fields *fields = &row->plan->fit.parts[part];
-    for (size_t i = 0; i < fields->count; i++) {
-        const struct bytes cell = row->cells[fields->list[i]];
-        if (part == AFFECTED_COUNTRY ? cell.size > 0 : filled(cell)) return fields->list[i]; /* "NA" is Namibia */
-    }
-    return CSV_COLUMNS_MAX;
-}
-
-/* Reads the form that nearly all reports have. */
-static bool utc_quickly(uint64_t *out_ms, struct bytes cell, bool utc) {
-    char text[] = "2026-01-31T12:00:00Z";
-    const size_t size = sizeof text - 2;
-    if (!(cell.size == size && utc) && !(cell.size == size + 6 && memcmp(cell.data + size, "+00:00", 6) == 0))
-        return moment_parse(out_ms, cell);
-    memcpy(text, cell.data, size);
-    if (text[10] == ' ') text[10] = 'T';
-    return moment_parse(out_ms, bytes_of_text(text));
-}
-
-static bool seen_read(struct row *row) {
-    const struct findings_options *options = row->reader->options;
-    const size_t field = field_of(row, AFFECTED_SEEN);
-    uint64_t *seen_ms = &row->finding.seen_ms;
-    if (field == CSV_COLUMNS_MAX) {
-        *seen_ms = options->seen_ms;
-        if (*seen_ms == 0) snprintf(row->reason, sizeof row->reason, "%s", ADVISED("the row has no time", "; --seen gives it one"));
-        return *seen_ms != 0;
-    }
-    const struct bytes cell = row->cells[field];
-    const bool utc = row->plan->fit.utc || row->plan->columns[field].utc;
-    row->taken[field] = true;
-    if (utc_quickly(seen_ms, cell, utc)) return true;
-    enum date_said said = time_in_zone(seen_ms, cell, utc || !options->zone ? "UTC" : options->zone, options->dates);
-    if (said == DATE_GOOD && !utc && !options->zone)
-        return refuse(row, field, ADVISED("has no time zone", "; say which it is, such as with --zone UTC or --zone +02:00"));
-    if (said == DATE_GOOD)
-        row->taken[field] = memchr(cell.data, ':', cell.size) != NULL; /* the reader sees that it was only a day */
-    if (said == DATE_NONE) said = date_parse(seen_ms, cell, options->dates);
-    if (said == DATE_UNCLEAR)
-        return refuse(row, field, ADVISED("could be two dates", "; say which with --dates day-first or --dates month-first"));
-    return said == DATE_GOOD || refuse(row, field, "is no time; write it as 2026-01-31T12:00:00Z");
-}
-
-/* Reads an address, a name or a URL's host. *port: the one that stands behind it, if any. */
-static bool host_read(struct row *row, struct bytes text, struct observable *out, struct bytes *port) {
-    struct arena *arena = &row->reader->arena;
-    struct reading reading;
-    const char *reason;
-    uint8_t *quick = text.size > 0 && isdigit(text.data[text.size - 1]) ? arena_take(arena, ADDRESS_IPV4_BYTES) : NULL;
-    if (quick && address_ipv4(quick, text)) {
-        *out = (struct observable){OBSERVABLE_IPV4, bytes_of(quick, ADDRESS_IPV4_BYTES)};
-        return true;
-    }
-    if (reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, text, arena, &reason) != OK) return false;
-    if (reading.port.size > 0) *port = reading.port;
-    if (reading.value.kind == OBSERVABLE_URL &&
-        reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, valueset_url_host(reading.value.value), arena, &reason) != OK)
-        return false;
-    *out = reading.value;
-    return out->kind == OBSERVABLE_IPV4 || out->kind == OBSERVABLE_IPV6 || out->kind == OBSERVABLE_DOMAIN;
-}
-
-static void port_set(struct finding *finding, struct bytes text) {
-    uint64_t number;
-    if (fields_number(&number, text, UINT16_MAX)) finding->port = (uint16_t)number;
-}
-
-/* A cell that is no name stays among the row's other cells, and so does a URL. */
-static void name_read(struct row *row) {
-    const struct affected_fields *fields = &row->plan->fit.parts[AFFECTED_NAME];
-    for (size_t i = 0; i < fields->count && row->finding.name.size == 0; i++) {
-        const struct bytes cell = row->cells[fields->list[i]];
-        struct observable host;
-        struct bytes port = {0};
-        if (!filled(cell) || !host_read(row, cell, &host, &port)) continue;
-        if (host.kind != OBSERVABLE_DOMAIN && (row->addresses.size > 0 || row->finding.address.size > 0)) continue;
-        *(host.kind == OBSERVABLE_DOMAIN ? &row->finding.name : &row->finding.address) = host.value;
-        row->taken[fields->list[i]] = port.size == 0 && !memchr(cell.data, '/', cell.size);
-    }
-}
-
-/* A cell that cannot be read stays among the row's other cells. */
-static void numbers_read(struct row *row) {
-    struct finding *finding = &row->finding;
-    const size_t port = field_of(row, AFFECTED_PORT), asn = field_of(row, AFFECTED_ASN), country = field_of(row, AFFECTED_COUNTRY);
-    uint64_t number;
-    if (port < CSV_COLUMNS_MAX) port_set(finding, row->cells[port]);
-    if (port < CSV_COLUMNS_MAX) row->taken[port] = finding->port != 0;
-    if (asn < CSV_COLUMNS_MAX) {
-        const struct bytes cell = row->cells[asn];
-        const size_t prefix = bytes_begins_any_case(cell, "as") ? 2 : 0;
-        row->taken[asn] = fields_number(&number, bytes_of(cell.data + prefix, cell.size - prefix), UINT32_MAX);
-        if (row->taken[asn]) finding->asn = (uint32_t)number;
-    }
-    if (country == CSV_COLUMNS_MAX) return;
-    const struct bytes cell = row->cells[country];
-    row->taken[country] = cell.size == 2 && isalpha(cell.data[0]) && isalpha(cell.data[1]);
-    for (size_t i = 0; row->taken[country] && i < 2; i++) finding->country[i] = (char)toupper(cell.data[i]);
-}
-
-/* Returns whether the row's name is one that the victim has contacted. */
-static bool type_read(struct row *row) {
-    const struct affected_fit *fit = &row->plan->fit;
-    const size_t field = field_of(row, AFFECTED_TYPE);
-    const struct affected_said said = field < CSV_COLUMNS_MAX ? affected_said(fit, row->cells[field]) : (struct affected_said){0};
-    if (said.type) row->taken[field] = finding_type_named(row->cells[field]) == said.type;
-    row->finding.type = said.type ? said.type : fit->type ? fit->type : row->reader->options->type;
-    return said.contacted;
-}
-
-static void withheld_note(struct findings_summary *summary, const char *part, struct bytes name) {
-    char column[EXCERPT_BYTES(SHOWN_BYTES)], shown[sizeof column + 16], *const list = summary->withheld;
-    snprintf(shown, sizeof shown, "%.15s%s", part, excerpt(column, SHOWN_BYTES, name));
-    const size_t size = strlen(shown), used = strlen(list);
-    for (const char *at = list; (at = strstr(at, shown)); at += size)
-        if ((at == list || at[-1] == ' ') && (at[size] == 0 || at[size] == ',')) return;
-    if (used + size + sizeof ", " <= sizeof summary->withheld)
-        snprintf(list + used, sizeof summary->withheld - used, "%s%s", used > 0 ? ", " : "", shown);
-}
-
-static bool is_flag(struct bytes cell) {
-    char word[8];
-    return fold(word, sizeof word, cell, false) && word[0] && !strchr(word, ' ') && fold_find("y n yes no true false 0 1", word);
-}
-
-static bool columns_fill(struct row *row) {
-    struct finding *finding = &row->finding;
-    struct findings_summary *summary = row->reader->summary;
-    size_t bytes = ADDRESS_IPV6_BYTES + finding->name.size + finding->account.size;
-    finding->columns = row->reader->columns;
-    for (size_t i = 0; i < row->plan->count; i++) {
-        const struct cells_column *column = &row->plan->columns[i];
-        const struct bytes cell = row->cells[i];
-        if (cell.size == 0 || row->taken[i] || column->use == CELLS_DROPPED) continue;
-        if (column->use == CELLS_TAXONOMY && bytes_equal_text(cell, finding->type->class_name)) continue;
-        if (column->use == CELLS_WITHHELD || (column->use == CELLS_FLAG && !is_flag(cell))) {
-            withheld_note(summary, "", column->name);
-            continue;
-        }
-        if (column->scheme != SCHEME_NAME_NONE || textlabel_possible(cell))
-            (void)textlabel_value(&summary->label, column->scheme, column->name, cell);
-        if (column->use == CELLS_UNNAMED) { /* its label counts */
-            withheld_note(summary, "", column->name);
-            continue;
-        }
-        const struct bytes shown = secrets_hide(cell, &row->reader->arena);
-        if (shown.data != cell.data) withheld_note(summary, "secrets in ", column->name);
-        if (shown.size > 0) row->reader->columns[finding->column_count++] = (struct finding_column){column->name, shown};
-        bytes += column->name.size + shown.size;
-    }
-    if (bytes > FINDING_BYTES_MAX)
-        snprintf(row->reason, sizeof row->reason, "%s",
-                 ADVISED("the row has more than 64 KiB", "; --column NAME=none drops a column"));
-    return bytes <= FINDING_BYTES_MAX;
-}
-
-/* Takes the next of a cell's addresses, which spaces, commas or semicolons separate. */
-static bool address_next(struct row *row, struct bytes *rest, struct finding *finding) {
-    struct observable host;
-    struct bytes port = {0};
-    size_t size = 0, gap = 0;
-    while (size < rest->size && rest->data[size] != ' ' && rest->data[size] != ',' && rest->data[size] != ';') size++;
-    while (size + gap < rest->size && rest->data[size + gap] != 0 && strchr(" ,;", rest->data[size + gap])) gap++;
-    const struct bytes text = bytes_of(rest->data, size);
-    *rest = bytes_of(rest->data + size + gap, rest->size - size - gap);
-    if (!host_read(row, text, &host, &port) || host.kind == OBSERVABLE_DOMAIN) return false;
-    finding->address = host.value;
-    port_set(finding, port);
-    return true;
-}
-
-static bool row_read(struct row *row) {
-    struct finding *finding = &row->finding;
-    const size_t address = field_of(row, AFFECTED_ADDRESS), account = field_of(row, AFFECTED_ACCOUNT);
-    if (address < CSV_COLUMNS_MAX) {
-        row->addresses = row->cells[address];
-        row->taken[address] = true;
-        for (struct bytes rest = row->addresses; rest.size > 0;)
-            if (!address_next(row, &rest, &(struct finding){0})) return refuse(row, address, "is no IP address");
-    }
-    if (account < CSV_COLUMNS_MAX) {
-        finding->account = row->cells[account];
-        row->taken[account] = true;
-    }
-    if (!type_read(row)) name_read(row);
-    numbers_read(row);
-    if (row->addresses.size + finding->address.size + finding->name.size + finding->account.size > 0) return seen_read(row);
-    snprintf(row->reason, sizeof row->reason, "the row names no affected address, host or account");
-    return false;
-}
-
-enum err cells_row(struct cells_reader *reader, const struct cells_plan *plan, const struct bytes *cells,
-                   const struct intake_place *place) {
-    struct row row = {.reader = reader, .plan = plan, .cells = cells};
-    struct findings_summary *summary = reader->summary;
-    enum err err = OK;
-    arena_reset(&reader->arena);
-    if (!summary->source) summary->source = plan->fit.source;
-    const bool read = !plan->fault[0] && row_read(&row), undetermined = !row.finding.type;
-    if (undetermined) row.finding.type = finding_type_undetermined();
-    const enum tlp before = summary->label.tlp;
-    const bool whole = read && columns_fill(&row);
-    if (summary->label.tlp != before) {
-        summary->label_place = *place;
-        summary->row_tlp = summary->label.tlp;
-    }
-    if (!whole) {
-        cells_skip(reader, place, plan->fault[0] ? plan->fault : row.reason);
-        return OK;
-    }
-    do {
-        struct finding finding = row.finding;
-        if (row.addresses.size > 0 && !address_next(&row, &row.addresses, &finding)) return ERR_MEMORY; /* it was read before */
-        summary->findings++;
-        summary->undetermined += undetermined;
-        err = reader->options->visit(reader->options->context, &finding);
-    } while (err == OK && row.addresses.size > 0);
-    return err;
 }

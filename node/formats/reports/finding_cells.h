@@ -1,4 +1,8 @@
-/* finding_cells: makes findings of one row of a report, whatever the file's format. Pure. */
+/* finding_cells: makes findings of one row of a report, whatever the file's format. finding_cells.c decides once for a header
+   what each column is, and finding_row.c reads the rows. Pure.
+
+   A column goes to a member if a known format lists it, if the user or a layout chooses it, or if it has the host, the account, the
+   port, the time, the type, a CVE number or the malware's name. */
 #ifndef NODE_FINDING_CELLS_H
 #define NODE_FINDING_CELLS_H
 
@@ -14,14 +18,16 @@ struct cells_plan {
         struct bytes name; /* not empty, and no other column's */
         enum cells_use {
             CELLS_KEPT,
-            CELLS_DROPPED,  /* by the operator, or as a part of the file's syntax */
-            CELLS_WITHHELD, /* passwords, or the original row */
-            CELLS_UNNAMED,  /* withheld too: nothing says that it has no passwords */
-            CELLS_FLAG,     /* "has_password": withheld unless it is yes or no */
-            CELLS_TAXONOMY  /* kept unless it repeats the class of the row's type */
+            CELLS_DROPPED, /* by the operator, or as a part of the file's syntax */
+            CELLS_OFFERED, /* left out, until the user chooses it */
+            CELLS_SECRET,  /* left out, unless it is `listed` and says yes or no, as "has_password" does */
+            CELLS_TAXONOMY /* kept unless it repeats the class of the row's type */
         } use;
+        enum cells_side { CELLS_OF_HOST, CELLS_OF_ACCOUNT, CELLS_OF_BOTH } side; /* who gets it, if a row has both */
+        bool listed;
+        bool may_be_asked; /* "host": beside an infected system, it may be the one in its request */
         enum scheme_name scheme;
-        bool utc; /* its name says so */
+        struct zone zone; /* that its name states */
     } columns[CSV_COLUMNS_MAX];
     char fault[FINDINGS_REASON_BYTES]; /* why no row can be read; "": they can */
     struct arena names;
@@ -32,6 +38,7 @@ struct cells_reader {
     const struct findings_options *options;
     struct findings_summary *summary;
     const char *file;
+    struct zone zone; /* the user's */
     struct arena arena;
     struct affected_header header;
     struct finding_column columns[FINDING_COLUMNS_MAX];

@@ -165,8 +165,7 @@ static enum err head_make(struct file *file, bool named) {
 static enum err kept_check(struct file *file, const struct bytes *cells) {
     for (size_t i = 0; i < file->head.count; i++) {
         const enum cells_use use = file->head.columns[i].use;
-        if ((use == CELLS_KEPT || use == CELLS_TAXONOMY || (use == CELLS_FLAG && cells == file->head_cells)) &&
-            !pack_utf8_valid(cells[i]))
+        if ((use == CELLS_KEPT || use == CELLS_TAXONOMY) && !pack_utf8_valid(cells[i]))
             return fail(file, &file->place, ENCODING_REFUSAL);
     }
     return OK;

@@ -2,23 +2,24 @@
    of a workbook, or JSON objects in lines or in an array. table/affected_layouts.h says which column is what. Memory does not grow
    with the file. Pure.
 
-   A time without a zone is never guessed: its row is skipped, unless the source writes UTC or the operator names the zone. Columns
-   of passwords and IntelMQ's copies of the original row never reach a finding. */
+   A time without a zone is never guessed: its row is skipped, unless the source writes UTC or the operator names the zone. Only
+   known or chosen columns reach a finding (finding_cells.h). */
 #ifndef NODE_FINDINGS_FILE_H
 #define NODE_FINDINGS_FILE_H
 
 #include "node/formats/affected/finding.h"
 #include "node/formats/intake.h"
 #include "node/formats/markings/textlabel.h"
+#include "node/formats/table/affected_layouts.h"
 #include "node/formats/text/date.h"
 
 #define FINDINGS_REASON_BYTES 320
-#define FINDINGS_COLUMN_WORDS "ip, hostname, account, seen, port, asn, country, type or none"
+#define FINDINGS_COLUMN_WORDS AFFECTED_WORDS
 
 struct findings_options {
     const char *file;                /* its name, which tells Shadowserver's reports apart; null: it has none */
     const struct finding_type *type; /* --type: for rows whose report and cells do not say what is wrong; may be null */
-    const char *zone;                /* --zone: "UTC" or "+02:00", for times that have none; may be null */
+    const char *zone;                /* --zone: "UTC", "+02:00" or "Europe/Vienna", for times that have none; may be null */
     uint64_t seen_ms;                /* --seen: for rows without a time; 0: they are skipped */
     enum date_order dates;           /* --dates */
     const char *const *columns;      /* each --column NAME=WORD, with one of FINDINGS_COLUMN_WORDS */
@@ -32,12 +33,15 @@ struct findings_options {
 
 struct findings_summary {
     const char *source;         /* of the first row: "Shadowserver", "IntelMQ", "n6", "Comity" or "a table"; null: there was none */
-    uint64_t findings, skipped; /* a row with several addresses gives a finding for each */
+    uint64_t findings, skipped; /* a row gives a finding for each of its addresses, and one for its account */
     uint64_t undetermined;      /* findings of which nothing says what is wrong; --type would */
     struct textlabel label;     /* the strictest that the file's rows, titles and comments give: it covers all findings */
     struct intake_place label_place;      /* of the row that has raised its TLP last; line 0: none has */
     enum tlp row_tlp;                     /* that row's */
-    char withheld[FINDINGS_REASON_BYTES]; /* the columns of passwords and raw rows that were left out: "password, raw" */
+    char withheld[FINDINGS_REASON_BYTES]; /* the columns that were left out: "password, city" */
+    bool offers;                          /* one of them goes if the user chooses it */
+    bool unclear;                         /* a date's day and month could be swapped */
+    unsigned orders;                      /* a bit for each enum date_order that a date has proved */
     char reason[FINDINGS_REASON_BYTES];   /* for ERR_SYNTAX, with what to do; otherwise that of the first skipped row */
     struct intake_place place;            /* of `reason` */
 };

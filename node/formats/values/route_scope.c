@@ -1,5 +1,8 @@
 #include "node/formats/values/route_scope.h"
 
+#include "node/base/fields.h"
+#include "node/base/texts.h"
+#include "node/formats/text/country.h"
 #include "node/formats/values/observable.h"
 
 #include <ctype.h>
@@ -57,6 +60,40 @@ uint32_t route_as_read(struct bytes text) {
     return number <= UINT32_MAX ? (uint32_t)number : 0;
 }
 
+bool route_as_written(uint32_t *out, struct bytes text) {
+    const size_t prefix = bytes_begins_any_case(text, "asn") ? 3 : bytes_begins_any_case(text, "as") ? 2 : 0;
+    uint64_t number;
+    size_t digits = 0;
+    if (text.size == 0) return false;
+    text = bytes_trimmed_of(bytes_of(text.data + prefix, text.size - prefix), prefix > 0 ? " :-" : " ");
+    while (digits < text.size && isdigit(text.data[digits])) digits++;
+    const struct bytes rest = bytes_of(text.data + digits, text.size - digits), name = bytes_trimmed_of(rest, " ,;:|/-(");
+    const bool second =
+        name.size > 0 &&
+        (isdigit(name.data[0]) || (name.size > 2 && bytes_begins_any_case(name, "as") && strchr("0123456789 N", name.data[2])));
+    /* "3 Austria" is a name. */
+    const bool named = name.size > 0 && strchr(" ,;:|", rest.data[0]) && !second && (prefix > 0 || digits >= 4);
+    if (rest.size > 0 && !named && !bytes_equal_text(rest, ".0") && !bytes_equal_text(rest, ".00") &&
+        !bytes_equal_text(rest, ",0") && !bytes_equal_text(rest, ",00"))
+        return false;
+    if (!fields_number(&number, bytes_of(text.data, digits), UINT32_MAX)) return false;
+    *out = (uint32_t)number;
+    return true;
+}
+
+bool route_country_read(char out[static 3], struct bytes text) {
+    char code[4] = "";
+    if (text.size != 2 && text.size != 3) return false;
+    for (size_t i = 0; i < text.size; i++) {
+        if (!isalpha(text.data[i])) return false;
+        code[i] = (char)toupper(text.data[i]);
+    }
+    const struct country *country = text.size == 3 ? country_of(code) : NULL;
+    if (text.size == 3 && !country) return false;
+    memcpy(out, country ? country->two : strcmp(code, "UK") == 0 ? "GB" : strcmp(code, "EL") == 0 ? "GR" : code, 3);
+    return true;
+}
+
 /* A top-level domain is no observable, so a name below it is read. */
 bool route_scope_domain(struct route_scope *out, struct bytes text, struct arena *arena) {
     struct observable value;
@@ -96,8 +133,8 @@ bool route_scope_read(struct route_scope *out, struct bytes text, struct arena *
         out->last = end.last;
         return end.kind == out->kind && route_point_compare(out->first, end.first) <= 0;
     }
-    if (text.size == 2 && isalpha(text.data[0]) && isalpha(text.data[1])) {
-        const uint8_t code[2] = {(uint8_t)toupper(text.data[0]), (uint8_t)toupper(text.data[1])};
+    char code[3];
+    if (text.size == 2 && route_country_read(code, text)) {
         *out = (struct route_scope){.kind = ROUTE_COUNTRY, .name = arena_copy(arena, bytes_of(code, 2))};
         return out->name.size == 2;
     }

@@ -156,6 +156,11 @@ static struct route_answer name_find(const struct route_table *table, const stru
     return answer;
 }
 
+bool route_table_has(const struct route_table *table, enum route_kind kind) {
+    const size_t first = BISECT(i, 0, table->count, table->entries[i].scope.kind < kind);
+    return first < table->count && table->entries[first].scope.kind == kind;
+}
+
 struct route_answer route_table_at(const struct route_table *table, const struct route_scope *scope) {
     struct route_answer answer = {0};
     if (!route_kind_named(scope->kind)) {
@@ -177,7 +182,10 @@ static struct route_answer host_find(const struct route_table *table, const stru
     if (!answer.entry && host->asn != 0)
         answer = route_table_at(table, &(struct route_scope){.kind = ROUTE_AS, .first.low = host->asn});
     if (!answer.entry) answer = route_table_at(table, &(struct route_scope){.kind = ROUTE_DOMAIN, .name = host->domain});
-    if (!answer.entry && table->registry) answer = host_find(table->registry, host, network);
+    if (!answer.entry && table->registry) {
+        answer = host_find(table->registry, host, network);
+        answer.delegated = answer.entry != NULL;
+    }
     if (!answer.entry && host->country.size == 2) {
         const uint8_t code[2] = {(uint8_t)toupper(host->country.data[0]), (uint8_t)toupper(host->country.data[1])};
         answer = route_table_at(table, &(struct route_scope){.kind = ROUTE_COUNTRY, .name = bytes_of(code, 2)});

@@ -40,6 +40,7 @@ struct route_host {
 /* `entry` null: no entry fits. Else the host goes to `entry->member`, unless there is a `rival`: a tie. */
 struct route_answer {
     const struct route_entry *entry, *rival;
+    bool delegated; /* they are a registry's */
 };
 
 void route_table_free(struct route_table *table);
@@ -58,6 +59,7 @@ struct route_answer route_table_find(const struct route_table *table, const stru
    no entry or a tie, that is the answer, and the list is incomplete. Takes a look-up for each entry that lies in the network. */
 struct route_answer route_table_members(const struct route_table *table, const struct route_host *host, uint32_t *members,
                                         size_t *count);
+bool route_table_has(const struct route_table *table, enum route_kind kind);
 /* The narrowest entry of the same kind that covers the scope's name or first number. */
 struct route_answer route_table_at(const struct route_table *table, const struct route_scope *scope);
 

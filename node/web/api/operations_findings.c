@@ -258,7 +258,7 @@ static const struct api_field send_in_fields[] = {
     TEXT("group", "The group whose routing table chooses the recipients.", "teams", .least = 1, .most = NAME_BYTES),
     LABEL("TLP:AMBER by default. A stricter label in the report wins.", OPTIONAL),
     TEXT("type", "What is wrong, for rows that do not say it.", "infected-system", OPTIONAL, .most = NAME_BYTES),
-    TEXT("zone", "The zone of times that name none.", "UTC", OPTIONAL, .most = NAME_BYTES),
+    TEXT("zone", "The zone of times that name none: UTC, an offset or a name.", "Europe/Vienna", OPTIONAL, .most = NAME_BYTES),
     TEXT("text", "Words for all recipients.", "Patch these today.", OPTIONAL, .most = FINDING_TEXT_BYTES_MAX),
     TEXT("source", "A source that repeats: all that it gives on one day is one notification.", "sinkhole", OPTIONAL,
          .most = NOTIFY_SOURCE_BYTES_MAX),
@@ -296,6 +296,10 @@ static const struct api_field send_out_fields[] = {
     NUMBER("personal", "Those with an account, without `personal`.", 0),
     NUMBER("stricter", "Those whose member may not get `text`, because that names a restricted value.", 0),
     NUMBER("refused", "Those that their member may not get.", 0),
+    NUMBER("unread", "Those whose AS number or name cannot be read, and could choose another member.", 0, OPTIONAL),
+    TEXT("columns_left_out", "The columns that go to no member. `columns` sends one, unless it has credentials.", "city, pin",
+         UNKEPT),
+    NUMBER("others_left_out", "The cells that were left out, because they name another row's host or account.", 0, UNKEPT),
     NUMBER("cells_left_out", "The cells that were left out of their rows, because they name a restricted value.", 0),
     NUMBER("unreadable", "Those that give no finding.", 0),
     TEXT("unreadable_why", "Why the first of them gives none.", "it has no time", UNKEPT),
@@ -349,6 +353,7 @@ static void sent_answer(struct api_call *call, const struct posting *posting, st
     told.failed |= document_json(&json, &reader) != OK;
     json = api_told_reopen(&told);
     json_out_keys(&json, KEY("unreadable", send->summary.skipped), KEY("unreadable_why", send->summary.reason),
+                  KEY("columns_left_out", send->summary.withheld), KEY("others_left_out", send->others_left_out),
                   KEY("unsent", bytes_of_buf(&posting->unsent)));
     json_out_object_end(&json);
     api_answer(call, bytes_of_buf(&told));

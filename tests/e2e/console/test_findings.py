@@ -149,8 +149,8 @@ def both_sides(place):
     try:
         page.enter(cert, "anna", "analyst", "--may", "act", "--max-label", "amber+strict")
         review(page, cert, isp)
-        sent = cert("notify", place.path("scan.csv", report()), "--to", "group:teams", "--type", "vulnerable-system", "--text",
-                    "Patch these today", "--json").value["id"]
+        sent = cert("notify", place.path("scan.csv", report()), "--to", "group:teams", "--type", "vulnerable-system",
+                    "--column", "tag=send", "--text", "Patch these today", "--json").value["id"]
         must(lambda: "250 of 250" in isp("matter", "list").text, 30, "the rows arrive")
         status, answer = Asker(isp).enter("gerd", "reader", "--max-label", "green")("findings", format="csv", body="{}")
         check_equal((status, answer["written"]), (200, 0), "an export keeps to its user's label")

@@ -58,7 +58,7 @@ def community(place):
     place.start(*nodes)
     cert.must("group", "create", "teams")
     cert.must("group", "add", "teams", *[member.name for member in members])
-    claims = (("--networks", "45.10.0.0/16"), ("--asns", "64502"), ("--networks", "45.10.3.0/24", "--domains", "hospital.example"),
+    claims = (("--networks", "45.10.0.0/16"), ("--asns", "64502"), ("--networks", "45.10.3.0/24,45.30.0.0/16"),
               ("--networks", "0.0.0.0/0,0.0.0.0/1,128.0.0.0/1,::/0"), ("--networks", "45.40.0.0/16"))
     for member, claim in zip(members, claims):
         assert wait_until(lambda node=member: node("group", "join", "teams").code == 0, 30)

@@ -47,6 +47,8 @@ STEPS: list[tuple[str, str, str]] = [
     ("test_match.py", 'a("lint", path, "--json")', 'a("lint", path, "--json", *["--encoding=utf-16be"] * ("-be" in name))'),
     ("clusters/sinking.py", 'name).admit(nodes[0],', 'name).admit(nodes[0], "--gets", "personal-data",'),
     ("misp/test_api.py", "for tool in tools:", 'for tool in sorted(tools, key="pymisp".__eq__):'),  # the last one asks the MISP API
+    ("api/test_operations.py", '"seen,ip,tool', '"seen,ip,malware'),
+    ("api/test_operations.py", '{"name": "tool", "value": "mass"}', '{"name": "malware", "value": "mass"}'),
     # These asked for more than the manual promises: that no answer gains a member, that no tool's name has a hyphen, and that the
     # API never learns to unpack.
     ("api/test_operations.py", r'gzip.compress(b"once.example\n"),', r'gzip.compress(b"once.example\n")[:20],'),

@@ -67,7 +67,7 @@ static const struct subject_kind kinds[] = {
      NULL},
     {"topic", B, TOPIC, ANY_END, NULL, "topic start net --title %title --text %text @terms --json", NULL},
     {"finding", B, FINDING, ANY_END, NULL,
-     "notify <report.csv|seen,ip,hostname,server\n2026-02-02T10:00:00Z,203.0.113.9,@value,%cell> --to group:net --type spam "
+     "notify <report.csv|seen,ip,hostname,malware\n2026-02-02T10:00:00Z,203.0.113.9,@value,%cell> --to group:net --type spam "
      "--tlp amber --valid-for @until --json",
      "publication recall @id --reason mistaken"},
 };

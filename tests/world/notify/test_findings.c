@@ -14,7 +14,7 @@
 #include <cmocka.h>
 
 #define SETTLE   (10 * SECOND)
-#define HEADER   "timestamp,ip,port,hostname,account,tag\n"
+#define HEADER   "timestamp,ip,port,hostname,account,malware\n"
 #define SEEN     "2026-03-01T04:05:06Z"
 #define PERSONAL "--personal --purpose network-defence --legal-basis 'NIS2 Art. 11' --exception 'urgent warning'"
 
@@ -136,7 +136,44 @@ static void test_a_network_goes_to_all_who_answer_for_a_part(void **state) {
     assert_said(world, "{\"agency\":\"c\",\"sent\":3,");
     assert_non_null(strstr(unsent(world), "10.5.0.0/23"));
     assert_int_equal(notify(world, A, HEADER SEEN ",10.1.200.0/22,,,kim,x\n", PERSONAL), 0);
-    assert_said(world, "\"tied\":1,");
+    assert_said(world, "\"sent\":1,\"repeated\":0,\"unrouted\":1,"); /* nobody owns that account */
+    world_close(world);
+}
+
+static void test_each_party_gets_its_part(void **state) {
+    static const char rows[] =
+        "timestamp,ip,hostname,email,remark,pin\n" SEEN ",10.1.0.5,,kim@c.example:hunter2,mail of Kim,4711\n" SEEN
+        ",10.1.0.6,shop.c.example,,rented,\n" SEEN ",10.1.0.7,,,like 10.1.200.3,\n" SEEN ",10.1.200.3,,,calls 10.1.9.9,\n";
+    struct world *world = *state = founded(3, 10);
+    assert_int_equal(notify(world, A, rows, "--dry-run"), 3);
+    assert_said(world, "\"sent\":4,\"repeated\":0,\"unrouted\":0,\"tied\":0,\"personal\":1,");
+    assert_said(world, "\"withheld\":\"secrets in email, remark, pin\"");
+    assert_int_equal(notify(world, A, rows, PERSONAL " --text 'Begin with 10.1.0.7'"), 3);
+    assert_non_null(strstr(world_blamed(world), "every recipient would read it"));
+    assert_int_equal(notify(world, A, rows, PERSONAL " --column remark=send"), 0);
+    assert_said(world, "\"others_left_out\":1");
+    world_run(world, SETTLE);
+    assert_true(world_holds(world, B, "10.1.0.5") && world_holds(world, B, "10.1.0.6") && world_holds(world, B, "rented"));
+    assert_false(world_holds(world, B, "kim@") || world_holds(world, B, "of Kim") || world_holds(world, B, "10.1.200.3"));
+    assert_true(world_holds(world, C, "kim@c.example") && world_holds(world, C, "shop.c.example") &&
+                world_holds(world, C, "calls"));
+    assert_false(world_holds(world, C, "10.1.0.5") || world_holds(world, C, "hunter2"));
+    world_close(world);
+}
+
+/* What cannot be read stops a row only if the table would have asked for it. Whoever holds an address chooses its reverse name. */
+static void test_no_doubtful_cell_chooses_a_member(void **state) {
+    static const char rows[] =
+        "timestamp,ip,asn,cc,reverse_dns\n" SEEN ",10.1.0.1,\"64,500\",UK,\n" SEEN ",10.2.0.1,\"64,500\",UK,\n" SEEN
+        ",10.2.0.2,AS 64500 Some ISP,UK,\n" SEEN ",10.2.0.3,,gbr,\n" SEEN ",10.2.0.4,,,pc.b.example\n";
+    struct world *world = *state = members_founded(3, C, 11);
+    world_must(world, A, "notify load net %s", world_file(world, "routes.csv", "10.1.0.0/16,b\nAS64500,b\nb.example,b\nUK,c\n"));
+    assert_int_equal(notify(world, A, rows, "--column reverse_dns=reverse"), 3);
+    assert_said(world, "\"unrouted\":1,\"tied\":0,\"personal\":0,\"stricter\":0,\"refused\":0,\"unread\":1,");
+    assert_said(world, "{\"agency\":\"b\",\"sent\":2,");
+    assert_said(world, "{\"agency\":\"c\",\"sent\":1,");
+    assert_int_equal(notify(world, A, unsent(world), ""), 3);
+    assert_said(world, "\"sent\":0,\"repeated\":0,\"unrouted\":1,");
     world_close(world);
 }
 
@@ -247,7 +284,7 @@ static void test_an_account_is_personal_data(void **state) {
     assert_said(world, "\"sent\":0,\"repeated\":4,");
 
     /* A login name is no address, and a recipient can erase it by itself. */
-    assert_int_equal(notify(world, A, "timestamp,ip,username\n" SEEN ",10.1.0.3,rfeldkamp\n", PERSONAL), 0);
+    assert_int_equal(notify(world, A, "timestamp,hostname,username\n" SEEN ",vpn.b.example,rfeldkamp\n", PERSONAL), 0);
     world_run(world, SETTLE);
     assert_says(world, B, "ledger subject rfeldkamp", "x-comity-findings");
     world_must(world, B, "ledger erase rfeldkamp --reason 'request 5'");
@@ -412,6 +449,8 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         world_test(test_each_member_gets_its_own_rows_once),
         world_test(test_a_network_goes_to_all_who_answer_for_a_part),
+        world_test(test_each_party_gets_its_part),
+        world_test(test_no_doubtful_cell_chooses_a_member),
         world_test(test_no_other_way_leads_to_another_member),
         world_test(test_the_sender_sees_who_has_acted),
         world_test(test_a_source_has_one_matter_a_day_and_a_recall_takes_all),

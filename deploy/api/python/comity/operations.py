@@ -274,6 +274,9 @@ class NotificationSent(TypedDict):
     personal: int
     stricter: int
     refused: int
+    unread: NotRequired[int]
+    columns_left_out: NotRequired[str]
+    others_left_out: NotRequired[int]
     cells_left_out: int
     unreadable: int
     unreadable_why: NotRequired[str]

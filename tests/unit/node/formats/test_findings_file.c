@@ -87,7 +87,7 @@ static void test_the_side_of_the_victim(void **state) {
     has(rows_of((struct findings_options){.columns = (const char *[]){"dst_ip=ip"}, .column_count = 1},
                 "time,src_ip,src_port,dst_ip\n" AT ",192.0.2.1,7,192.0.2.2\n"),
         "Z,192.0.2.2,,");
-    has(rows(NULL, "time,ip,domain\n" AT ",192.0.2.1,c2.example\n"), "192.0.2.1,,,,,,other,undetermined,domain=c2.example");
+    has(rows(NULL, "time,ip,domain\n" AT ",192.0.2.1,c2.example\n"), "192.0.2.1,,,,,,other,undetermined,\r\n");
 }
 
 static void test_no_zone_is_assumed(void **state) {
@@ -125,27 +125,6 @@ static void test_no_password_leaves(void **state) {
     refused((struct findings_options){.columns = (const char *[]){"password=account"}, .column_count = 1}, inputs[0], "never sent");
 }
 
-static void test_no_secret_leaves_in_a_url(void **state) {
-    static const char *const cases[][2] = {
-        {"ftp://admin:hunter2@192.0.2.1/", "ftp://***@192.0.2.1/"},
-        {"https://a@b.example:hun@ter2@c.example/x@y", "https://***@c.example/x@y"},
-        {"https://a:hun/t?er#2@c.example/ ftp://k@d.example", "https://***@c.example/ ftp://***@d.example"},
-        {"/in?user=a&Password=hun;ter2&x=1#access_token=7", "/in?user=a&Password=***&x=1#access_token=***"},
-        {"?pw=1&pw=2&pw=&pw", "?pw=***&pw=***&pw=&pw"},
-        {"http://c.example:80/@a?compass=1", "http://c.example:80/@a?compass=1"},
-        {"http://[2001:db8::1]/@a ://", "http://[2001:db8::1]/@a ://"},
-    };
-    char text[200];
-    (void)state;
-    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
-        snprintf(text, sizeof text, "time,ip,Cookie,authToken,url\n" AT ",192.0.2.1,a,b,%s\n", cases[i][0]);
-        const char *got = rows(NULL, text);
-        snprintf(text, sizeof text, "undetermined,url=%s\r\n", cases[i][1]);
-        has(got, text);
-        assert_string_equal(summary.withheld, strstr(text, "***") ? "Cookie, authToken, secrets in url" : "Cookie, authToken");
-    }
-}
-
 static struct findings_options with_column(const char *const *column) {
     return (struct findings_options){.seen_ms = 1793678706000, .columns = column, .column_count = *column != NULL};
 }
@@ -164,8 +143,8 @@ static void test_a_first_row_is_no_header(void **state) {
     assert_string_equal(rows_of(COLUMN("1=ip"), "192.0.2.999,a\n192.0.2.1,b\n192.0.2.2,c\n"), two);
     assert_int_equal(summary.skipped, 1);
     has(rows_of(COLUMN("1=hostname"), "a.uni.example,host\n"), ",a.uni.example,");
-    has(rows_of(COLUMN("1=ip"), "source.ip,note\n192.0.2.1,x\n"), "note=x");
-    has(rows_of(COLUMN(NULL), "Contact,cert@cert.example\nip,note\n192.0.2.1,x\n"), "note=x");
+    has(rows_of(COLUMN("1=ip"), "source.ip,malware\n192.0.2.1,x\n"), "malware=x");
+    has(rows_of(COLUMN(NULL), "Contact,cert@cert.example\nip,malware\n192.0.2.1,x\n"), "malware=x");
     refused(COLUMN("1=account"), "carl,hunter2\nuser,hunter4\nb@isp.example,hunter3\n", "could be a header");
     refused(COLUMN("1=ip"), "192.0.2.1,\"a\"b\n192.0.2.2,c\n", "could be a header");
     refused(COLUMN(NULL), "192.0.2.1,host,a\n192.0.2.2,b.example,c\n", "--column NAME=ip");
@@ -186,27 +165,27 @@ static void test_n6_gives_each_address_its_own_finding(void **state) {
 }
 
 static void test_files_as_people_save_them(void **state) {
-    static const char table[] = "time\tip\tnote\r\n" AT "\t192.0.2.1\t\"a\r\nb\"\r\n";
+    static const char table[] = "time\tip\tmalware\r\n" AT "\t192.0.2.1\t\"a\r\nb\"\r\n";
     struct buf text = {0};
     (void)state;
     buf_put_text(&text, "\xff\xfe");
     for (const char *letter = table; *letter; letter++) buf_put_u16(&text, (uint16_t)(*letter << 8));
     assert_int_equal(read_bytes((struct findings_options){0}, bytes_of_buf(&text)), OK);
-    has((const char *)out.data, "note=a\r\nb\r\n");
-    has(rows(NULL, "\xef\xbb\xbfsep=;\ntime;ip;Ort\n" AT ";192.0.2[.]1:8080;Köln\n"),
-        "192.0.2.1,8080,,,,,other,undetermined,Ort=Köln");
-    refused((struct findings_options){0}, "time;ip;Ort\n" AT ";192.0.2.1;Bonn\n" AT ";192.0.2.2;K\xf6ln\n", "--encoding");
+    has((const char *)out.data, "malware=a\r\nb\r\n");
+    has(rows(NULL, "\xef\xbb\xbfsep=;\ntime;ip;malware\n" AT ";192.0.2[.]1:8080;Köln\n"),
+        "192.0.2.1,8080,,,,,other,undetermined,malware=Köln");
+    refused((struct findings_options){0}, "time;ip;malware\n" AT ";192.0.2.1;Bonn\n" AT ";192.0.2.2;K\xf6ln\n", "--encoding");
     assert_int_equal(summary.place.line, 3);
     has(rows(NULL, "# f\xfcr alle: TLP:RED\ntime;ip;password\n" AT ";192.0.2.1;gr\xfcn\n"), "192.0.2.1");
     assert_int_equal(summary.label.tlp, TLP_RED);
     has(rows(NULL, "\fW0 workbook\n\fS1 Cover\nRead this\n\fS2 Hosts\ntime,ip\n" AT ",192.0.2.1\n"), "192.0.2.1");
     assert_int_equal(summary.skipped, 1);
-    has(rows(NULL, "time,ip,a,b\n" AT ",192.0.2.1,\"realm=\\\"\\\"x, y\\\"\\\"\",z\n" AT ",192.0.2.2,\"x\"y,z\n"),
-        "a=realm=x, y; b=z");
+    has(rows(NULL, "time,ip,threat,cve\n" AT ",192.0.2.1,\"realm=\\\"\\\"x, y\\\"\\\"\",z\n" AT ",192.0.2.2,\"x\"y,z\n"),
+        "threat=realm=x, y; cve=z");
     has(summary.reason, "text follows a field's closing quote");
     assert_int_equal(summary.place.line, 3);
     buf_clear(&text);
-    buf_put_text(&text, "time,ip,note\n");
+    buf_put_text(&text, "time,ip,malware\n");
     for (unsigned i = 0; i < 20000; i++) { /* rows cross the borders of the pieces, and one is longer than a piece */
         buf_put_format(&text, AT ",10.0.%u.%u,\"one\ntwo\"\n", i / 256, i % 256);
         if (i == 7000) buf_put_format(&text, AT ",10.9.9.9,%0600000d\n", 1);
@@ -264,7 +243,6 @@ int main(void) {
                                        cmocka_unit_test(test_the_side_of_the_victim),
                                        cmocka_unit_test(test_no_zone_is_assumed),
                                        cmocka_unit_test(test_no_password_leaves),
-                                       cmocka_unit_test(test_no_secret_leaves_in_a_url),
                                        cmocka_unit_test(test_a_first_row_is_no_header),
                                        cmocka_unit_test(test_n6_gives_each_address_its_own_finding),
                                        cmocka_unit_test(test_files_as_people_save_them),
