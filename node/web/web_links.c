@@ -17,7 +17,6 @@ enum err web_ask(struct web *web, const struct web_proof *proof, const struct li
 struct reading {
     struct web *web;
     const struct taxii_filter *filter; /* null: of a feed */
-    bool table;                        /* a feed that is read for a list, and is not counted as a feed */
     web_visit *visit;
     void *context;
     struct web_facts_reader *facts;
@@ -49,7 +48,7 @@ static enum err record_take(void *context, const struct page_record *told) {
         atomic_fetch_add(&web->objects_unsound, 1);
         return OK;
     }
-    if (feed && !reading->table) atomic_fetch_add(gone ? &web->feed_withdrawals : &web->feed_objects, 1);
+    if (feed) atomic_fetch_add(gone ? &web->feed_withdrawals : &web->feed_objects, 1);
     if (!feed && !version_wanted(reading->filter, told->versions, &record.facts)) return OK;
     reading->full = !reading->visit(reading->context, &record);
     if (!reading->full) reading->taken = told->cursor;
@@ -104,10 +103,9 @@ static enum err acknowledge(struct web *web, const struct web_taking *taking, st
 }
 
 enum err web_take(struct web *web, struct web_taking *taking, unsigned labels, web_visit *visit, void *context) {
-    struct reading reading = {.web = web, .table = taking->list_exit != 0, .visit = visit, .context = context};
+    struct reading reading = {.web = web, .visit = visit, .context = context};
     const struct fetch_question ask = {.subscription = bytes_of_text(taking->subscription),
-                                       .exit = reading.table ? taking->list_exit : POLICY_LIVE,
-                                       .keeps = reading.table,
+                                       .exit = POLICY_LIVE,
                                        .labels = labels,
                                        .limit = taking->limit,
                                        .stored = taking->stored,
@@ -118,9 +116,9 @@ enum err web_take(struct web *web, struct web_taking *taking, unsigned labels, w
     enum err err = page_ask(&reading, &taking->proof, *QUESTION_OF(TAKE, fetch_question, &ask, TOLD(fetch_end, &taking->end)));
     if (err != OK) return err;
     taking->stored = taking->fresh = false;
-    if (taking->end.reset && !reading.table) atomic_fetch_add(&web->feed_resets, 1);
+    if (taking->end.reset) atomic_fetch_add(&web->feed_resets, 1);
     /* Counted when it is sent; the place moves when the client asks behind it. */
-    bool counts = !reading.table && taking->subscription[0] && taking->end.count > 0;
+    bool counts = taking->subscription[0] && taking->end.count > 0;
     return counts ? acknowledge(web, taking, (struct fetch_position){0}, taking->end.count) : OK;
 }
 

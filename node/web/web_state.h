@@ -131,7 +131,6 @@ struct web_taking {
     struct scope scope;                                 /* of which groups */
     bool stored;                                        /* begin where the subscription stands itself; otherwise at end.at */
     bool fresh;                                         /* end.at is not the client's word: it begins with what comes now */
-    enum policy_exit list_exit;                         /* of a list, which keeps the objects; 0: it is a feed */
     struct fetch_position kept;                         /* where the subscription stood when the request came */
     uint64_t limit;
     struct fetch_end end; /* the end state of the last page */

@@ -52,9 +52,7 @@ def logs(place):
     check_equal(len(b("search", "listed.example", "--json").value["object"]["id"]), len(listed["id"]),
                 "as JSON it gives the objects, as ever")
     below = b("search", "www.listed.example")
-    check("a parent domain is stored: comity search listed.example\n" in below.text,
-          "who asks for a name below it hears of the listed one", below)
-    check_equal(below.code, NOT_FOUND, "which is another one")
+    check(below.code == OK and "[as part of listed.example]" in below.text, "a name below it has its verdict", below)
     text = "10.0.0.1 GET other.example\n10.0.0.2 GET www.listed.example twice listed.example\n\x1b[2J public.example"
     path = place.path("proxy.log", text)
     result = b("match", path)
@@ -263,7 +261,9 @@ def questions(place):
     check_equal(a("search", "45.79.0.0/16").code, NOT_FOUND, "an empty one")
     check_equal(found("top.example"), held[5:6], "a domain alone")
     check_equal(found("top.example", "--below"), sorted(held[5:8]), "and with what is below it")
-    check_equal(found("*.top.example", "--below"), sorted(held[5:8]), "also with a star")
+    check_equal([found("*.top.example"), found("*.top.example", "--below")], [sorted(held[5:8])] * 2, "also with a star")
+    counted = a("search", "--stdin", input=b"*.top.example\n45.77.1.0/24\n*.a.top.example\n*.op.example\n").text.split()[1::2]
+    check_equal(counted, ["3", "3", "2", "0"], "and line by line")
     check_equal(found("45.77.1.0/255.255.255.0"), sorted(held[:3]), "a network with a mask")
     check_equal([found("45.80.0.0/24"), found("45.80.0.0/24", "--texts")], [[], held[10:]], "a URL at an address in a network")
     check_equal(found("stop[.]example, 45.78.1.9\nabsent.example"), ["45.78.1.9", "stop.example"], "pasted values")

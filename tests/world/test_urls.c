@@ -1,5 +1,6 @@
 /* URLs in every spelling, from a partner's list to searches, logs and exports; and addresses that many sites share. */
 #include "crypto/bytes.h"
+#include "tests/world/helpers/askers.h"
 #include "tests/world/world.h"
 
 #include <setjmp.h>
@@ -127,6 +128,56 @@ static void a_link_is_found_as_any_client_sends_it(void **state) {
     world_close(world);
 }
 
+/* `search` and the look-ups of the console and the API say what the zone and the lists do. */
+static void a_cover_decides_at_every_door(void **state) {
+    static const char *const rows[][2] = {{"https://a.b.zone.example/x?y#z", "block"}, {"deep.zone.example", "block"},
+                                          {"http://45.62.8.9:81/x", "block"},          {"https://page.example/kit?id=7", "block"},
+                                          {"https://page.example/kit2", "none"},       {"ozone.example", "none"},
+                                          {"spared.zone.example", "harmless"},         {"https://www.look.example/", "detect"}};
+    struct world *world = world_open(2, 10);
+    struct principal login;
+    struct asker asker;
+    char wanted[64];
+    (void)state;
+    list_send(world, "zone.example\n45.62.8.0/24\nhttps://page.example/kit\n");
+    world_must(world, A, "publish --value look.example --pap red --tlp green --to b");
+    world_must(
+        world, B, "publish %s --tlp green --to a",
+        world_file(world, "benign.json",
+                   "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--6c1d8f1b-2e3a-4b4c-9d5e-0f6a7b8c9d0e\","
+                   "\"created\":\"2020-01-01T00:00:00.000Z\",\"modified\":\"2020-01-01T00:00:00.000Z\",\"pattern_type\":\"stix\","
+                   "\"valid_from\":\"2020-01-01T00:00:00Z\",\"indicator_types\":[\"benign\"],"
+                   "\"pattern\":\"[domain-name:value = 'spared.zone.example']\"}"));
+    world_run(world, 5 * SECOND);
+    principal_of_login(&login, 0);
+    asker_of_principal(&asker, world, B, &login);
+    for (size_t i = 0; i < COUNT(rows); i++) {
+        const bool none = strcmp(rows[i][1], "none") == 0;
+        snprintf(wanted, sizeof wanted, "\"verdict\":\"%s\"", rows[i][1]);
+        assert_int_equal(world_ask(world, B, "search %s --explain --json", rows[i][0]), none);
+        if (!none && !strstr(world_said(world), wanted)) fail_msg("search %s: %s", rows[i][0], world_said(world));
+        assert_int_equal(asker_do(&asker, "dossier value", "{\"name\":\"%s\"}", rows[i][0]), OK);
+        snprintf(wanted, sizeof wanted, "verdict=%s,verdict_detail", rows[i][1]);
+        if (!strstr(asker_said(), wanted)) fail_msg("look-up of %s: %s", rows[i][0], asker_said());
+    }
+    assert_non_null(strstr(world_must(world, B, "feed --filter within=page.example"), "/kit"));
+    assert_null(strstr(world_must(world, B, "feed --filter within=age.example,45.62.8.0/25"), "indicator"));
+    asker_close(&asker);
+    world_close(world);
+}
+
+static void a_word_search_prints_no_json(void **state) {
+    static const char *const words[] = {"pattern_type", "'lure.example stix'", "indicator", "spec_version"};
+    struct world *world = world_open(2, 11);
+    (void)state;
+    list_send(world, "lure.example\n");
+    for (size_t i = 0; i < COUNT(words); i++) {
+        assert_in_range(world_ask(world, B, "search %s", words[i]), 0, 1);
+        if (strstr(world_said(world), "\":")) fail_msg("%s", world_said(world));
+    }
+    world_close(world);
+}
+
 static void no_format_widens_a_url(void **state) {
     static const char *const formats[] = {"list", "paloalto", "fortinet", "zeek", "suricata"};
     struct world *world = world_open(2, 9);
@@ -225,6 +276,8 @@ int main(void) {
         world_test(no_export_has_what_the_verdict_forbids),
         world_test(a_numeric_host_is_found_dotted_and_stored_as_written),
         world_test(a_link_is_found_as_any_client_sends_it),
+        world_test(a_cover_decides_at_every_door),
+        world_test(a_word_search_prints_no_json),
         world_test(no_format_widens_a_url),
         world_test(a_server_is_found_by_its_host),
         world_test(a_pattern_with_a_blank_is_found_as_requested),

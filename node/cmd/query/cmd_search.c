@@ -127,8 +127,7 @@ static enum outcome texts_one(struct search *search, const char *value, uint64_t
     return found ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
 }
 
-/* A listed name stands for those below it, as `comity match`, zones and rules take it: whoever asks for one of these hears of
-   it. */
+/* A parent domain that raises no alarm says nothing about the name, and may yet be of interest. */
 static enum outcome above_tell(struct search *search, struct observable name) {
     enum outcome outcome = OUTCOME_SUCCESS;
     uint64_t count = 0;
@@ -183,11 +182,13 @@ static enum outcome search_one(struct search *search, const char *value) {
     buf_put(&search->out, bytes_of_buf(&search->objects));
     command_print_buf(&search->out);
     if (explain && invocation->json) return count > 0 ? OUTCOME_SUCCESS : OUTCOME_NOT_FOUND;
-    const bool below = guessed > 0 && candidates[0].kind == OBSERVABLE_DOMAIN && command_has(invocation, "below");
-    if (below || (guessed > 0 && within_network(candidates[0]))) {
+    const bool asked = within_read(&search->outer, bytes_of_text(value), &search->arena);
+    if (!asked && guessed > 0) search->outer = candidates[0];
+    const bool below = guessed > 0 && search->outer.kind == OBSERVABLE_DOMAIN && (asked || command_has(invocation, "below"));
+    search->texts.below = below;
+    if (below || asked) {
         struct buf filter = {0};
         bool whole;
-        search->outer = candidates[0];
         within_filter(&filter, search->outer);
         if (!below && command_has(invocation, "texts")) buf_put_text(&filter, " or kind = url");
         search->texts.indexed = search->texts.shown.size / 8;
@@ -286,7 +287,7 @@ static enum outcome run(const struct invocation *invocation) {
     if (many && command_has(invocation, "texts"))
         return command_usage(invocation, "--texts reads all texts for one VALUE: give it without --stdin");
     if (many && command_has(invocation, "below"))
-        return command_usage(invocation, "--below reads all objects for one VALUE: give it without --stdin");
+        return command_usage(invocation, "--below belongs to one VALUE: with --stdin, write *.DOMAIN");
     if (!many && command_has(invocation, "cases"))
         return command_usage(invocation, "--cases belongs to --stdin: for one VALUE, own records are always listed");
     const char *wait = command_value(invocation, "wait");
@@ -315,7 +316,7 @@ static const struct command_option options[] = {
     {"texts", NULL,
      "also search the texts of all objects for URLs at a host or in a network, an address or a number; always done for names and "
      "other words"},
-    {"below", NULL, "of a domain, also find the names and URLs below it; reads all objects"},
+    {"below", NULL, "of a domain, also find the names and URLs below it; the same as *.DOMAIN"},
     {"wait", "SPAN", "if no object has the value yet, wait so long for one to arrive, such as 30s or 1m"},
     {"stdin", NULL, "read values from standard input, one per line; print VALUE TAB COUNT for each"},
     ENCODING_OPTION(NULL),
@@ -337,8 +338,8 @@ const struct command cmd_search = {
     .details =
         "A summary comes before the objects: which agencies report the value and since when, which saw it, the verdict\n"
         "(block, detect only, context only or harmless) with its reason, and a score from 0 to 100, which blocks nothing.\n"
-        "An address is also found inside stored networks.\n"
-        "A network also finds the addresses and networks inside it. Several values that are pasted as one\n"
+        "An address is also found inside stored networks, and a name or URL by a reported domain or host that covers it.\n"
+        "A network or *.DOMAIN also finds what is inside it. Several values that are pasted as one\n"
         "VALUE, or that stand in one line of --stdin, are looked up one by one.\n"
         "Defanged forms (hxxp, [.]) are understood. In the texts of objects, alerts and requests, a name is also found in another\n"
         "word order or script, with one typing error or with other vowels; each result says how close it is. A date of birth may\n"

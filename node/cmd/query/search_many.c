@@ -1,5 +1,6 @@
 #include "node/cmd/query/search_many.h"
 
+#include "crypto/units.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/cmd/match/match_cases.h"
 #include "node/cmd/query/search_within.h"
@@ -34,10 +35,12 @@ struct lookup {
     bool incomplete; /* the node could not read everything: `count` may be too low, and the verdict is unknown */
 };
 
+/* A network, or the domain of *.DOMAIN. */
 struct network {
     size_t lookup;
     enum observable_kind kind;
-    uint8_t value[ADDRESS_IPV6_BYTES];
+    size_t size;
+    uint8_t value[DOMAIN_BYTES_MAX];
 };
 
 struct many {
@@ -94,17 +97,12 @@ static enum outcome answers_take(struct many *many, size_t left) {
     return outcome;
 }
 
-/* Adds an object to the count of each searched IP network that contains one of its values. An object that has the network itself,
-   or a larger one that contains it, is skipped: the search in the index has counted it. */
+/* Adds an object to the count of each network that contains one of its values, unless the search in the index has counted it. */
 static enum err inner_count(void *context, const struct answer *answer) {
     struct many *many = context;
-    for (const struct network *network = many->networks; network < many->networks + many->network_count; network++) {
-        const size_t size = network->kind == OBSERVABLE_IPV4 ? ADDRESS_IPV4_BYTES : ADDRESS_IPV6_BYTES;
-        const struct observable asked = {network->kind, bytes_of(network->value, size)};
-        bool counted = false;
-        for (size_t i = 0; i < answer->item.observable_count; i++) counted = counted || within(asked, answer->item.observables[i]);
-        lookup_at(many, network->lookup)->count += !counted && within_item(&answer->item, asked);
-    }
+    for (const struct network *network = many->networks; network < many->networks + many->network_count; network++)
+        lookup_at(many, network->lookup)->count +=
+            within_only(&answer->item, (struct observable){network->kind, bytes_of(network->value, network->size)});
     return OK;
 }
 
@@ -190,16 +188,17 @@ static enum outcome lookups_print(struct many *many) {
 /* --- questions --- */
 
 static enum outcome network_add(struct many *many, struct observable value) {
-    if (many->network_count == NETWORKS_MAX || many->filter.size + ADDRESS_TEXT_BYTES + sizeof "," > FILTER_BYTES_MAX) {
+    if (many->network_count == NETWORKS_MAX || many->filter.size + DOMAIN_BYTES_MAX + sizeof " or within = " > FILTER_BYTES_MAX) {
         const enum outcome outcome = networks_count(many);
         if (outcome != OUTCOME_SUCCESS) return outcome;
     }
     struct network *network = &many->networks[many->network_count];
-    *network = (struct network){.lookup = lookup_count(many) - 1, .kind = value.kind};
+    *network = (struct network){.lookup = lookup_count(many) - 1, .kind = value.kind, .size = value.value.size};
     memcpy(network->value, value.value.data, value.value.size);
     /* One list costs the engine a binary search for each value; tests joined by `or` would be tried one by one. */
-    buf_put_text(&many->filter, many->network_count++ > 0 ? "," : "value = ");
-    observable_text(&many->filter, value);
+    const bool listed = many->network_count > 0 && (network[-1].kind == OBSERVABLE_DOMAIN) == (value.kind == OBSERVABLE_DOMAIN);
+    if (many->network_count++ > 0) buf_put_text(&many->filter, listed ? "," : " or ");
+    (listed ? observable_text : within_filter)(&many->filter, value);
     return OUTCOME_SUCCESS;
 }
 
@@ -263,7 +262,9 @@ static enum outcome lookup_ask(struct many *many, struct bytes text, size_t part
     const enum err err = channel_queue(&link->channel, FRAME_ASK_SEARCH, ++link->asked, bytes_of_buf(&many->body));
     if (err != OK) return client_lost(many->client, err);
     const enum outcome outcome = ++many->waiting == PIPELINE_MAX ? answers_take(many, PIPELINE_MAX / 2) : OUTCOME_SUCCESS;
-    return outcome == OUTCOME_SUCCESS && within_network(candidates[0]) ? network_add(many, candidates[0]) : outcome;
+    struct observable outer = candidates[0];
+    const bool wide = within_network(outer) || (memchr(text.data, '*', text.size) && within_read(&outer, text, &many->arena));
+    return outcome == OUTCOME_SUCCESS && wide ? network_add(many, outer) : outcome;
 }
 
 /* A URL may have commas and other names in it, and scripts expect one answer for it. It ends where a separator is followed by a

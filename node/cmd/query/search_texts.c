@@ -96,15 +96,15 @@ static void excerpt_scalar(void *context, enum jsonwalk_scalar scalar, struct by
     excerpt_string(context, number);
 }
 
-/* Prints the words around the match, from the first text of the object that has it. A match that spans properties, such as a
-   name with a date of birth, is shown as the object has it. */
+/* Prints the words around the match, from the first text of the object that has it. If the match spans properties, as a name with
+   a date of birth does, the lines about the object show it. */
 static void excerpt_print(struct search_texts *search, struct bytes object) {
     static const struct jsonwalk_events events = {excerpt_nest, excerpt_nest, excerpt_key, excerpt_string, excerpt_scalar};
     struct excerpt excerpt = {.wanted = &search->wanted};
     struct jsonwalk_fault fault;
     struct jsonwalk *walk = jsonwalk_new(&events);
-    const bool found = walk && jsonwalk_run(walk, object, &excerpt, &fault) == OK && excerpt.words.size > 0;
-    print_text(&search->out, "it says", found ? bytes_of_buf(&excerpt.words) : person_excerpt(&search->wanted, object));
+    if (walk && jsonwalk_run(walk, object, &excerpt, &fault) == OK && excerpt.words.size > 0)
+        print_text(&search->out, "it says", bytes_of_buf(&excerpt.words));
     jsonwalk_free(walk);
     buf_free(&excerpt.words);
 }
@@ -208,7 +208,7 @@ static enum outcome records_ask(struct search_texts *search) {
 /* --- searching both objects and requests --- */
 
 static void words_put(struct search_texts *search) {
-    const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !command_has(search->client->invocation, "below");
+    const bool below = kind_of(search->value) == OBSERVABLE_DOMAIN && !search->below;
     buf_put_format(&search->words, "not searched: %s%s%sunsent objects, titles of groups and agreements, other nodes\n",
                    search->others ? "the other words, " : "", below ? "what is below it (--below), " : "",
                    search->read_objects ? "" : "texts (--texts), ");

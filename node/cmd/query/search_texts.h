@@ -22,6 +22,7 @@ struct search_texts {
     uint64_t namesakes;    /* how many of these objects describe a person with another date of birth */
     uint64_t requests;     /* number of requests for information that mention the value */
     bool others;           /* the search value was extracted from a longer argument, whose other words are not searched */
+    bool below;            /* what is below the domain was searched */
     bool more;             /* there are more results than are shown */
     struct buf out, words; /* out: the output being built. words: a line that tells the user which data was not searched. */
 };

@@ -79,6 +79,8 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     struct engine *engine = reading->engine;
     struct observable values[OBSERVABLE_CANDIDATES_MAX] = {{0}};
     struct value_verdict verdict = {0};
+    struct cover cover;
+    struct observable outer;
     struct verdict_reader *verdicts = &reading->verdicts;
     size_t meant = 0; /* the index in `values` of the first interpretation of the text for which objects were found */
     arena_reset(&lookup->arena);
@@ -96,6 +98,8 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
     ledger_client_of(reading->client)->look.shown += lookup->found_count;
     const bool found = lookup->found_count > 0;
     if (found) verdict_of_readings(verdicts, values, count, &verdict);
+    verdict_of_covers(verdicts, values[0], &verdict, &cover);
+    const bool judged = found || cover.value.kind != 0;
     if (found && lookup->full) timeline_scores(&lookup->timeline, reading, values[meant], &lookup->scores);
     const struct lists_verdict listed = count > 0 ? neverblock_judge(engine, values[meant]) : (struct lists_verdict){0};
     if (found && lookup->full && values[meant].kind != OBSERVABLE_TEXT) observable_text(&lookup->normal, values[meant]);
@@ -111,13 +115,13 @@ static void value_send(struct lookup *lookup, uint64_t tag, struct bytes text) {
                  KEY_IF(lookup->timeline.cut, KEY("events_cut", (bool)true)), KEY("found", lookup->found_count),
                  KEY("kind", count > 0 ? observable_kind_name(values[meant].kind) : ""), KEY("matched", &lookup->matched.rows),
                  KEY_IF(lookup->matched.cut, KEY("matched_cut", (bool)true)),
-                 KEY("network", (bool)(count > 0 && within_network(values[0]))),
+                 KEY("network", within_read(&outer, text, &lookup->arena)),
                  KEY("never_block", count > 0 && listed.word == LISTS_STOPPED ? listed.list : ""),
                  KEY_IF(lookup->normal.size > 0, KEY("normal", bytes_of_buf(&lookup->normal))),
-                 KEY("score", found ? value_score(&verdicts->sight, values[meant]) : 0),
+                 KEY("score", judged ? value_score(&verdicts->sight, cover.value.kind ? cover.value : values[meant]) : 0),
                  KEY_IF(lookup->full, KEY("scores", &lookup->scores)), KEY("value", text), VALUE_KIND_KEY(value_kind),
                  KEY("verdict", verdict_word_name(verdict_word_of(verdict.reason))), KEY("verdict_detail", verdict.detail),
-                 KEY("verdict_reason", found ? verdict_reason_name(verdict.reason) : ""), KEY("verdict_reasons", &reasons));
+                 KEY("verdict_reason", judged ? verdict_reason_name(verdict.reason) : ""), KEY("verdict_reasons", &reasons));
     buf_free(&reasons.values);
     if (lookup->document.failed) reading->err = ERR_MEMORY;
     if (reading->err == OK) server_answer(reading->client, FRAME_ANSWER_DOCUMENT, tag, bytes_of_buf(&lookup->document));

@@ -88,7 +88,8 @@ static void row_add(struct matched *matched, struct reading *reading, struct obs
     if (!record) observable_text(&text, value);
     ledger_access_asked(reading->engine, reading->client, (uint8_t)value.kind, value.value);
     ledger_client_of(reading->client)->look.shown += found;
-    verdict_of_readings(&reading->verdicts, &value, 1, &verdict);
+    verdict_of_value(&reading->verdicts, value, &verdict);
+    verdict_of_covers(&reading->verdicts, value, &verdict, &(struct cover){0});
     document_row(&matched->rows, KEY("authors", &names), KEY("doubt", logscan_doubt_name(doubt)), KEY("found", found),
                  KEY("id", bytes_of_buf(&id)), KEY("kind", observable_kind_name(value.kind)), KEY("record", record),
                  KEY("score", value_score(&reading->verdicts.sight, value)), KEY("value", bytes_of_buf(&text)),

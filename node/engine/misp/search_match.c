@@ -25,6 +25,7 @@ void search_end(struct search *search) {
     free(search->texts);
     jsontree_free(&search->tree);
     buf_free(&search->json);
+    arena_free(&search->outers);
     *search = (struct search){0};
 }
 
@@ -126,7 +127,7 @@ bool search_row(struct search *search, const struct misp_head *event, const stru
 }
 
 /* Does the attribute's value match the MISP query's filter on values? It can match as written, by either half if it is composite
-   ("domain|ip"), or in any spelling with the same normal form. */
+   ("domain|ip"), in any spelling with the same normal form, or by a network or *.name that it lies in. */
 static bool value_passes(struct search *search, const struct misp_row *row) {
     const struct misp_written *attribute = &search->attribute;
     const struct bytes value = attribute->value;
@@ -139,6 +140,9 @@ static bool value_passes(struct search *search, const struct misp_row *row) {
     const size_t from = attribute->back ? 0 : row->index, to = attribute->back ? attribute->item->observable_count : from + 1;
     for (size_t i = from; i < to && search->terms->reading_count > 0; i++)
         search_terms_spellings(search->terms, attribute->item->observables[i], text_add, search);
+    arena_reset(&search->outers);
+    for (size_t i = from; i < to && i < attribute->item->observable_count; i++)
+        search->failed |= !misp_query_outers(search->query, attribute->item->observables[i], &search->outers, text_add, search);
     return texts_pass(search, MISP_FILTER_VALUE);
 }
 

@@ -21,8 +21,9 @@ struct search {
     size_t text_count, text_room;
     struct jsontree tree;
     struct buf json;
-    bool rejudge; /* set by the caller: the rows' to_ids may be outdated, so each attribute's verdict is asked for */
-    bool failed;  /* out of memory */
+    struct arena outers; /* of misp_query_outers */
+    bool rejudge;        /* set by the caller: the rows' to_ids may be outdated, so each attribute's verdict is asked for */
+    bool failed;         /* out of memory */
     /* The attribute that search_attribute last accepted; valid until `offer` is used again. */
     struct misp_written attribute;
     char uuid[UUID_CHARS + 1];

@@ -89,12 +89,14 @@ void query_page_pump(struct engine *engine, struct client *client);
 void query_page_end(struct client *client);
 void query_left(struct engine *engine, struct client *client);
 
-/* verdict_ask.c: the verdict on a text that may be read as any of these values. */
+/* verdict_ask.c: adds the reports of a text that may be read as any of these values. */
 void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out);
-/* Ends the reply to a search that found `found` objects, and sends the verdict on the searched value. `values` are
-   the possible interpretations of the text that was searched for. */
-void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values,
-                  size_t count);
+/* Then completes the verdict by what covers the value. `out` gets the cover that decides; its kind is 0 if none does. */
+struct cover {
+    struct observable value;
+    uint8_t room[ITEM_VALUE_BYTES_MAX];
+};
+void verdict_of_covers(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict, struct cover *out);
 
 /* texts.c: runs one step of a full-text search (node/engine/ledger/ledger_scan.h). Sends the matching objects, then the step's
    counts. */

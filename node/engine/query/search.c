@@ -2,6 +2,7 @@
 
 #include "node/control/requests_console.h"
 #include "node/control/requests_objects.h"
+#include "node/control/verdict_told.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/ledger/ledger_scan.h"
 #include "node/engine/query/query.h"
@@ -70,7 +71,8 @@ static uint64_t turn_take(struct engine *engine, struct client *client, const st
     reply->before = walk.before;
     reply->active = !walk.done;
     if (walk.done && reply->kind == SEARCH_ID) (void)server_counts(client, client->tag, &reply->count, 1);
-    if (walk.done && reply->kind != SEARCH_ID) verdict_done(&reader, client, reply->count, terms->list, terms->count);
+    const struct told_verdict told = {reply->count, .verdict = reply->count > 0 ? reply->verdict : (struct value_verdict){0}};
+    if (walk.done && reply->kind != SEARCH_ID) server_record(client, FRAME_ANSWER_DONE, client->tag, told_verdict_schema(), &told);
     return shown;
 }
 
@@ -88,10 +90,25 @@ void search_pump(struct engine *engine, struct client *client) {
     if (!reply->active) search_left(engine, client);
 }
 
-static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, const struct terms *terms) {
+/* A text that somebody typed has several readings, and also finds the objects of the cover that decides its verdict. A program that
+   asks for one stored value gets only that. */
+static void verdict_make(struct engine *engine, struct client *client, struct terms *terms, struct cover *cover) {
+    struct search_reply *reply = search_reply_of(client);
+    struct verdict_reader reader;
+    verdict_reader_of(&reader, engine, &client->principal);
+    if (reply->found.count > 0) verdict_of_readings(&reader, terms->list, terms->count, &reply->verdict);
+    verdict_of_covers(&reader, terms->list[0], &reply->verdict, cover);
+    if (cover->value.kind == 0 || terms->count == 1 || terms->count == LEDGER_MEANINGS_MAX) return;
+    terms->list[terms->count++] = cover->value;
+    (void)!found_add(&reply->found, engine, cover->value); /* the reply ends in a read that has failed */
+}
+
+static enum err begin(struct engine *engine, struct client *client, const struct frame *frame, struct terms *terms) {
     struct search_reply *reply = search_reply_of(client);
     enum err err = OK;
     for (size_t i = 0; i < terms->count && err != ERR_MEMORY; i++) err = found_add(&reply->found, engine, terms->list[i]);
+    struct cover cover;
+    if (reply->kind != SEARCH_ID && terms->count > 0) verdict_make(engine, client, terms, &cover);
     server_later(client, frame->tag, NULL);
     ledger_tell(engine, client, terms, turn_take(engine, client, terms));
     if (reply->active) reply->term_count = observables_list(&reply->terms, terms->list, terms->count).count;

@@ -3,6 +3,7 @@
 #ifndef NODE_QUERY_SEARCH_H
 #define NODE_QUERY_SEARCH_H
 
+#include "node/assess/verdict.h"
 #include "node/control/bodies.h"
 #include "node/engine/objects/walk.h"
 #include "node/engine/runtime/state.h"
@@ -18,6 +19,7 @@ struct search_reply {
     bool author_named;
     uint8_t author[AGENCY_ID_BYTES];
     struct found found;
+    struct value_verdict verdict;
     uint64_t after, before; /* the cursors that are left */
     uint64_t count;         /* of the objects so far; the console is sent only the newest */
 };

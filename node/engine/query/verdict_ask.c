@@ -1,4 +1,5 @@
-/* Requests for the verdict on one value. */
+/* The verdict on a value that somebody asks about, for `search`, the console and the API: what the exports do to it. They also hit a
+   value through a *cover*: a domain above a name, a URL's host, or the same URL without its query. */
 #include "node/control/bodies.h"
 #include "node/control/requests_objects.h"
 #include "node/control/verdict_told.h"
@@ -8,20 +9,23 @@
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/url_form.h"
 
 #include <stdio.h>
 #include <string.h>
 
+static void detail_set(struct value_verdict *verdict, const char *words, struct observable wider) {
+    struct buf text = {0};
+    observable_text(&text, wider);
+    if (!text.failed) snprintf(verdict->detail, sizeof verdict->detail, "%s %.*s", words, (int)text.size, (const char *)text.data);
+    buf_free(&text);
+}
+
 /* If the wider value is blocked, names it in the verdict's detail. */
 static void wider_note(struct verdict_reader *reader, struct observable wider, struct value_verdict *verdict) {
     struct value_verdict around = {0};
-    struct buf text = {0};
     verdict_of_value(reader, wider, &around);
-    if (around.reason != VERDICT_REPORTED) return;
-    observable_text(&text, wider);
-    if (!text.failed)
-        snprintf(verdict->detail, sizeof verdict->detail, "still blocked as part of %.*s", (int)text.size, (const char *)text.data);
-    buf_free(&text);
+    if (around.reason == VERDICT_REPORTED) detail_set(verdict, "still blocked as part of", wider);
 }
 
 static void networks_note(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
@@ -41,28 +45,49 @@ static void networks_note(struct verdict_reader *reader, struct observable value
     walk_leave(&walk);
 }
 
-/* A value that was cleared is still hit by a blocked network around it, or by a blocked parent domain. The verdict says so. */
-static void cleared_check(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict) {
+static bool is_cleared(const struct value_verdict *verdict) {
+    return verdict_word_of(verdict->reason) == VERDICT_HARMLESS || verdict->reason == VERDICT_OWN_REVOKED;
+}
+
+/* A value that was cleared keeps its verdict, which says that the cover still hits it. Any other takes a stronger alarm over. */
+static void cover_add(struct verdict_reader *reader, struct observable wider, struct value_verdict *verdict, struct cover *out) {
+    struct value_verdict around = {0};
+    if (verdict->reason == VERDICT_REPORTED || wider.value.size > sizeof out->room) return;
+    if (is_cleared(verdict)) {
+        if (!verdict->detail[0]) wider_note(reader, wider, verdict);
+        return;
+    }
+    verdict_of_value(reader, wider, &around);
+    if (!verdict_alarms(around.reason) || verdict_word_of(around.reason) <= verdict_word_of(verdict->reason)) return;
+    verdict_add(verdict, around.reason, around.detail);
+    if (!around.detail[0]) detail_set(verdict, "as part of", wider);
+    out->value = (struct observable){wider.kind, bytes_of(memcpy(out->room, wider.value.data, wider.value.size), wider.value.size)};
+}
+
+void verdict_of_covers(struct verdict_reader *reader, struct observable value, struct value_verdict *verdict, struct cover *out) {
+    struct url_comparable url;
     const uint8_t *dot;
-    if (verdict_word_of(verdict->reason) != VERDICT_HARMLESS && verdict->reason != VERDICT_OWN_REVOKED) return;
-    if (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6) networks_note(reader, value, verdict);
-    while (value.kind == OBSERVABLE_DOMAIN && !verdict->detail[0] && (dot = memchr(value.value.data, '.', value.value.size))) {
+    out->value = (struct observable){0};
+    if (is_cleared(verdict) && (value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6))
+        networks_note(reader, value, verdict);
+    if (value.kind == OBSERVABLE_URL && url_comparable(&url, value.value)) {
+        url_fold(&url);
+        const uint8_t *query = memchr(url.text.data, '?', url.text.size);
+        if (query)
+            cover_add(reader, (struct observable){OBSERVABLE_URL, bytes_of(url.text.data, (size_t)(query - url.text.data))},
+                      verdict, out);
+        value = url.site;
+        cover_add(reader, value, verdict, out);
+    }
+    while (value.kind == OBSERVABLE_DOMAIN && (dot = memchr(value.value.data, '.', value.value.size))) {
         value.value = bytes_of(dot + 1, (size_t)(value.value.data + value.value.size - dot - 1));
-        wider_note(reader, value, verdict);
+        if (memchr(value.value.data, '.', value.value.size)) cover_add(reader, value, verdict, out);
     }
 }
 
 void verdict_of_readings(struct verdict_reader *reader, const struct observable *values, size_t count, struct value_verdict *out) {
     for (size_t i = 0; i < count; i++)
         if (values[i].kind != 0) verdict_of_value(reader, values[i], out);
-    for (size_t i = 0; i < count; i++) cleared_check(reader, values[i], out);
-}
-
-void verdict_done(struct verdict_reader *reader, struct client *client, uint64_t found, const struct observable *values,
-                  size_t count) {
-    struct told_verdict told = {.count = found};
-    if (found > 0) verdict_of_readings(reader, values, count, &told.verdict);
-    server_record(client, FRAME_ANSWER_DONE, client->tag, told_verdict_schema(), &told);
 }
 
 enum err verdict_ask(struct engine *engine, struct client *client, const struct frame *frame) {
@@ -70,6 +95,7 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
     struct observable values[LEDGER_MEANINGS_MAX];
     struct verdict_reader reader;
     struct told_verdict told = {0};
+    struct cover cover;
     size_t count;
     const enum err err = ledger_asked_take(values, &count, client, &ask->values);
     if (err != OK) return err;
@@ -81,12 +107,12 @@ enum err verdict_ask(struct engine *engine, struct client *client, const struct 
         if (values[i].kind == 0) continue;
         ledger_access_asked(engine, client, (uint8_t)values[i].kind, values[i].value);
         verdict_of_value(&reader, values[i], &one);
-        cleared_check(&reader, values[i], &one);
+        verdict_of_covers(&reader, values[i], &one, &cover);
         told.count += one.reason != VERDICT_UNREPORTED;
         told.verdict.reasons |= one.reasons;
         if (one.reason <= told.verdict.reason) continue;
         verdict_add(&told.verdict, one.reason, one.detail);
-        told.score = value_score(&reader.sight, values[i]);
+        told.score = value_score(&reader.sight, cover.value.kind ? cover.value : values[i]);
     }
     ledger_client_of(client)->look.shown += told.count;
     server_record(client, FRAME_ANSWER_DONE, frame->tag, told_verdict_schema(), &told);

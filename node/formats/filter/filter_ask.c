@@ -1,5 +1,7 @@
 #include "node/formats/filter/filter_tree.h"
 
+#include "node/formats/values/within.h"
+
 #include <ctype.h>
 #include <string.h>
 #include <strings.h>
@@ -173,6 +175,7 @@ static bool fits(struct question *question, const struct filter_node *node, cons
     case FILTER_BEFORE: return changed < value->number;
     case FILTER_REVOKED: return item->revoked == (value->number != 0);
     case FILTER_VALUE: return item_value_like(item, value);
+    case FILTER_WITHIN: return within_item(item, value->observables[0]);
     case FILTER_FIELD_COUNT: break;
     }
     return false;

@@ -2,6 +2,7 @@
 
 #include "node/base/fields.h"
 #include "node/formats/text/when.h"
+#include "node/formats/values/within.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -37,6 +38,7 @@ static const struct {
     [FILTER_REVOKED] = {"revoked", " ", SAME},
     [FILTER_VALUE] = {"value", " values ioc indicator ", TEXTS},
     [FILTER_PATTERN] = {"pattern", " patterns ", SAME},
+    [FILTER_WITHIN] = {"within", " below inside ", SAME},
 };
 
 const char *filter_field_name(enum filter_field field) { return fields[field].name; }
@@ -181,9 +183,7 @@ static bool value_read(struct filter_value *out, enum filter_sign sign, struct b
     if (sign == SIGN_LIKE || sign == SIGN_UNLIKE) return text.size > 0 && small_letters(out, text, arena);
     if (!quoted && text.size > 2 && text.data[0] == '*' && text.data[1] == '.') {
         struct observable domain;
-        const char *why;
-        struct bytes rest = bytes_of(text.data + 2, text.size - 2);
-        if (observable_normalise(&domain, OBSERVABLE_DOMAIN, rest, arena, &why) != OK) return false;
+        if (!within_read(&domain, text, arena)) return false;
         uint8_t *dotted = arena_take(arena, domain.value.size + 1);
         if (!dotted) return false;
         dotted[0] = '.';
@@ -196,6 +196,13 @@ static bool value_read(struct filter_value *out, enum filter_sign sign, struct b
     struct bytes copy = arena_copy(arena, text); /* the observables found are views into this copy */
     out->observable_count = observable_guess_named(out->observables, copy, arena);
     return out->observable_count > 0;
+}
+
+static bool outer_read(struct filter_value *out, struct bytes text, struct arena *arena) {
+    const char *why;
+    out->observable_count = 1;
+    return within_read(out->observables, text, arena) ||
+           observable_normalise(out->observables, OBSERVABLE_DOMAIN, text, arena, &why) == OK;
 }
 
 #define MOMENTS "a time such as 2026-05-12T08:17:27Z, or a day such as 2026-05-12; for a span write age < 7d"
@@ -222,6 +229,7 @@ static const char *const possible_values[FILTER_FIELD_COUNT] = {
     [FILTER_VALUE] =
         "a value, *.example.com for all names below one, a network such as 192.0.2.0/24; a * elsewhere needs ~, or quotes",
     [FILTER_PATTERN] = "a STIX pattern in quotes, such as \"[ipv4-addr:value ISSUBSET '192.0.2.0/24']\"",
+    [FILTER_WITHIN] = "a domain or a network",
 };
 
 bool filter_value_read(struct filter_value *out, enum filter_field field, enum filter_sign sign, struct bytes text, bool quoted,
@@ -243,6 +251,7 @@ bool filter_value_read(struct filter_value *out, enum filter_field field, enum f
     case FILTER_REVOKED: return revoked_read(out, text);
     case FILTER_PATTERN: return (out->pattern = filter_pattern_new(arena_copy(arena, text))) != NULL;
     case FILTER_VALUE: return value_read(out, sign, text, quoted, arena);
+    case FILTER_WITHIN: return outer_read(out, arena_copy(arena, text), arena);
     case FILTER_ID:
         if (sign == SIGN_LIKE || sign == SIGN_UNLIKE) return text.size > 0 && small_letters(out, text, arena);
         out->text = arena_copy(arena, text);

@@ -6,6 +6,8 @@
 #include "node/base/moment.h"
 #include "node/base/texts.h"
 #include "node/formats/json/json_out.h"
+#include "node/formats/values/observable.h"
+#include "node/formats/values/within.h"
 
 #include <ctype.h>
 #include <stdio.h>
@@ -232,6 +234,25 @@ static bool has_wildcard(struct bytes text) {
     return false;
 }
 
+/* Gives a network or *.name the spelling that misp_query_outers has for it. False: out of memory. */
+static bool inside_read(struct misp_query *query, struct misp_term *term) {
+    struct observable outer;
+    struct buf text = {0};
+    const bool possible = term->text.data[0] == '*' || memchr(term->text.data, '/', term->text.size);
+    if (!possible || !within_read(&outer, term->text, &query->tree.arena)) return true;
+    if (outer.kind == OBSERVABLE_DOMAIN)
+        query->starred = true;
+    else
+        query->prefixes[outer.kind == OBSERVABLE_IPV6][outer.value.data[outer.value.size - 1]] = true;
+    if (outer.kind == OBSERVABLE_DOMAIN) buf_put_text(&text, "*.");
+    observable_text(&text, outer);
+    term->text = arena_copy(&query->tree.arena, bytes_of_buf(&text));
+    term->inside = true;
+    const bool good = !text.failed && term->text.size == text.size;
+    buf_free(&text);
+    return good;
+}
+
 static enum err term_add(const struct reading *reading, struct misp_term term) {
     struct misp_query *query = reading->query;
     const bool literal = query->kind == MISP_QUERY_SIGHTING || bytes_equal_text(reading->name, EXACT_VALUE);
@@ -248,6 +269,7 @@ static enum err term_add(const struct reading *reading, struct misp_term term) {
     const bool tag = term.filter == MISP_FILTER_TAGS || term.filter == MISP_FILTER_EVENT_TAGS;
     if (tag && is_word(term.text, "tlp:white")) term.text = bytes_of_text("tlp:clear");
     term.wildcard = !literal && has_wildcard(term.text);
+    if (term.filter == MISP_FILTER_VALUE && !literal && !term.wildcard && !inside_read(query, &term)) return ERR_MEMORY;
     size_t wildcards = term.wildcard;
     for (size_t i = 0; term.wildcard && i < query->term_count; i++) wildcards += query->terms[i].wildcard;
     if (wildcards > WILDCARD_TERMS_MAX) return refuse(reading, "at most 32 terms of a request may have a wildcard");
@@ -258,13 +280,16 @@ static enum err term_add(const struct reading *reading, struct misp_term term) {
     return OK;
 }
 
-/* MISP reads "a&&b" as a list, and zeekjs-misp joins types by commas. A value is never split: a URL may contain either. */
+/* MISP reads "a&&b" as a list, and zeekjs-misp joins types by commas. A URL or a command line may contain either, and stays whole. */
 static enum err joined_read(const struct reading *reading, const struct jsontree_node *node, struct misp_term term) {
     struct bytes rest = has_text(node) ? node->text : bytes_of(NULL, 0);
     const char *joint = term.filter == MISP_FILTER_TYPE && rest.size > 0 && memchr(rest.data, ',', rest.size) ? "," : "&&";
+    const bool whole = rest.size == 0 || (term.filter == MISP_FILTER_VALUE &&
+                                          (reading->query->kind == MISP_QUERY_SIGHTING ||
+                                           bytes_equal_text(reading->name, EXACT_VALUE) || memchr(rest.data, ' ', rest.size) ||
+                                           memchr(rest.data, '?', rest.size) || memmem(rest.data, rest.size, "://", 3)));
     for (;;) {
-        const uint8_t *end =
-            term.filter != MISP_FILTER_VALUE && rest.size > 0 ? memmem(rest.data, rest.size, joint, strlen(joint)) : NULL;
+        const uint8_t *end = !whole && rest.size > 0 ? memmem(rest.data, rest.size, joint, strlen(joint)) : NULL;
         term.text = end ? bytes_of(rest.data, (size_t)(end - rest.data)) : rest;
         const enum err err = term_add(reading, term);
         if (err != OK || !end) return err;

@@ -3,6 +3,7 @@
 #ifndef NODE_MISP_QUERY_H
 #define NODE_MISP_QUERY_H
 
+#include "gossip/records/item.h"
 #include "node/formats/json/jsontree.h"
 
 #define MISP_QUERY_BYTES_MAX (1024 * 1024)
@@ -31,6 +32,7 @@ enum misp_term_use { MISP_TERM_OR, MISP_TERM_AND, MISP_TERM_NOT };
 struct misp_term {
     enum misp_filter filter;
     enum misp_term_use use;
+    bool inside;   /* a network or *.name, in its normal form */
     bool wildcard; /* each % in the text stands for any characters */
     struct bytes text;
     size_t alike; /* how many of the terms right behind it match the same texts, in the same use */
@@ -60,6 +62,8 @@ struct misp_query {
     enum misp_accepts to_ids, published, deleted;
     uint64_t page, limit; /* which page of the results is wanted, counted from 1, and the results per page; limit 0: all results */
     bool by_time;         /* the order is by timestamp, oldest first */
+    /* What terms for values ask for the inside of: *.name, and networks, as a flag for IPv4 and IPv6 and each prefix length. */
+    bool starred, prefixes[2][128];
     bool event_tags, warninglist, metadata;
     bool as_text;         /* the answer is a list of values, one a line */
     uint64_t fingerprint; /* a hash of a query with a limit, equal for queries that differ only in `page` */
@@ -87,6 +91,10 @@ static inline bool misp_query_has(const struct misp_query *query, enum misp_filt
 /* True if an attribute or event with these texts (its values, say) passes this filter of the query. Case is ignored. A filter
    without search terms passes everything. */
 bool misp_query_passes(const struct misp_query *query, enum misp_filter filter, const struct bytes *texts, size_t count);
+/* Visits the texts by which a term of the query could ask for the inside of something that has this value. They are in `arena`.
+   False: out of memory. */
+bool misp_query_outers(const struct misp_query *query, struct observable value, struct arena *arena,
+                       void (*visit)(void *, struct bytes), void *context) MUST_USE;
 /* True if the query can match only values that it spells out in full, so that looking these up in the store's index finds all
    results. */
 bool misp_query_indexed(const struct misp_query *query);

@@ -1,7 +1,10 @@
 /* misp_query_match: tests texts against the terms of a query. The terms are sorted, so that a text costs a binary search, however
    many there are. */
 #include "crypto/bisect.h"
+#include "node/base/fields.h"
 #include "node/formats/misp/misp_query.h"
+#include "node/formats/values/address.h"
+#include "node/formats/values/valueset.h"
 
 #include <ctype.h>
 #include <stdlib.h>
@@ -83,12 +86,40 @@ bool misp_query_passes(const struct misp_query *query, enum misp_filter filter, 
     return has_one;
 }
 
+bool misp_query_outers(const struct misp_query *query, struct observable value, struct arena *arena,
+                       void (*visit)(void *, struct bytes), void *context) {
+    const bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
+    const size_t bytes = value.value.size - 1;
+    for (unsigned bits = 0; address && bits <= value.value.data[bytes] && bits < 8 * bytes; bits++) {
+        uint8_t network[ADDRESS_IPV6_BYTES] = {0};
+        if (!query->prefixes[value.kind == OBSERVABLE_IPV6][bits]) continue;
+        char *text = (char *)arena_take(arena, ADDRESS_TEXT_BYTES);
+        if (!text) return false;
+        memcpy(network, value.value.data, bits / 8 + 1);
+        network[bits / 8] &= (uint8_t)(0xff00 >> bits % 8);
+        network[bytes] = (uint8_t)bits;
+        address_text(text, bytes_of(network, bytes + 1));
+        visit(context, bytes_of_text(text));
+    }
+    if (!query->starred || (value.kind != OBSERVABLE_DOMAIN && value.kind != OBSERVABLE_URL)) return true;
+    for (struct bytes name = value.kind == OBSERVABLE_URL ? valueset_url_host(value.value) : value.value; name.size > 0;
+         fields_split(&name, '.')) {
+        uint8_t *text = arena_take(arena, name.size + 2);
+        if (!text) return false;
+        text[0] = '*';
+        text[1] = '.';
+        memcpy(text + 2, name.data, name.size);
+        visit(context, bytes_of(text, name.size + 2));
+    }
+    return true;
+}
+
 bool misp_query_indexed(const struct misp_query *query) {
     bool any = false;
     for (size_t i = 0; i < query->term_count; i++) {
         const struct misp_term *term = &query->terms[i];
         if (term->filter != MISP_FILTER_VALUE || term->use == MISP_TERM_NOT) continue;
-        if (term->wildcard) return false;
+        if (term->wildcard || term->inside) return false;
         any = true;
     }
     return any;

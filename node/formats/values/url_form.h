@@ -40,7 +40,7 @@ struct url_comparable {
    no valid host or port, or is longer than a value may be. */
 bool url_comparable(struct url_comparable *out, struct bytes url) MUST_USE;
 
-/* Undoes the escapes on which clients differ, those of quotes, braces and the like. Only `text` is valid afterwards. */
+/* Undoes the escapes on which clients differ, those of quotes, braces and the like. `request` is not valid afterwards. */
 void url_fold(struct url_comparable *url);
 
 /* Reads a host as browsers read an IPv4 address: one to four numbers, each decimal, octal (0...) or hexadecimal (0x...). */

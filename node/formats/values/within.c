@@ -9,6 +9,16 @@ static unsigned prefix_of(struct observable address) { return address.value.data
 
 bool within_network(struct observable value) { return is_address(value) && prefix_of(value) < 8 * (value.value.size - 1); }
 
+bool within_read(struct observable *out, struct bytes text, struct arena *arena) {
+    const char *why;
+    while (text.size > 0 && text.data[0] <= ' ') text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && text.data[text.size - 1] <= ' ') text.size--;
+    text = text.size > 0 && text.data[0] == '*' ? observable_refang(text, arena) : text;
+    if (text.size > 2 && memcmp(text.data, "*.", 2) == 0)
+        return observable_normalise(out, OBSERVABLE_DOMAIN, bytes_of(text.data + 2, text.size - 2), arena, &why) == OK;
+    return observable_of_list(out, text, arena, &why) == OK && within_network(*out);
+}
+
 static bool below(struct observable value, struct bytes domain) {
     const struct bytes name = value.kind == OBSERVABLE_URL ? valueset_url_host(value.value) : value.value;
     if ((value.kind != OBSERVABLE_URL && value.kind != OBSERVABLE_DOMAIN) || name.size < domain.size) return false;
@@ -30,6 +40,15 @@ bool within_item(const struct item *item, struct observable outer) {
     return false;
 }
 
+bool within_only(const struct item *item, struct observable outer) {
+    for (size_t i = 0; i < item->observable_count; i++) {
+        const struct observable value = item->observables[i];
+        if (value.kind == outer.kind && (is_address(outer) ? within(outer, value) : bytes_equal(value.value, outer.value)))
+            return false;
+    }
+    return within_item(item, outer);
+}
+
 bool within_url_host(const struct item *item, struct observable network) {
     uint8_t address[ADDRESS_IPV6_BYTES] = {0};
     const struct observable inner = {network.kind, bytes_of(address, network.value.size)};
@@ -44,8 +63,6 @@ bool within_url_host(const struct item *item, struct observable network) {
 }
 
 void within_filter(struct buf *out, struct observable outer) {
-    const bool domain = outer.kind == OBSERVABLE_DOMAIN;
-    buf_put_text(out, domain ? "value ~ *" : "value = ");
+    buf_put_text(out, outer.kind == OBSERVABLE_DOMAIN ? "within = " : "value = ");
     observable_text(out, outer);
-    buf_put_text(out, domain ? "*" : "");
 }

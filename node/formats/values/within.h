@@ -1,9 +1,12 @@
-/* within: tests whether one value lies inside another: an address or network in a network, or a name or URL below a domain. The
-   store's index has only keyed hashes and cannot answer this, so such a search reads all objects through a filter. Pure. */
+/* within: tests whether one value lies inside another: an address or network in a network, or a name or URL below a domain. Pure. */
 #ifndef NODE_WITHIN_H
 #define NODE_WITHIN_H
 
 #include "gossip/records/item.h"
+#include "node/formats/text/arena.h"
+
+/* Does the text ask for all that is inside something: a network, or "*.name" for the domain `name`? Every door reads it so. */
+bool within_read(struct observable *out, struct bytes text, struct arena *arena) MUST_USE;
 
 /* True if the value is a network of more than one address. */
 bool within_network(struct observable value);
@@ -13,6 +16,9 @@ bool within(struct observable inner, struct observable outer);
 
 /* True if the item has a value that equals `outer`, a network or domain, or lies inside it. */
 bool within_item(const struct item *item, struct observable outer);
+
+/* The same, for an item that a search for `outer` itself does not find. */
+bool within_only(const struct item *item, struct observable outer);
 
 /* Has the item a URL whose host is an address inside this network? */
 bool within_url_host(const struct item *item, struct observable network);

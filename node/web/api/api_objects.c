@@ -6,6 +6,7 @@
 #include "node/control/verdict_told.h"
 #include "node/formats/markings/conditions.h"
 #include "node/formats/stix/title.h"
+#include "node/formats/values/within.h"
 #include "node/web/api/api_table.h"
 
 #include <inttypes.h>
@@ -13,6 +14,7 @@
 #include <stdlib.h>
 
 #define PAGE_BYTES (8 * 1024 * 1024) /* a page ends with the object that passes this size */
+#define SEARCH_MAX 200               /* objects */
 #define STEPS_MS   150               /* or when it has searched for so long */
 
 static const struct api_field sightings_fields[] = {
@@ -51,6 +53,7 @@ struct page {
     struct answer_reader reader;
     uint64_t count, last; /* the cursor of the last object */
     bool full;
+    struct observable outer; /* if set, only what a search for this network or domain does not find is listed */
 };
 
 static bool is_object(const struct answer *answer) {
@@ -90,6 +93,7 @@ static void object_put(struct json_out *json, const struct answer *answer) {
 static enum err object_take(void *context, const struct frame *frame) {
     struct page *page = context;
     if (frame->type != FRAME_ANSWER_OBJECT || answer_read(&page->reader, frame->body) != OK) return ERR_INTERNAL;
+    if (page->outer.kind != 0 && !within_only(&page->reader.answer.item, page->outer)) return OK;
     page->full = page->json.out->size > PAGE_BYTES;
     if (page->full) return OK;
     object_put(&page->json, &page->reader.answer);
@@ -124,20 +128,26 @@ static void page_end(struct page *page, uint64_t next, bool incomplete) {
     free(page);
 }
 
-void api_objects_newest(struct api_call *call, struct bytes filter) {
-    const uint64_t until_ms = clock_monotonic_ms() + STEPS_MS, limit = api_number(call, "limit");
-    uint64_t told[2] = {0, api_number(call, "cursor")}; /* how many were looked at; where to go on */
-    struct page *page = page_begin(call);
-    if (!page) return;
+/* Adds objects from before the cursor on, until the page has `limit` or the time is over. Returns where to go on; 0: nothing is left. */
+static uint64_t newest_add(struct api_call *call, struct page *page, struct ask_newest ask, uint64_t until_ms) {
+    const uint64_t limit = ask.limit;
+    uint64_t told[2] = {0}; /* how many were looked at; where to go on */
     do {
-        const struct ask_newest ask = {told[1], 0, limit - page->count, filter, api_text(call, "words")};
+        ask.limit = limit - page->count;
         if (!api_ask(call, QUESTION_OF(LOOK, ask_newest, &ask, .part = object_take, .context = page))) break;
         if (!told_counts_read(told, 2, bytes_of_buf(&call->done))) (void)api_failed(call, &(struct link_end){.err = ERR_INTERNAL});
+        ask.before = told[1];
     } while (call->status == 0 && told[1] != 0 && !page->full && page->count < limit && clock_monotonic_ms() < until_ms);
-    page_end(page, page->full ? page->last : told[1], false);
+    return page->full ? page->last : told[1];
 }
 
-void api_objects_with(struct api_call *call, const struct observable *values, size_t count) {
+void api_objects_newest(struct api_call *call, struct bytes filter) {
+    const struct ask_newest ask = {api_number(call, "cursor"), 0, api_number(call, "limit"), filter, api_text(call, "words")};
+    struct page *page = page_begin(call);
+    if (page) page_end(page, newest_add(call, page, ask, clock_monotonic_ms() + STEPS_MS), false);
+}
+
+void api_objects_with(struct api_call *call, const struct observable *values, size_t count, struct observable outer) {
     struct told_verdict told = {0};
     struct buf list = {0};
     struct page *page = page_begin(call);
@@ -146,6 +156,13 @@ void api_objects_with(struct api_call *call, const struct observable *values, si
     if (api_ask(call, QUESTION_OF(LOOK, ask_look, &ask, .part = object_take, .context = page, TOLD(told_verdict, &told))) &&
         page->count == 0 && count == 1 && values->kind == 0)
         (void)api_refuse(call, MHD_HTTP_NOT_FOUND, "object.unknown", WITH(id, values->value));
-    page_end(page, 0, told.count > page->count);
+    bool incomplete = told.count > page->count || (outer.kind != 0 && page->count >= SEARCH_MAX);
+    if (call->status == 0 && outer.kind != 0 && !incomplete) {
+        buf_clear(&list);
+        within_filter(&list, page->outer = outer);
+        const struct ask_newest inside = {.limit = SEARCH_MAX, .filter = bytes_of_buf(&list), .words = bytes_of_text("")};
+        incomplete = list.failed || newest_add(call, page, inside, UINT64_MAX) != 0;
+    }
+    page_end(page, 0, incomplete);
     buf_free(&list);
 }

@@ -2,6 +2,7 @@
 #include "node/control/requests_dossiers.h"
 #include "node/dossier/dossier.h"
 #include "node/formats/values/observable.h"
+#include "node/formats/values/within.h"
 #include "node/web/api/api_objects.h"
 #include "node/web/api/api_table.h"
 
@@ -114,8 +115,10 @@ static void search(struct api_call *call) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
     const size_t count = observable_guess(values, api_text(call, "value"), &arena);
+    struct observable outer;
+    if (!within_read(&outer, api_text(call, "value"), &arena)) outer = (struct observable){0};
     if (count > 0)
-        api_objects_with(call, values, count);
+        api_objects_with(call, values, count, outer);
     else
         (void)api_failed(call, &(struct link_end){.err = ERR_FORMAT, .why = "this is no value that can be searched for"});
     arena_free(&arena);
@@ -236,7 +239,8 @@ static void dossier_get(struct api_call *call) {
 
 static const struct api_operation operations[] = {
     {"look_up", "POST", "/lookups", "Look up as many as 1,000 values",
-     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict.",
+     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict, and a name or "
+     "URL that of a reported domain above it.",
      .in = &lookup_in, .out = &lookup_out, .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"]}", .make = look_up},
     {"search", "POST", "/searches", "Find the objects that have a value",
      "Lists at most 200. The value stands in the body, and so in no proxy's log.", .in = &search_in, .out = &api_object_page,

@@ -26,17 +26,6 @@ struct objects {
     struct answer_score *score; /* accumulates the value's score over the objects; null: no score is wanted */
 };
 
-/* True if the item has a value strictly inside `outer`, a network or domain, and no value that an ordinary search for `outer`
-   finds. The ordinary search already lists the items with such a value. */
-static bool only_inside(const struct item *item, struct observable outer) {
-    for (size_t i = 0; i < item->observable_count; i++) {
-        const struct observable value = item->observables[i];
-        if (value.kind == outer.kind && (within_network(outer) ? within(outer, value) : bytes_equal(value.value, outer.value)))
-            return false;
-    }
-    return within_item(item, outer);
-}
-
 static void particular_put(void *json, const struct particular *particular) {
     if (particular->kind == PARTICULAR_PERSON)
         json_out_map(json, KEY("field", "name"), KEY("value", particular->name), KEY("born", (uint64_t)particular->born));
@@ -63,7 +52,7 @@ static enum err object_take(void *context, const struct frame *frame) {
     if (frame->type != FRAME_ANSWER_OBJECT) return ERR_FORMAT;
     enum err err = answer_read(&objects->reader, frame->body);
     if (err != OK) return err;
-    if (objects->outer.kind != 0 && !only_inside(&objects->reader.answer.item, objects->outer)) return OK;
+    if (objects->outer.kind != 0 && !within_only(&objects->reader.answer.item, objects->outer)) return OK;
     /* omit further objects once the response is too large, since each may be a megabyte; the response's "found" count still
        includes them */
     if (objects->out->size > ANSWER_BYTES_MAX) return OK;
@@ -196,8 +185,8 @@ static bool filter_make(struct console_ask *ask, struct objects *objects, struct
     const char *reason;
     if (outer.size == 0) {
         buf_put(filter, console_text(ask, "filter"));
-    } else if (observable_of_list(&objects->outer, outer, arena, &reason) == OK &&
-               (objects->outer.kind == OBSERVABLE_DOMAIN || within_network(objects->outer))) {
+    } else if (within_read(&objects->outer, outer, arena) ||
+               (observable_of_list(&objects->outer, outer, arena, &reason) == OK && objects->outer.kind == OBSERVABLE_DOMAIN)) {
         within_filter(filter, objects->outer);
     } else {
         console_refuse(ask, objects->out, MHD_HTTP_BAD_REQUEST, ERR_RANGE, "within: give a network or a domain");

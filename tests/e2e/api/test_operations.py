@@ -50,7 +50,10 @@ def publishing(ours, theirs):
     must(lambda: theirs.list_dossiers(words="invoice")["items"], 30, "the partner finds its dossier")
     found = theirs.look_up(values=["phish[.]example", "5.44.7.9", "https://www.phish.example/a", "clean.example"])["items"]
     check_equal([(each["verdict"], each["reasons"], each["authors"]) for each in found],
-                [("block", ["reported"], ["a"])] * 2 + [("none", [], [])] * 2, "defanged values, and addresses in a network")
+                [("block", ["reported"], ["a"])] * 2 + [("block", ["reported"], []), ("none", [], [])],
+                "defanged values, addresses in a network, and a link below a domain")
+    inside = [theirs.search(value=value)["items"] for value in ("5.44.0.0/16", "5.44.7.0/24", "*.phish.example", "5.45.0.0/16")]
+    check_equal([len(each) for each in inside], [1, 1, 1, 0], "a search looks inside, and lists an object once")
     check(found[0]["score"] > 0 and found[2]["matches"][0]["value"] == "phish.example", "a score, and the domain above a link",
           found)
     many = ["host%d.example" % number for number in range(999)] + ["phish.example"]

@@ -207,6 +207,7 @@ static unsigned cursors_of(const struct asker *asker, enum frame_type type, cons
     case FRAME_ASK_PAGE: return 1u << 1;
     /* Element 5 is a hash over the asker's groups, whose ids are random. */
     case FRAME_ASK_TAKE: return 1u << 1 | 1u << 2 | (asker->principal.scope.count > 0 ? 1u << 5 : 0);
+    case FRAME_ASK_LISTED: return 1u << 0; /* a hash of cursors, among others */
     case FRAME_ASK_MISP_SEARCH: return 1u << 2;
     case FRAME_ASK_COMMIT: return 1u << 3;
     /* the reply to `newest` is an array of two cursors */
@@ -241,6 +242,8 @@ bool asker_ask(struct asker *asker, enum frame_type type, struct bytes body, str
             error_put(asker->world, out, frame.body);
         else if (type == FRAME_ASK_BLOCKLIST && frame.type == FRAME_ANSWER_VALUES)
             changes_put(out, frame.body);
+        else if (type == FRAME_ASK_LISTED && frame.type == FRAME_ANSWER_VALUES)
+            while (in.cursor.left > 0) value_put(asker->world, out, &in, bytes_of(NULL, 0), 0);
         else
             value_put(asker->world, out, &in, bytes_of(NULL, 0), skipped);
     } while (frame.tag != TAG || (frame.type != FRAME_ANSWER_DONE && frame.type != FRAME_ANSWER_ERROR));

@@ -75,6 +75,7 @@ uint8_t *usual_record(struct usual *usual, const struct request *request, const 
         buf_clear(&usual->lists[i]);
         usual_set(record + table->fields[i].at, &table->fields[i], principal, engine, &usual->lists[i]);
     }
+    if (request->type == FRAME_ASK_LISTED) field_text_set(record + table->fields->at, table->fields, "zeek", usual->lists);
     if (request->verb && table->fields->kind == SCHEMA_STR)
         field_text_set(record + table->fields->at, table->fields, request->verb, usual->lists);
     if (request->verb && table->fields->kind == SCHEMA_UINT)
