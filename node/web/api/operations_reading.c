@@ -126,7 +126,9 @@ static void search(struct api_call *call) {
 
 static void objects_list(struct api_call *call) { api_objects_newest(call, api_text(call, "filter")); }
 
-static void object_get(struct api_call *call) { api_objects_with(call, &(struct observable){.value = api_text(call, "id")}, 1); }
+static void object_get(struct api_call *call) {
+    api_objects_with(call, &(struct observable){.value = api_text(call, "id")}, 1, (struct observable){0});
+}
 
 /* --- dossiers --- */
 
@@ -239,8 +241,7 @@ static void dossier_get(struct api_call *call) {
 
 static const struct api_operation operations[] = {
     {"look_up", "POST", "/lookups", "Look up as many as 1,000 values",
-     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict, and a name or "
-     "URL that of a reported domain above it.",
+     "Gives each value's verdict, score and reasons. An address in a reported network has that network's verdict.",
      .in = &lookup_in, .out = &lookup_out, .example = "{\"values\":[\"evil.example\",\"198.51.100.7\"]}", .make = look_up},
     {"search", "POST", "/searches", "Find the objects that have a value",
      "Lists at most 200. The value stands in the body, and so in no proxy's log.", .in = &search_in, .out = &api_object_page,

@@ -62,4 +62,9 @@ ACCEPTED: dict[tuple[str, str, str], str] = {
         "--recall-missing on a plain list is a usage error now.",
     ("clusters/test_follow", "lines_stand_alone", "UTF-16 is refused as a whole"):
         "A stream with a byte order mark is read now.",
+    ("test_match", "logs", "who asks for a name below it hears of the listed one"):
+        "`search` shows the domain's report and verdict now, in place of a hint.",
+    ("test_match", "logs", "which is another one"): "A name below a reported domain is found now, as by `match`.",
+    ("api/test_operations", "every_operation", "defanged values, and addresses in a network"):
+        "A link below a blocked domain has the verdict `block` now.",
 }
