@@ -57,7 +57,8 @@ enum err store_mend(struct store *store, const struct damage *found) {
     if (err == OK && damage_in(found, ROCKS_FAMILY_COUNT)) err = rocks_list_renew(&store->rocks, store->why);
     if (err == OK && damage_in(found, ROCKS_DEFAULT)) err = summaries_drop(store);
     if (err == OK && damage_in(found, ROCKS_INDEX)) err = store_index_rebuild(store, NULL, NULL);
-    if (damage_in(found, ROCKS_DEFAULT) || damage_in(found, ROCKS_INDEX)) store->stretch_changed = 1;
+    if (damage_in(found, ROCKS_DEFAULT) || damage_in(found, ROCKS_INDEX))
+        store->stretches_changed = (struct stretch_range){0, UINT64_MAX};
     if (err != ERR_BUSY) store->error = err; /* half an index would answer "not found" */
     return err;
 }

@@ -10,7 +10,7 @@
 #include "node/store/manifest.h"
 #include "node/store/pages.h"
 #include "node/store/read_failures.h"
-#include "node/store/store.h"
+#include "node/store/store_stretch.h"
 
 #define STORE_RECORD_KEY_BYTES 24                             /* node id, seq: of entries, payloads and places */
 #define STORE_PLACE_BYTES      36                             /* payload size 4, the key that it is locked with 32 */
@@ -51,7 +51,7 @@ struct usage_rows {
 };
 
 struct store {
-    uint64_t stretch_changed; /* for store_stretch_changed, plus one */
+    struct stretch_range stretches_changed;
     struct rocks rocks;
     struct keyring *vault;
     struct pages *pages;
@@ -103,6 +103,7 @@ struct store_batch {
     size_t term_count;
     size_t term_capacity;
     size_t bytes;
+    uint64_t page_bytes; /* of its new pages, when they are open */
     struct usage_rows usage;
     uint8_t page_node_id[NODE_ID_BYTES]; /* the author of the last page added, and so of the terms that follow */
     size_t terms_deleted;                /* since the last page was changed: they belong to the next one */

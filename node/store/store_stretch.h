@@ -17,7 +17,10 @@ struct stretch_part {
 void store_batch_stretch(struct store_batch *batch, struct stretch_part place, struct bytes data);
 /* Appends the part. ERR_NOT_FOUND, ERR_CORRUPT. */
 enum err store_stretch(struct store *store, struct stretch_part place, struct buf *out) MUST_USE;
-/* True if a batch has erased the parts of a stretch since the last call. `stretch` is the first such stretch. */
-bool store_stretch_changed(struct store *store, uint64_t *stretch);
+/* The stretches whose parts a batch has erased since the last call lie in this range. Zeros: there are none. */
+struct stretch_range {
+    uint64_t first, end;
+};
+struct stretch_range store_stretches_changed(struct store *store);
 
 #endif

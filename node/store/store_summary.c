@@ -88,10 +88,10 @@ enum err store_stretch(struct store *store, struct stretch_part place, struct bu
     return sealed_get(store, part_key_of(raw, place), out);
 }
 
-bool store_stretch_changed(struct store *store, uint64_t *stretch) {
-    *stretch = store->stretch_changed - 1;
-    store->stretch_changed = 0;
-    return *stretch != UINT64_MAX;
+struct stretch_range store_stretches_changed(struct store *store) {
+    const struct stretch_range changed = store->stretches_changed;
+    store->stretches_changed = (struct stretch_range){0};
+    return changed;
 }
 
 static void erase(struct store_batch *batch, struct bytes key) {
@@ -108,7 +108,9 @@ void store_batch_summaries_erase(struct store_batch *batch, const struct page_he
     for (uint64_t stretch = head->cursor / STORE_STRETCH_CURSORS; stretch <= last / STORE_STRETCH_CURSORS; stretch++) {
         if (batch->stretch_erased == stretch + 1) continue;
         batch->stretch_erased = stretch + 1;
-        if (stretch < batch->store->stretch_changed - 1) batch->store->stretch_changed = stretch + 1;
+        struct stretch_range *changed = &batch->store->stretches_changed;
+        if (changed->end == 0 || stretch < changed->first) changed->first = stretch;
+        if (stretch >= changed->end) changed->end = stretch + 1;
         for (unsigned part = 0; part < STORE_STRETCH_PARTS; part++)
             erase(batch, part_key_of(raw, (struct stretch_part){stretch, part}));
     }

@@ -103,7 +103,8 @@ static void test_scans(void **state) {
     assert_int_equal(scan(world, "Bogdan Petresku", 9, OBJECTS), 1);
     for (unsigned i = 0; i < TEXT_INDEX_SHELVES; i++)
         assert_int_equal(store_stretch(store, (struct stretch_part){0, i}, &part), OK);
-    assert_in_range(part.size, 4 * STORE_STRETCH_CURSORS, 4 * STORE_STRETCH_CURSORS + 4096);
+    /* Each object has a row for its id and one for its mark, and the few other words have their grams. */
+    assert_in_range(part.size, 8 * STORE_STRETCH_CURSORS, 8 * STORE_STRETCH_CURSORS + 20000);
     buf_free(&part);
     assert_of_type(world, "x-rare", 3);
     assert_of_type(world, "x-absent", 0);

@@ -4,6 +4,7 @@
 #include "crypto/units.h"
 #include "gossip/codec/schema_table.h"
 #include "node/engine/cases/case_holds.h"
+#include "node/engine/cases/case_keys.h"
 #include "node/engine/cases/cases.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/runtime/records.h"
@@ -168,6 +169,7 @@ static enum err entry_add(struct engine *engine, uint64_t number, struct bytes e
 
 static void entry_drop(struct case_rows *rows, struct store_batch *batch, struct case_entry *entry) {
     rows_drop(batch, ROW_KEY(ROW_CASE_ROW, entry->number));
+    case_keys_drop(rows, (size_t)(entry - rows->entries));
     rows->scrub = true;
     rows->losses += entry->row.kind <= CASE_ROW_RECORD && entry->row.body.size > 0;
     rows->live--;
@@ -338,6 +340,7 @@ void case_rows_free(struct engine *engine) {
     for (size_t i = 0; i < rows->count; i++) free(rows->entries[i].encoded);
     free(rows->entries);
     multimap_free(&rows->index);
+    case_keys_free(rows);
     *rows = (struct case_rows){0};
 }
 
@@ -345,6 +348,7 @@ static void compact(struct engine *engine) {
     struct case_rows *rows = case_rows_of(engine);
     size_t kept = 0;
     multimap_free(&rows->index);
+    case_keys_free(rows);
     for (size_t i = 0; i < rows->count; i++) {
         if (!rows->entries[i].encoded) continue;
         rows->entries[kept] = rows->entries[i];
@@ -356,6 +360,7 @@ static void compact(struct engine *engine) {
 void case_rows_work(struct engine *engine) {
     struct case_rows *rows = case_rows_of(engine);
     if (rows->count > 2 * rows->live + 64) compact(engine);
+    case_keys_work(engine);
     if (!rows->scrub || recalls_of(engine)->writing) return;
     struct store_batch *batch = store_batch_new(engine->store);
     /* The erased range also covers the queue of messages for the agency's other nodes, because a removed row passed through that

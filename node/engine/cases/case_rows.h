@@ -60,6 +60,8 @@ struct case_rows {
     size_t count, capacity, live;
     uint64_t next, bytes;
     struct multimap index; /* finds rows by case, kind and key; by the record that they are about; and all cases */
+    struct buf sieves;     /* case_keys.h: a pointer for each 64 entries, which may be null */
+    size_t sieved;         /* so many of them were made */
     uint64_t sums[CASE_SUMS];
     uint64_t changes, losses;
     bool scrub; /* rows were removed, and the store's files may still contain them */

@@ -2,6 +2,7 @@
 #include "node/engine/cases/case_show.h"
 
 #include "node/engine/cases/case_history.h"
+#include "node/engine/cases/case_keys.h"
 #include "node/engine/cases/case_notes.h"
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/cases/meetings.h"
@@ -317,12 +318,13 @@ enum err case_ask_records(struct engine *engine, struct client *client, const st
     enum err err = ask->name.size > 0 ? case_asked(engine, client, ask->name, &file) : OK;
     if (err == OK && ask->value.size > 0 && !case_sought_of(&sought, ask->value))
         err = server_refuse_as(client, ERR_FORMAT, "value.long", WITH(most, ITEM_VALUE_BYTES_MAX));
+    struct case_search search = {.sought = ask->value.size > 0 ? &sought : NULL,
+                                 .case_id = ask->name.size > 0 ? file.id : NULL,
+                                 .earlier = ask->earlier && client->principal.role == BY_LOGIN};
     /* Only the records that the client may see count towards the limit of one request; otherwise a short reply would reveal that
        hidden records exist. */
     for (size_t looked = 0; err == OK && looked < (ask->one ? 1 : TURN_RECORDS) && bytes < TURN_BYTES;) {
-        const uint8_t *case_id = ask->name.size > 0 ? file.id : NULL;
-        more = ask->earlier && client->principal.role == BY_LOGIN ? case_row_next_item(engine, case_id, &after, &row)
-                                                                  : case_row_next(engine, case_id, CASE_ROW_RECORD, &after, &row);
+        more = case_search_next(engine, &search, &after, &row);
         if (!more) break;
         if (!own_record_shown(engine, client, &row, &record)) continue;
         const enum subject_match match = ask->value.size > 0 ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
@@ -448,7 +450,8 @@ void case_holdings_put(struct engine *engine, struct client *client, struct buf 
     struct sight sight;
     sight_of_person(&sight, engine, &client->principal);
     const bool good = case_sought_of(&sought, subject);
-    for (uint64_t after = 0; good && records.count < SHOWN_MAX && case_row_next(engine, NULL, CASE_ROW_RECORD, &after, &row);) {
+    struct case_search search = {.sought = &sought};
+    for (uint64_t after = 0; good && records.count < SHOWN_MAX && case_search_next(engine, &search, &after, &row);) {
         const enum subject_match match =
             own_record_shown(engine, client, &row, &record) ? case_sought_in(&sought, &record.item) : SUBJECT_ABSENT;
         if (match == SUBJECT_ABSENT) continue;

@@ -79,8 +79,8 @@ bool ledger_scan_asked(struct bytes *question, const struct schema_list *values)
     return scans;
 }
 
-static uint64_t wanted_where(const void *wanted, text_key_places *places, void *context) {
-    return text_keys_where(wanted, places, context);
+static uint64_t wanted_where(void *wanted, struct text_index_stretch *stretch) {
+    return text_keys_where(wanted, text_index_places, stretch);
 }
 
 struct span_of_cursors {
@@ -109,10 +109,10 @@ enum err ledger_scan_turn(struct engine *engine, struct bytes question, struct l
     person_wanted_of(&wanted, scan->value);
     struct buf scratch = {0};
     enum err err = OK;
-    struct text_index_scan index = {.store = engine->store, .where = wanted_where, .wanted = &wanted};
-    for (size_t bytes = 0; bytes < TURN_BYTES && scan->found < TURN_FOUND;) {
+    struct text_index_scan index = {.engine = engine, .where = wanted_where, .wanted = &wanted};
+    for (size_t bytes = 0; bytes < TURN_BYTES && scan->found < TURN_FOUND && !text_index_tired(&index);) {
         struct page page;
-        cursor = text_index_skip(&index, cursor);
+        cursor = text_index_skip(&index, cursor, store_cursor_end(engine->store));
         err = store_page_from(engine->store, cursor, &page);
         if (err != OK || page.head.item_count == 0) break;
         bytes += page.plain.size + 1;

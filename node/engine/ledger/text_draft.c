@@ -37,6 +37,7 @@ struct text_draft {
     size_t waiting_count;
     struct buf waiting_text;
     uint64_t pieces[PIECE_SLOTS];
+    uint64_t grams[GRAMS]; /* the slices of each */
 };
 
 struct text_draft *text_draft_new(struct store *store) {
@@ -128,12 +129,38 @@ void text_draft_slice(struct text_draft *draft, unsigned slice) {
     draft->slice = slice;
 }
 
-uint64_t text_draft_unkeyed(const struct text_draft *draft) { return draft->unkeyed; }
+bool text_draft_crowded(const struct text_draft *draft) { return draft->unkeyed >> draft->slice & 1; }
+
+void text_draft_grams(struct text_draft *draft, struct bytes text) { grams_note(draft->grams, text, 1ull << draft->slice); }
+
+uint64_t text_draft_unkeyed(struct text_draft *draft) {
+    waiting_add(draft);
+    return draft->unkeyed;
+}
+
+static uint64_t seed_places(const struct text_draft *draft, uint64_t seed_hash) {
+    const struct seed *seed = hashtable_find(&draft->seeds, seed_hash);
+    return seed ? seed->slices : 0;
+}
+
+uint64_t text_draft_places(struct text_draft *draft, struct bytes key) {
+    unsigned gram;
+    uint64_t slices = 0;
+    waiting_add(draft);
+    if (gram_of_key(&gram, key)) return draft->grams[gram];
+    if (!text_keys_of_word(key)) return seed_places(draft, hash_of_text(draft, key));
+    const uint64_t hash = store_id_mark(draft->store, key);
+    for (size_t i = 0; i < draft->key_count; i++)
+        if (draft->keys[i].hash == hash) slices |= seed_places(draft, draft->keys[i].seed_hash);
+    return slices;
+}
 
 void text_draft_shelve(struct text_draft *draft, struct buf shelves[static TEXT_INDEX_SHELVES]) {
     waiting_add(draft);
-    for (size_t i = 0; i < draft->key_count; i++) {
-        const struct seed *seed = hashtable_find(&draft->seeds, draft->keys[i].seed_hash);
-        text_index_rows_put(shelves, draft->keys[i].hash, seed->slices);
+    for (size_t i = 0; i < draft->key_count; i++)
+        text_index_rows_put(shelves, draft->keys[i].hash, seed_places(draft, draft->keys[i].seed_hash));
+    for (unsigned gram = 0; gram < GRAMS; gram++) {
+        uint8_t room[GRAM_KEY_BYTES];
+        if (draft->grams[gram]) text_index_rows_put(shelves, store_id_mark(draft->store, gram_key(room, gram)), draft->grams[gram]);
     }
 }

@@ -19,8 +19,13 @@ void text_draft_slice(struct text_draft *draft, unsigned slice);
 void text_draft_seed(void *context, struct bytes seed);
 /* Was this piece of text (text_keys_piece) met in this slice? May say no wrongly. Most pieces repeat: keys, times, markings. */
 bool text_draft_repeats(struct text_draft *draft, struct bytes piece, bool record);
-/* A bit for each slice that lacks keys; complete after text_draft_shelve. */
-uint64_t text_draft_unkeyed(const struct text_draft *draft);
+/* Has the present slice too many keys, so that further ones are in vain? */
+bool text_draft_crowded(const struct text_draft *draft);
+/* Adds the keys of the text's grams (node/formats/values/item_keys.h). */
+void text_draft_grams(struct text_draft *draft, struct bytes text);
+/* A bit for each slice that lacks keys, and for each that has this key. */
+uint64_t text_draft_unkeyed(struct text_draft *draft);
+uint64_t text_draft_places(struct text_draft *draft, struct bytes key);
 /* Appends the rows to their shelves. */
 void text_draft_shelve(struct text_draft *draft, struct buf shelves[static TEXT_INDEX_SHELVES]);
 

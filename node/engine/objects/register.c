@@ -49,7 +49,10 @@ uint64_t register_id_read(struct bytes text) {
 
 void register_free(struct engine *engine) {
     struct registry *registry = registry_of(engine);
-    for (size_t i = 0; i < registry->count; i++) buf_free(&registry->list[i].head);
+    for (size_t i = 0; i < registry->count; i++) {
+        buf_free(&registry->list[i].head);
+        buf_free(&registry->list[i].listed);
+    }
     free(registry->list);
     hashtable_free(&registry->inclusions);
     buf_free(&registry->times);
@@ -85,7 +88,9 @@ static bool part_index(struct registry *registry, struct registered *row, struct
     if (row->parts == 0) row->marks[0] = part.mark;
     row->marks[1] = part.mark;
     row->parts += !counted;
-    return true;
+    if (row->parts > REGISTER_LISTED_MAX) buf_free(&row->listed);
+    if (row->parts <= REGISTER_LISTED_MAX && !counted) buf_put_raw(&row->listed, &part.mark, sizeof part.mark);
+    return !row->listed.failed;
 }
 
 static bool parts_index(struct registry *registry, struct registered *row, const struct memory_fact *fact) {
@@ -166,14 +171,29 @@ bool register_includes(struct engine *engine, uint64_t id, uint64_t mark) {
     return false;
 }
 
+size_t register_marks(const struct engine *engine, struct bytes id, uint64_t out[static REGISTER_MARKS_MAX]) {
+    static_assert(END_KEYS_MAX <= REGISTER_MARKS_MAX, "an object has a mark under each key");
+    uint8_t hash[END_HASH_BYTES];
+    const size_t count = end_table_of(engine)->key_count;
+    for (size_t key = 0; key < count; key++) {
+        ends_hash(engine, key, (struct object_name){engine->agency_id, id}, hash);
+        out[key] = get_be64(hash);
+    }
+    return count;
+}
+
+uint64_t register_keys(const struct engine *engine) {
+    uint64_t marks[REGISTER_MARKS_MAX], sum = 0;
+    for (size_t i = register_marks(engine, bytes_of(NULL, 0), marks); i-- > 0;) sum += marks[i];
+    return sum | 1;
+}
+
 struct inclusions register_of_object(struct engine *engine, struct bytes id) {
     struct inclusions found = {0};
-    uint8_t hash[END_HASH_BYTES];
+    uint64_t marks[REGISTER_MARKS_MAX];
+    const size_t count = register_marks(engine, id, marks);
     buf_clear(&registry_of(engine)->found);
-    for (size_t key = 0; key < end_table_of(engine)->key_count; key++) {
-        ends_hash(engine, key, (struct object_name){engine->agency_id, id}, hash);
-        found = found_add(engine, get_be64(hash));
-    }
+    for (size_t i = 0; i < count; i++) found = found_add(engine, marks[i]);
     return found;
 }
 

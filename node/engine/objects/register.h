@@ -14,6 +14,7 @@
 #define REGISTER_READERS_MAX    160
 #define REGISTER_WITHHELD_BYTES (1 + 12 * HASH_BYTES)
 #define REGISTER_ID_CHARS       16
+#define REGISTER_LISTED_MAX     4096 /* parts; to look up more of them in an index saves little */
 
 struct item;
 
@@ -69,6 +70,7 @@ struct registered {
     uint64_t id, recalled_ms; /* recalled_ms 0: it stands */
     uint64_t parts;
     uint64_t marks[2]; /* of the part that was indexed first, and last */
+    struct buf listed; /* the marks of all parts, each a uint64_t; empty if they are more than REGISTER_LISTED_MAX */
     struct buf head;   /* encoded; empty: a sibling's fact is still on its way */
 };
 
@@ -106,6 +108,12 @@ struct inclusions register_of_object(struct engine *engine, struct bytes id);
 bool register_has_version(struct engine *engine, const struct item *item, uint64_t until_ms);
 
 /* --- reading without the index --- */
+
+/* An own object has one mark under each of the agency's keys. Returns how many it wrote. */
+#define REGISTER_MARKS_MAX 64
+size_t register_marks(const struct engine *engine, struct bytes id, uint64_t out[static REGISTER_MARKS_MAX]);
+/* A number that changes with the set of those keys. Never 0. */
+uint64_t register_keys(const struct engine *engine);
 
 /* A publication's head, which points into `value`. ERR_NOT_FOUND: unknown. */
 enum err register_head(struct engine *engine, uint64_t id, struct publication_head *head, struct buf *value) MUST_USE;

@@ -63,7 +63,6 @@ static size_t found_below(const struct found *found, uint64_t cursor) {
 
 static void begin(struct walk *walk) {
     const uint64_t end = store_cursor_end(walk->engine->store);
-    assert(!walk->backwards || !walk->skip);
     walk->own.begun = true;
     walk->own.mark = store_read_mark(walk->engine->store);
     if (walk->backwards && (walk->before == 0 || walk->before > end)) walk->before = end > 0 ? end : 1;
@@ -180,9 +179,9 @@ static void page_load(struct walk *walk, uint64_t cursor) {
     struct store *store = walk->engine->store;
     struct page page = {0};
     const bool in_order = !walk->among && !walk->backwards;
-    const uint64_t worth = in_order && walk->skip ? walk->skip(walk->context, cursor) : cursor;
+    const uint64_t worth = !walk->among && walk->skip ? walk->skip(walk->context, cursor) : cursor;
     walk->own.head.item_count = 0;
-    if (worth > cursor) pass(walk, worth - 1);
+    if (worth != cursor) pass(walk, walk->backwards ? worth + 1 : worth - 1);
     walk->done = !is_left(walk, worth) || worth >= store_cursor_end(store);
     if (walk->done) return;
     walk->own.cursor = worth;

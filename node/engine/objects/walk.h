@@ -46,7 +46,7 @@ struct walk {
     bool past_damage;
     /* The limits of the turn: items looked at, bytes of pages, and a monotonic time. 0: none. */
     uint64_t items_max, bytes_max, end_ms;
-    /* Asked before each page of a forward walk: the first cursor from this one on that is worth reading. May be null. */
+    /* Asked before each page: the next cursor, from this one on, that is worth reading (query/plan.h). May be null. */
     uint64_t (*skip)(void *context, uint64_t cursor);
     void *context;
 

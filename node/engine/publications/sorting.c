@@ -9,6 +9,7 @@
 #include "node/engine/ownlog/recipients.h"
 #include "node/engine/policy/secrecy_of.h"
 #include "node/engine/publications/parts.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/recall/receipts/recalled.h"
 #include "node/engine/runtime/commonplace.h"
 #include "node/engine/runtime/runtime.h"
@@ -351,6 +352,15 @@ static uint64_t pages_skip(void *context, uint64_t cursor) {
     return cursor;
 }
 
+/* The marks of all that the one wanted publication may have. Empty: the whole range has to be read. */
+static void marks_put(struct buf *out, const struct sorting *sorting) {
+    const struct registered *row = sorting->only != 0 ? register_find(sorting->engine, sorting->only, NULL) : NULL;
+    if (sorting->only == 0 || (row && row->parts > REGISTER_LISTED_MAX)) return;
+    buf_put_raw(out, &sorting->only, sizeof sorting->only);
+    if (row) buf_put(out, bytes_of_buf(&row->listed));
+    if (out->failed) buf_free(out);
+}
+
 enum err sorting_turn(struct sorting *sorting, struct engine *engine, const struct principal *principal) {
     struct walk walk = {.engine = engine,
                         .depth = WALK_OBJECTS,
@@ -361,14 +371,21 @@ enum err sorting_turn(struct sorting *sorting, struct engine *engine, const stru
                         .context = sorting};
     struct object_view view;
     struct sight sight;
-    struct buf ids = {0};
+    struct buf ids = {0}, marks = {0};
     enum err err = sorting->own ? register_open(engine) : additions_load(&sorting->additions, engine);
     sorting->engine = engine;
     sight_of_person(&sight, engine, principal);
+    if (err == OK) marks_put(&marks, sorting);
+    struct plan plan = {.side = sorting->own ? TEXT_INDEX_OWN : TEXT_INDEX_OTHERS,
+                        .marks = (const uint64_t *)(const void *)marks.data,
+                        .mark_count = marks.size / sizeof(uint64_t)};
+    plan_walk(&plan, &walk);
     while (err == OK && walk_next(&walk, &view))
         if (agency_is_own(engine, view.author) == sorting->own && !(sorting->own && view.via))
             err = object_take(sorting, &sight, &view, &ids);
     const enum err read = walk_end(&walk);
+    plan_free(&plan);
+    buf_free(&marks);
     sorting->after = walk.after;
     sorting->done = walk.done;
     while (sorting->done && sorting->run_count > 0) run_close(sorting, 0);

@@ -19,10 +19,11 @@
 #define ROW_TYPES_MAX     8
 
 struct row {
-    uint64_t id;      /* in the register; 0: it is of a run */
-    uint64_t run;     /* the cursor at which its run begins */
-    uint64_t first;   /* the cursor of its first object */
-    uint64_t time_ms; /* of its publication, or else of its arrival */
+    uint64_t id;       /* in the register; 0: it is of a run */
+    uint64_t run;      /* the cursor at which its run begins */
+    uint64_t first;    /* the cursor of its first object */
+    uint64_t time_ms;  /* of its publication, or else of its arrival */
+    uint64_t position; /* in a list, once that is in order */
     uint64_t parts, shared;
     uint64_t title; /* the cursor of the object that names it best */
     unsigned title_rank;

@@ -1,6 +1,7 @@
 #include "node/engine/query/fetch.h"
 
 #include "node/engine/policy/principals.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/page_record.h"
 #include "node/control/fetch_wire.h"
@@ -282,6 +283,9 @@ static bool objects_take(struct verdict_reader *reader, struct client *client, u
     struct object_view view;
     struct sight sight;
     sight_open(&sight, engine, take->exit, take->selection.labels, &take->scope);
+    /* A consumer that may hold objects must also meet their new versions that do not match. Subscriptions and tests count all. */
+    struct plan plan = {.filters = {take->selection.asked}, .now_ms = sight.facts.context.now_ms};
+    if (take->seen == 0 && take->number == 0 && !take->test) plan_walk(&plan, &walk);
     while (!take->more && client_has_room(client) && walk_next(&walk, &view)) {
         take->more = !take->test && full(take);
         if (take->more)
@@ -290,6 +294,7 @@ static bool objects_take(struct verdict_reader *reader, struct client *client, u
             item_take(reader, client, &sight, &view);
     }
     take->err = walk_end(&walk);
+    plan_free(&plan);
     take->at.cursor = walk.after;
     take->looked += walk.looked - take->more;
     take->more |= !take->test && !walk.done && take->looked >= LOOKED_MAX;

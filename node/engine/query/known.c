@@ -2,6 +2,7 @@
    took the value back. An officer who is about to answer "no record" must see all of it, and must be told what was not searched. */
 #include "node/control/requests_wholes.h"
 #include "node/engine/blocking/sight.h"
+#include "node/engine/cases/case_keys.h"
 #include "node/engine/cases/case_subject.h"
 #include "node/engine/exchange/reply.h"
 #include "node/engine/inquiries/inquiry_row.h"
@@ -134,7 +135,8 @@ enum err known_ask_cases(struct engine *engine, struct client *client, const str
     const enum err err = begin(&knowing, engine, client, frame);
     if (err == OK && knowing.after == 0) files_search(&knowing);
     bool more = err == OK;
-    while (more && (more = case_row_next(engine, NULL, CASE_ROW_RECORD, &knowing.after, &row))) {
+    struct case_search search = {.sought = more && knowing.count == 1 ? &knowing.texts->sought : NULL};
+    while (more && (more = case_search_next(engine, &search, &knowing.after, &row))) {
         if (!own_record_of(engine, &row, &record) || !sees(&knowing, own_record_secrecy(engine, &record))) continue;
         record_search(&knowing, &record);
         if (is_full(&knowing)) break;

@@ -1,11 +1,11 @@
 /* Answers FRAME_ASK_MEANT: lists the objects that a user may be referring to by a value or by the first characters of an id. Only
-   objects that `comity get` would show are listed. The index holds only hashes of whole ids, so an id prefix is searched for by
-   scanning the pages, in bounded steps. */
+   objects that `comity get` would show are listed. An id prefix is searched for in bounded steps. */
 #include "node/control/requests_objects.h"
 #include "node/engine/blocking/sight.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/recall/ends/relatives.h"
 #include "node/engine/runtime/records.h"
 #include "node/engine/runtime/request_answers.h"
@@ -80,10 +80,13 @@ static enum err index_look(struct asking *asking, struct observable asked) {
    after the last page. */
 static enum err pages_look(struct asking *asking, struct bytes beginning, uint64_t *cursor) {
     struct walk walk = {.engine = asking->engine, .depth = WALK_OBJECTS, .after = *cursor - 1, .bytes_max = STEP_BYTES};
+    struct plan plan = {.id_beginning = beginning};
     struct object_view view;
+    plan_walk(&plan, &walk);
     while (asking->named < NAMED_MAX && walk_next(&walk, &view))
         if (id_begins(&view.item, beginning)) object_name(asking, &view);
     const enum err err = walk_end(&walk);
+    plan_free(&plan);
     *cursor = walk.done ? 0 : walk.after + 1;
     if (asking->named > 0) {
         ledger_access(asking->engine, asking->client, "search");

@@ -2,6 +2,7 @@
 #include "node/control/requests_console.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/query/query.h"
 #include "node/engine/query/words.h"
 #include "node/engine/runtime/request_answers.h"
@@ -34,6 +35,8 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
                         .backwards = true,
                         .past_damage = true,
                         .items_max = selection_asks_score(&selection) ? SCORED_MAX : LOOKED_MAX};
+    struct plan plan = {.filters = {selection.asked}, .now_ms = sight.facts.context.now_ms, .words = &words};
+    plan_walk(&plan, &walk);
     while (shown < limit && walk_next(&walk, &view)) {
         if (!words_take(&words, &view.item) || !sight_allows(&sight, &view)) continue;
         if (!selection_matches(&selection, &sight, &view) || versions_superseded(engine, &view)) continue;
@@ -44,12 +47,14 @@ enum err people_ask_newest(struct engine *engine, struct client *client, const s
         shown++;
     }
     walk_leave(&walk);
+    plan_free(&plan);
     selection_free(&selection);
+    const uint64_t looked = walk.looked + plan.passed;
     /* Write no ledger row if the client only polled for new objects and there were none. */
-    if (walk.looked > 0) {
+    if (looked > 0) {
         ledger_session_look(engine, client, sight_exit(&sight), client->principal.name);
         ledger_session_shown(engine, client, sight_exit(&sight), client->principal.name, shown);
     }
-    const uint64_t told[] = {walk.looked, !walk.done && walk.before - 1 > walk.after ? walk.before : 0};
+    const uint64_t told[] = {looked, !walk.done && walk.before - 1 > walk.after ? walk.before : 0};
     return server_counts(client, frame->tag, told, 2);
 }

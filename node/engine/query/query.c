@@ -1,6 +1,7 @@
 #include "node/base/clock.h"
 #include "node/engine/blocking/rule_gate.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_objects.h"
 #include "node/control/fetch_wire.h"
@@ -195,6 +196,12 @@ static bool feed_turn(struct verdict_reader *reader, struct client *client) {
     struct sight sight;
     bool room = client_has_room(client);
     sight_open(&sight, engine, feed->exit, feed->selection.labels, NULL);
+    struct plan plan = {.filters = {feed->selection.own, feed->selection.asked},
+                        .now_ms = sight.facts.context.now_ms,
+                        .types = &feed->type,
+                        .type_count = feed->type[0] != 0,
+                        .valueless = feed->rules != RULE_NONE ? "indicator" : NULL};
+    plan_walk(&plan, &walk);
     while (room && walk_next(&walk, &view)) {
         if (!feed_takes(feed, &sight, &view)) continue;
         verdict_attach(reader, feed->exit, &view, &feed->stopped);
@@ -202,6 +209,7 @@ static bool feed_turn(struct verdict_reader *reader, struct client *client) {
         room = ++feed->count != feed->limit && client_has_room(client);
     }
     walk_leave(&walk);
+    plan_free(&plan);
     feed->after = walk.after;
     feed->going = !walk.done;
     /* A feed that follows new objects stays open, unless it has to say that it missed some. */

@@ -3,10 +3,10 @@
    withdrawal list. With a time as well, it lists the recalls since then that have left the reader no version of their objects. */
 #include "node/base/clock.h"
 #include "node/engine/ledger/ledger.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/control/requests_objects.h"
 #include "node/control/page_record.h"
-#include "node/engine/ledger/text_index.h"
 #include "node/engine/siblings/shown.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
@@ -78,7 +78,6 @@ static void page_done(struct engine *engine, struct client *client, bool more) {
 struct deciding {
     struct sight sight;
     struct verdict_reader reader;
-    struct text_index_scan types;
 };
 
 /* Adds one item to the reply, or skips it. False: the item does not fit, so more objects remain. */
@@ -212,24 +211,6 @@ static void tombstones_pump(struct engine *engine, struct client *client) {
 
 /* --- objects --- */
 
-static uint64_t types_where(const void *wanted, text_key_places *places, void *context) {
-    const struct page_state *page = wanted;
-    uint8_t room[TEXT_INDEX_TYPE_BYTES];
-    uint64_t slices = 0;
-    for (size_t i = 0; i < page->type_count; i++)
-        slices |= places(context, text_index_type_key(bytes_of_text(page->types[i]), room));
-    return slices;
-}
-
-/* Passes over what has none of the labels or types that were asked for. */
-static uint64_t cursor_worth(void *context, uint64_t cursor) {
-    struct deciding *deciding = context;
-    const struct engine *engine = deciding->sight.engine;
-    const struct page_state *page = deciding->types.wanted;
-    cursor = labelmap_skip(&engine->labels, cursor, store_cursor_end(engine->store), page->labels);
-    return page->type_count > 0 ? text_index_skip(&deciding->types, cursor) : cursor;
-}
-
 /* Continues the reply for one turn; other requests run between turns. */
 void query_page_pump(struct engine *engine, struct client *client) {
     struct page_state *page = &query_client_of(client)->page;
@@ -243,19 +224,19 @@ void query_page_pump(struct engine *engine, struct client *client) {
     const struct verdict_turn verdicts = {page->exit, page->labels, &page->scope, page->after, &page->claims_goal};
     if (!verdict_reader_turn(&deciding.reader, engine, &client->principal, &verdicts)) return;
     sight_open(&deciding.sight, engine, page->exit, page->labels, &page->scope);
-    deciding.types = (struct text_index_scan){.store = engine->store, .where = types_where, .wanted = page};
     const struct read_mark mark = store_read_mark(engine->store);
     struct walk walk = {.engine = engine,
                         .depth = WALK_OBJECTS,
                         .after = page->after,
                         .among = page->id_count > 0 ? &page->hits : NULL,
-                        .items_max = TURN_ITEMS,
-                        .skip = cursor_worth,
-                        .context = &deciding};
+                        .items_max = TURN_ITEMS};
+    struct plan plan = {.types = page->types, .type_count = page->type_count, .labels = page->labels};
+    plan_walk(&plan, &walk);
     while (fits && server_missed(client) == OK && client_has_room(client) && walk_next(&walk, &view))
         fits = item_take(engine, client, &deciding, &view);
     if (!fits) walk_back(&walk);
     const enum err err = walk_end(&walk);
+    plan_free(&plan);
     page->after = walk.after;
     page->looked += walk.looked;
     /* What stands before damage is a good page. The request for the next one fails, so that the client's position stays. */

@@ -5,6 +5,7 @@
 #include "node/engine/blocking/sight.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/engine/objects/walk.h"
+#include "node/engine/query/plan.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/exchange/reply.h"
@@ -36,6 +37,7 @@ enum err rules_ask_list(struct engine *engine, struct client *client, const stru
     const struct ask_verb_number *ask = frame->record;
     struct walk walk = {
         .engine = engine, .depth = WALK_OBJECTS, .after = ask->number, .past_damage = true, .items_max = TURN_ITEMS};
+    struct plan plan = {.valueless = "indicator"};
     struct document_rows rows = {0};
     struct object_view view;
     struct jsontree tree;
@@ -44,10 +46,12 @@ enum err rules_ask_list(struct engine *engine, struct client *client, const stru
     if (jsontree_init(&tree) != OK) return ERR_MEMORY;
     neverblock_fresh(engine);
     sight_of_person(&sight, engine, &client->principal);
+    plan_walk(&plan, &walk);
     while (rows.count < TURN_RULES && walk_next(&walk, &view))
         if (rule_of_item(&rule, &tree, &view.item) && !view.item.revoked && sight_shows(&sight, &view))
             row_put(&rows, engine, &view, &rule);
     walk_leave(&walk);
+    plan_free(&plan);
     jsontree_free(&tree);
     ledger_session_look(engine, client, sight_exit(&sight), client->principal.name);
     ledger_session_shown(engine, client, sight_exit(&sight), client->principal.name, rows.count);

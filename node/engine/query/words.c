@@ -32,3 +32,10 @@ bool words_within(const struct words *words, struct bytes text) {
 bool words_take(const struct words *words, const struct item *item) {
     return words_within(words, item->text) || person_find(&words->person, item->text, item->type).closeness != PERSON_ABSENT;
 }
+
+uint64_t words_where(const struct words *words, struct key_index index) {
+    uint64_t sets = KEYS_EVERYWHERE;
+    for (size_t i = 0; i < words->count && sets != 0; i++)
+        sets &= substring_where(index, bytes_of(words->words[i], words->sizes[i]));
+    return sets == KEYS_EVERYWHERE ? sets : sets | text_keys_where(&words->person, index.places, index.context);
+}

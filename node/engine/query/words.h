@@ -4,7 +4,7 @@
 #define NODE_QUERY_WORDS_H
 
 #include "gossip/records/item.h"
-#include "node/formats/text/person.h"
+#include "node/formats/values/item_keys.h"
 
 #define WORDS_MAX  8
 #define WORD_BYTES 128
@@ -19,5 +19,7 @@ struct words {
 void words_read(struct words *out, struct bytes text);
 bool words_within(const struct words *words, struct bytes text);
 bool words_take(const struct words *words, const struct item *item);
+/* A bit for each set of the index that may have an item which words_take takes. */
+uint64_t words_where(const struct words *words, struct key_index index);
 
 #endif

@@ -114,6 +114,10 @@ void text_keys_expand(struct bytes seed, text_key_visit *visit, void *context) {
     sound_keys(&keys, &sounds);
 }
 
+bool text_keys_of_word(struct bytes key) {
+    return key.data[0] == SPELLING || key.data[0] == FRONT || key.data[0] == BACK || key.data[0] == SOUND;
+}
+
 static size_t digits_in(const struct name_word *word) {
     size_t count = 0;
     for (size_t i = 0; i < word->size; i++) count += word->latin[i] >= '0' && word->latin[i] <= '9';
@@ -229,4 +233,13 @@ uint64_t text_keys_where(const struct person_wanted *wanted, text_key_places *pl
     for (size_t i = 0; i < wanted->key_count; i++)
         person_key(&(struct dated_keys){{in_any, &asking}, wanted->keyed_born}, wanted->keys[i]);
     return asking.found | (wanted->named ? name_where(wanted, (struct asking){places, context, 0}) : 0);
+}
+
+uint64_t text_keys_string_where(struct bytes string, text_key_places *places, void *context) {
+    struct asking asking = {places, context, EVERYWHERE};
+    /* The escapes of these bytes are not all read as what they stand for. */
+    for (size_t i = 0; i < string.size; i++)
+        if (string.data[i] == '\\' || string.data[i] < ' ') return EVERYWHERE;
+    literal_keys(&(struct keys){in_all, &asking}, string);
+    return asking.found;
 }

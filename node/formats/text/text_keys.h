@@ -16,6 +16,8 @@ typedef void text_key_visit(void *context, struct bytes key);
 void text_keys_of(struct bytes piece, bool record, text_key_visit *visit, void *context);
 /* Visits the keys of a seed. */
 void text_keys_expand(struct bytes seed, text_key_visit *visit, void *context);
+/* May text_keys_expand have made this key of a word? Every other key is its own seed. */
+bool text_keys_of_word(struct bytes key);
 /* The keys of a piece that is an id or a time stamp. It is found as it is written, and its parts are not taken for names or
    numbers. */
 void text_keys_literal(struct bytes piece, text_key_visit *visit, void *context);
@@ -26,5 +28,7 @@ void text_keys_person(struct bytes name, uint32_t born, text_key_visit *visit, v
    a bit for each set that may contain a match for `wanted`. */
 typedef uint64_t text_key_places(void *context, struct bytes key);
 uint64_t text_keys_where(const struct person_wanted *wanted, text_key_places *places, void *context);
+/* The same for the JSON texts that have this string, in any case. */
+uint64_t text_keys_string_where(struct bytes string, text_key_places *places, void *context);
 
 #endif
