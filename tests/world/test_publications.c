@@ -305,6 +305,17 @@ static const char *list_text(struct buf *out, unsigned first, unsigned count) {
     return (const char *)out->data;
 }
 
+/* Follows a list row by row, also among rows that arrived together. Returns their number. */
+static size_t pages_of(struct world *world, size_t node, const char *side) {
+    size_t pages = 0;
+    for (unsigned long long before = 0; pages == 0 || before != 0; pages++) {
+        const char *page = world_must(world, node, "publication list --limit 1 --before %llu --json %s", before, side);
+        assert_int_equal(count_of(page, "\"title\":"), 1);
+        before = strtoull(strstr(page, "\"cursor\":") + 9, NULL, 10);
+    }
+    return pages;
+}
+
 /* A list of several blocks is one row, and so is its next issue at its author. Each MISP event is one. */
 static void test_rows(void **state) {
     (void)state;
@@ -329,12 +340,8 @@ static void test_rows(void **state) {
     assert_int_equal(count_of(world_said(world), "\"title\":"), 1);
     assert_has(world_must(world, B, "publication show wave-2-1.example"), "wave-2-0.example");
     assert_lacks(world_said(world), "wave-1-0.example");
-    size_t paged = 0;
-    for (uint64_t before = UINT32_MAX; before != 0; before = strtoull(strstr(world_said(world), "\"cursor\":") + 9, NULL, 10))
-        paged +=
-            count_of(world_must(world, B, "publication list --received --limit 1 --before %llu --json", (unsigned long long)before),
-                     "\"title\":");
-    assert_int_equal(paged, 4);
+    assert_int_equal(pages_of(world, B, "--received"), 4);
+    assert_int_equal(pages_of(world, A, ""), 2);
     world_refused(world, B, "only its author", "publication recall wave-2-1.example --reason x");
     recall(world, A, list, "4207 parts withdrawn");
     assert_false(world_finds(world, B, "host-4206.example"));

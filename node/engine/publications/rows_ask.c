@@ -34,11 +34,13 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define WINDOW_FIRST      16384 /* cursors */
 #define SPLIT_PARTS_MAX   300   /* the last parts of a notification, among which each member's own is looked for */
 #define SIGHTED_PARTS_MAX 2000  /* the parts of a publication whose sightings are looked up */
 #define TITLE_BYTES       200
+#define RUN_ROWS          (1u << 20) /* as many as a sorting has at most */
 #define ROW_KEYS          17
 
 enum err publication_asking_begin(struct client *client, const struct frame *frame) {
@@ -176,12 +178,13 @@ static void row_put(struct engine *engine, struct client *client, struct buf *ou
 /* --- the list --- */
 
 /* Own rows are ordered by time, others by their runs. */
-static uint64_t position(const struct row *row) { return row->run != 0 ? row->run : row->time_ms; }
+static uint64_t age_of(const struct row *row) { return row->run != 0 ? row->run : row->time_ms; }
 
+/* The oldest first. */
 static int row_compare(const void *one, const void *other) {
     const struct row *a = one, *b = other;
-    if (position(a) != position(b)) return position(a) < position(b) ? 1 : -1;
-    return a->first != b->first ? (a->first < b->first ? 1 : -1) : a->id < b->id ? 1 : -(a->id > b->id);
+    if (age_of(a) != age_of(b)) return age_of(a) < age_of(b) ? -1 : 1;
+    return a->first != b->first ? (a->first < b->first ? -1 : 1) : a->id < b->id ? -1 : a->id > b->id;
 }
 
 /* Dates the rows of the register, and adds those of which no part is left. */
@@ -199,40 +202,46 @@ static enum err own_rows_complete(struct engine *engine, struct client *client, 
     return OK;
 }
 
-static bool is_listed(const struct row *row, uint64_t before) {
-    return row->matches && (row->parts > 0 || row->id != 0) && (before == 0 || position(row) < before);
+/* Sorts the rows, and gives each that is listed a position of its own, so that a list can end anywhere: its time or RUN_ROWS times
+   its run, but more than the row before has. Returns how many lie before the position `before`; 0: the end. */
+static size_t rows_order(struct sorting *sorting, uint64_t before) {
+    uint64_t last = 0;
+    size_t count = 0;
+    if (sorting->count > 1) qsort(sorting->rows, sorting->count, sizeof *sorting->rows, row_compare);
+    for (struct row *row = sorting->rows; row < sorting->rows + sorting->count; row++) {
+        row->position = 0;
+        if (!row->matches || (row->parts == 0 && row->id == 0)) continue;
+        last = MAX(last + 1, row->run != 0 ? row->run * RUN_ROWS : row->time_ms);
+        if (before != 0 && last >= before) continue;
+        row->position = last;
+        count++;
+    }
+    return count;
 }
 
 static enum err list_answer(struct engine *engine, struct client *client, const struct ask_publications *ask) {
     struct sorting *sorting = publication_asking_of(client)->sorting;
     struct document_rows rows = {0};
     struct buf document = {0};
-    uint64_t last = 0, next = sorting->own ? 0 : sorting->from;
+    uint64_t last = 0;
     const enum err err = sorting->own ? own_rows_complete(engine, client, sorting) : OK;
     if (err != OK) return err;
-    if (sorting->count > 1) qsort(sorting->rows, sorting->count, sizeof *sorting->rows, row_compare);
-    for (const struct row *row = sorting->rows; row < sorting->rows + sorting->count; row++) {
-        if (!is_listed(row, ask->before)) continue;
-        /* Rows of one position stay together. */
-        if (rows.count >= limit_of(ask->limit) && position(row) != last) {
-            next = last;
-            break;
-        }
-        last = position(row);
+    const size_t count = rows_order(sorting, ask->before);
+    for (size_t i = sorting->count; i-- > 0 && rows.count < limit_of(ask->limit);) {
+        if (sorting->rows[i].position == 0) continue;
+        last = sorting->rows[i].position;
         rows.count++;
-        row_put(engine, client, &rows.values, row, 0);
+        row_put(engine, client, &rows.values, &sorting->rows[i], 0);
     }
     shown_record(engine, client, rows.count);
-    document_map(&document, KEY("cursor", next), KEY("publications", &rows));
+    document_map(&document, KEY("cursor", count > rows.count ? last : 0), KEY("publications", &rows));
     buf_free(&rows.values);
     return server_document(client, client->tag, &document);
 }
 
 /* Received publications are read in growing windows, from the newest. False: no further one is needed. */
 static bool window_next(struct publication_asking *asking, uint64_t until, const struct ask_publications *ask) {
-    uint64_t count = 0;
-    for (size_t i = 0; i < asking->sorting->count; i++) count += is_listed(&asking->sorting->rows[i], 0);
-    if (until == 0 || count > limit_of(ask->limit)) return false;
+    if (until == 0 || rows_order(asking->sorting, ask->before) > limit_of(ask->limit)) return false;
     asking->window = asking->window ? 2 * asking->window : WINDOW_FIRST;
     sorting_all(asking->sorting, false, until > asking->window ? until - asking->window : 0, until);
     return true;
@@ -260,7 +269,7 @@ enum err publications_ask_list(struct engine *engine, struct client *client, con
     if (asking->words) words_read(asking->words, ask.words);
     asking->sorting->rough = bytes_equal_text(ask.side, "glance");
     if (bytes_equal_text(ask.side, "received") || asking->sorting->rough)
-        (void)window_next(asking, ask.before != 0 && ask.before < end ? ask.before : end, &ask);
+        (void)window_next(asking, ask.before != 0 ? MIN((ask.before - 1) / RUN_ROWS + 1, end) : end, &ask);
     else
         sorting_all(asking->sorting, true, 0, end);
     server_later(client, frame->tag, list_go_on);
