@@ -21,6 +21,7 @@
 #include "node/engine/objects/valueids.h"
 #include "node/engine/recall/recalls.h"
 #include "node/engine/delivery/makeup.h"
+#include "node/store/handover.h"
 
 #include <poll.h>
 #include <stdio.h>
@@ -316,8 +317,6 @@ int engine_free(struct engine *engine) {
 
 /* --- the process --- */
 
-#define HANDOVER_CURSORS 10000 /* a smaller store is read again in less time than the processes need to start */
-
 static int start(struct engine *engine, char why[static 256]) {
     const char *what = "libsodium";
     if (selftest_sealing(&what) != OK)
@@ -343,6 +342,6 @@ int engine_main(int parent_fd) {
     if (!engine->stopping) (void)engine_round(engine, 0);
     if (!engine->stopping && proc_child_ready(&engine->child) != OK) engine->stopping = true;
     rounds_run(engine);
-    if (code == 0 && store_cursor_next(engine->store) > HANDOVER_CURSORS) engine_hand_over(engine);
+    if (code == 0 && store_handover_pays(engine->store)) engine_hand_over(engine);
     return engine_free(engine);
 }

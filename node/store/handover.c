@@ -16,7 +16,10 @@
 #define SALT_BYTES  16
 #define HEAD_BYTES  (8 + SALT_BYTES)
 #define TERMS_GROUP 1024
-#define LAYOUT      1 /* of struct terms_head and struct term; it also tells the byte order */
+#define LAYOUT      2 /* of struct terms_head and struct term; it also tells the byte order */
+/* A smaller store is read again in less time than the processes need to start. */
+#define WORTH_CURSORS 10000
+#define WORTH_BYTES   (2u << 20)
 
 struct handover {
     const struct keyring *vault;
@@ -134,6 +137,7 @@ struct terms_head {
     uint64_t layout, version;
     uint64_t mark, end; /* the terms of the items between these cursors follow */
     struct index_lengths lengths;
+    uint64_t page_bytes;
 };
 
 struct terms_group {
@@ -157,8 +161,8 @@ static bool term_put(void *context, struct term term) {
 
 static void terms_put(struct store *store) {
     struct terms_group group = {.handover = store->handover, .end = store_cursor_uncompleted(store)};
-    const struct terms_head head = {LAYOUT, particular_terms_version(), index_mark(store->index), group.end,
-                                    index_lengths_of(store->index)};
+    const struct terms_head head = {LAYOUT,    particular_terms_version(),     index_mark(store->index),
+                                    group.end, index_lengths_of(store->index), index_page_bytes(store->index)};
     handover_put(store->handover, &head, sizeof head);
     store->handover->failed |= !terms_each_sorted(index_table(store->index), term_put, &group);
     if (group.count > 0) group_put(&group);
@@ -178,6 +182,7 @@ static uint64_t terms_take(struct store *store) {
         uint8_t *room = good && count > 0 ? buf_grow(&all, count * sizeof(struct term)) : NULL;
         good = good && (count == 0 || (room && handover_get(handover, room, count * sizeof(struct term))));
     }
+    if (good) index_pages_note(store->index, head.page_bytes);
     /* index_add takes all terms or, for want of memory, none. */
     good = good && index_add(store->index, (const void *)all.data, all.size / sizeof(struct term), &head.lengths, head.end) == OK;
     buf_free(&all);
@@ -214,6 +219,10 @@ struct handover *store_handover_taken(struct store *store) {
 static bool sound(struct store *store) {
     return store->error == OK && store->read_failures == 0 && store->pages_damaged == 0 && store_read_errors(store) == 0 &&
            committer_error(store->committer, store->why) == OK && index_error(store->index, NULL) == OK;
+}
+
+bool store_handover_pays(const struct store *store) {
+    return store_cursor_next(store) > WORTH_CURSORS || index_page_bytes(store->index) > WORTH_BYTES;
 }
 
 struct handover *store_handover_begin(struct store *store) {

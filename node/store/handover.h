@@ -18,6 +18,8 @@
 
 struct handover;
 
+/* Is the store large enough for it? */
+bool store_handover_pays(const struct store *store);
 /* Begins the file, which store_close completes. Null: a read or write has failed since the opening, so that memory may lack
    something; or there is no room. A page that is changed afterwards voids the file. */
 struct handover *store_handover_begin(struct store *store);

@@ -22,6 +22,8 @@ struct index {
     uint32_t terms_version;       /* of the files */
     uint64_t mark;                /* of `live` */
     struct terms *live;
+    uint64_t page_bytes;     /* of the pages whose terms `live` has */
+    uint64_t end, filed_end; /* no term, and no term in a file, has a cursor from here on */
     struct rocks_walk walk;
     size_t ingestions;
 
@@ -84,6 +86,7 @@ enum err index_open(struct index **out, struct rocks *rocks, const struct keyrin
     if (index == NULL) return ERR_MEMORY;
     *index = (struct index){.rocks = rocks, .vault = vault, .table_terms = table_terms, .event_fd = event_fd};
     index->mark = mark.cursor;
+    index->filed_end = UINT64_MAX;
     index->lengths = mark.lengths;
     index->terms_version = mark.terms_version;
     index->path = strdup(path);
@@ -178,6 +181,8 @@ static enum err table_seal(struct index *index, uint64_t mark) {
     index->sealed = index->live;
     index->live = fresh;
     index->mark = mark;
+    index->page_bytes = 0;
+    if (index->end > index->filed_end) index->filed_end = index->end;
     index->ingestions++;
     pthread_mutex_lock(&index->lock);
     index->working = true;
@@ -186,12 +191,18 @@ static enum err table_seal(struct index *index, uint64_t mark) {
     return OK;
 }
 
+void index_pages_note(struct index *index, uint64_t bytes) { index->page_bytes += bytes; }
+
+uint64_t index_page_bytes(const struct index *index) { return index->page_bytes; }
+
 enum err index_add(struct index *index, const struct term *terms, size_t count, const struct index_lengths *lengths,
                    uint64_t mark) {
     if (!terms_add(index->live, terms, count)) return ERR_MEMORY;
     index->lengths.ipv4 |= lengths->ipv4;
     for (size_t i = 0; i < 3; i++) index->lengths.ipv6[i] |= lengths->ipv6[i];
-    return index->live->count >= index->table_terms ? table_seal(index, mark) : OK;
+    for (size_t i = 0; i < count; i++)
+        if (terms[i].cursor >= index->end) index->end = terms[i].cursor + 1;
+    return index->live->count >= index->table_terms || index->page_bytes >= INDEX_PAGE_BYTES ? table_seal(index, mark) : OK;
 }
 
 bool index_writing(struct index *index) {
@@ -199,7 +210,11 @@ bool index_writing(struct index *index) {
     return index->sealed != NULL;
 }
 
-void index_forget(struct index *index, struct term term) { terms_remove(index->live, term); }
+bool index_forget(struct index *index, uint64_t cursor) { return terms_remove(index->live, cursor); }
+
+bool index_filed(const struct index *index, uint64_t cursor) { return cursor < index->filed_end; }
+
+void index_filed_until(struct index *index, uint64_t cursor) { index->filed_end = cursor; }
 
 void index_rest(struct index *index) { rocks_walk_drop(&index->walk); }
 
@@ -297,7 +312,7 @@ enum err index_clear(struct index *index) {
     index->live = fresh;
     index->sealed = NULL;
     memset(&index->lengths, 0, sizeof index->lengths);
-    index->mark = 0;
+    index->mark = index->page_bytes = 0;
     char why[ROCKS_WHY_BYTES];
     /* First the mark, synced: a crash in between then leaves an index that is made again at the next opening. */
     index->terms_version = particular_terms_version();

@@ -12,6 +12,8 @@
 #include "node/store/keyring.h"
 
 #define INDEX_KIND_ID 0 /* beside enum observable_kind: an object id */
+/* A table is also full when its pages have so many bytes. That bounds what a start reads again, however few the terms are. */
+#define INDEX_PAGE_BYTES (32u << 20)
 
 /* Which prefix lengths of networks are held, so that a look-up asks for no others. */
 struct index_lengths {
@@ -36,6 +38,9 @@ bool index_outdated(const struct index *index);
 uint64_t index_hash_id(const struct keyring *vault, struct bytes id);
 uint64_t index_hash_observable(const struct keyring *vault, struct observable observable, struct index_lengths *lengths);
 
+/* Counts the pages whose terms the next index_add brings, by their bytes when they are open. */
+void index_pages_note(struct index *index, uint64_t bytes);
+uint64_t index_page_bytes(const struct index *index); /* of those from index_mark on */
 /* Adds the terms of one completed batch, then hands over the table when it is full: `mark` is the lowest cursor whose terms may still
    be missing. Waits when the table before is still being written. ERR_MEMORY, or what the ingestion met. */
 enum err index_add(struct index *index, const struct term *terms, size_t count, const struct index_lengths *lengths,
@@ -43,8 +48,12 @@ enum err index_add(struct index *index, const struct term *terms, size_t count, 
 
 /* Is a file of terms being written? Until it is done none of its terms can be taken out. */
 bool index_writing(struct index *index);
-/* The term is not found in memory any more; files are the caller's to change. Not while index_writing. */
-void index_forget(struct index *index, struct term term);
+/* The item's terms are not found in memory any more; files are the caller's to change. Not while index_writing. False: no memory. */
+bool index_forget(struct index *index, uint64_t cursor) MUST_USE;
+/* May a file have terms of this item? */
+bool index_filed(const struct index *index, uint64_t cursor);
+/* Call after opening: no file has terms from this cursor on. */
+void index_filed_until(struct index *index, uint64_t cursor);
 /* Releases the data held for reading, so that old files may be deleted. */
 void index_rest(struct index *index);
 

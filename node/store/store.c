@@ -255,6 +255,8 @@ static enum err parts_open(struct store *store, const struct store_options *opti
     size_t table_terms = options->table_terms > 0 ? options->table_terms : STORE_TABLE_TERMS;
     error = index_open(&store->index, &store->rocks, store->vault, store->path, table_terms, store->event_fd);
     if (error != OK) return error;
+    /* A crash between an ingestion and its mark leaves terms in a file that are also read into the table again. */
+    index_filed_until(store->index, store->totals.cursor_next);
     /* An index that lacks today's terms is made anew, by the replay below. */
     if (options->upgrade && index_outdated(store->index) && (error = index_clear(store->index)) != OK) return error;
     store->committer = committer_new(&store->rocks, options->sync, store->event_fd);
@@ -468,6 +470,7 @@ static enum err page_replay(struct store *store, const struct page *page) {
     }
     if (items.failed) return ERR_CORRUPT;
     uint64_t end = page->head.cursor + page->head.item_count, uncompleted = store_cursor_uncompleted(store);
+    index_pages_note(store->index, page->plain.size);
     return index_add(store->index, store->terms, count, &lengths, end < uncompleted ? end : uncompleted);
 }
 

@@ -94,22 +94,20 @@ bool store_terms_ready(struct store *store) { return !index_writing(store->index
 void store_batch_terms_delete(struct store_batch *batch, uint64_t cursor, const struct item *item) {
     struct store *store = batch->store;
     struct index_lengths lengths = {0};
-    struct term *terms = NULL;
-    size_t count = 0, capacity = 0;
-    if (!store_terms_of(store, item, cursor, &lengths, &terms, &count, &capacity)) {
-        if (batch->commit.result == OK) batch->commit.result = ERR_MEMORY;
+    size_t count = 0;
+    if (!store_terms_of(store, item, cursor, &lengths, &store->terms, &count, &store->terms_capacity) ||
+        !index_forget(store->index, cursor)) {
+        store_batch_failed(batch, ERR_MEMORY);
         return;
     }
-    for (size_t i = 0; i < count; i++) {
-        uint8_t key[16];
-        put_be64(key, terms[i].hash);
-        put_be64(key + 8, terms[i].cursor);
+    for (size_t i = 0; i < count && index_filed(store->index, cursor); i++) {
+        uint8_t key[STORE_TERM_BYTES];
+        put_be64(key, store->terms[i].hash);
+        put_be64(key + 8, cursor);
         drop(batch, ROCKS_INDEX, bytes_of(key, sizeof key));
-        index_forget(store->index, terms[i]);
         erase_add(batch, ROCKS_INDEX, bytes_of(key, sizeof key));
     }
     batch->terms_deleted += count;
-    free(terms);
 }
 
 void store_batch_erase_between(struct store_batch *batch, const char *first, const char *last) {

@@ -193,6 +193,7 @@ enum err store_batch_page(struct store_batch *batch, const struct page_head *hea
     store->totals.cursor_next = head->cursor + head->item_count;
     batch->added.items += head->item_count;
     batch->added.pages++;
+    batch->page_bytes += head->plain_bytes;
     bucket_counts_change(&store->bucket_counts, &store->rocks, batch->commit.batch, own.bucket, 1);
     batch->bytes += PAGES_KEY_BYTES + PAGES_OVERHEAD_BYTES + packed.size;
     store_batch_usage(batch, head->node_id)->object_bytes += pages_sealed_bytes(store->pages);
@@ -291,6 +292,7 @@ enum err store_completed(struct store *store, uint64_t *ticket) {
     }
     erasure_join(&store->erasure, &batch->erasure);
     batch->cursor_first = UINT64_MAX;
+    index_pages_note(store->index, batch->page_bytes);
     enum err error = index_add(store->index, batch->terms, batch->term_count, &batch->lengths, store_cursor_uncompleted(store));
     store_batch_free(batch);
     if (error != OK) {

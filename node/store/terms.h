@@ -1,11 +1,9 @@
-/* terms: a table in memory of where index terms stand, and its contents in order for a sorted file. Insertion takes the same time
-   however often a hash repeats: a value that everybody sends must not cost more than a rare one. */
+/* terms: a table in memory of where index terms stand, and its contents in order for a sorted file. Insertion and removal take
+   the same time however often a hash repeats: a value that everybody sends must not cost more than a rare one. */
 #ifndef NODE_TERMS_H
 #define NODE_TERMS_H
 
-#include <stdbool.h>
-#include <stddef.h>
-#include <stdint.h>
+#include "node/base/hashtable.h"
 
 struct term {
     uint64_t hash;
@@ -21,7 +19,8 @@ struct terms {
     unsigned bucket_bits;
     uint64_t
         *seen; /* a bit for each of 8 places a bucket, by the lower bits: most absent terms cost one look into it, and no chain */
-    uint64_t cursor_base; /* no cursor is below */
+    uint64_t cursor_base;     /* no cursor is below */
+    struct hashtable removed; /* a set of cursors, whose terms stay in their chains */
 };
 
 /* Made for about `count` terms; takes more. Null without memory. */
@@ -31,8 +30,8 @@ void terms_free(struct terms *terms);
 /* A term that is there already may be kept twice. False: without memory, or a cursor out of [base, base + 2^32). */
 bool terms_add(struct terms *terms, const struct term *added, size_t count);
 
-/* Takes the term out; one that is not there is none. */
-void terms_remove(struct terms *terms, struct term term);
+/* Takes out all terms of this cursor, also those that are added later. False: without memory. */
+bool terms_remove(struct terms *terms, uint64_t cursor) MUST_USE;
 
 /* Cursors under this hash in the order of their adding, at most `max`; returns how many. */
 size_t terms_find(const struct terms *terms, uint64_t hash, uint64_t *cursors, size_t max);
