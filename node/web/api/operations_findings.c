@@ -32,9 +32,16 @@ static const struct api_field notification_fields[] = {
 };
 SHAPE(notification, "Notification", "Findings that were sent together.");
 
+static const struct api_field list_in_fields[] = {
+    CURSOR(.engine = "number"),
+    {0},
+};
+PARAMETERS(list_in);
+
 static const struct api_field list_out_fields[] = {
     ITEMS(notification, .engine = "notifications"),
-    FLAG("incomplete", "Earlier ones are left out.", .engine = "more"),
+    FLAG("incomplete", "Earlier ones follow on the next page.", .engine = "more"),
+    NEXT,
     {0},
 };
 SHAPE(list_out, "NotificationPage", "Notifications in both directions, newest first.");
@@ -388,7 +395,7 @@ static void send_make(struct api_call *call) {
 
 static const struct api_operation operations[] = {
     {"list_notifications", "GET", "/notifications", "List the notifications that were sent and received", .reasoned = true,
-     .out = &list_out, .request = "notify list"},
+     .in = &list_in, .out = &list_out, .request = "notify list"},
     {"send_notification", "POST", "/notifications", "Send each member of a group the rows of a report that are about its hosts",
      "The node's routing table chooses the recipients. No member gets a row twice.", .right = RIGHT_SHARE, .writes = true,
      .in = &send_in, .out = &send_out,

@@ -259,6 +259,7 @@ class NotificationPage(TypedDict):
     """Notifications in both directions, newest first."""
     items: list[Notification]
     incomplete: bool
+    next: NotRequired[str]
 
 
 class NotificationSent(TypedDict):
@@ -1067,10 +1068,14 @@ class Client(Connection):
             "own_source": own_source}, {"Idempotency-Key": idempotency_key, "Comity-Reason": reason})
         return answer
 
-    def list_notifications(self, *, reason: str | None = None) -> NotificationPage:
+    def list_notifications(self, *, cursor: str | None = None, reason: str | None = None) -> NotificationPage:
         """List the notifications that were sent and received."""
-        answer: NotificationPage = self._call("GET", "/notifications", "", {}, None, {"Comity-Reason": reason})
+        answer: NotificationPage = self._call("GET", "/notifications", "", {"cursor": cursor}, None, {"Comity-Reason": reason})
         return answer
+
+    def iter_notifications(self, *, reason: str | None = None) -> Iterator[Notification]:
+        """The items of all pages of list_notifications."""
+        return self._items("/notifications", "", {}, {"Comity-Reason": reason})
 
     def send_notification(self, *, report: str, file_name: str | None = None, group: str, tlp: str | None = None,
             type: str | None = None, zone: str | None = None, text: str | None = None, source: str | None = None,
