@@ -97,11 +97,16 @@ void address_keep(struct engine *engine, struct store_batch *batch, const struct
                      (unsigned long long)draft->seq, err_text(err));
 }
 
+/* Changes whenever an address may have, but not with a new end: a recall makes one for each object. Never UINT64_MAX. */
+static uint64_t changes_of(const struct engine *engine) {
+    return (memory_of(engine)->changes - memory_count(engine, MEMORY_END)) & INT64_MAX;
+}
+
 const struct addressed *address_of(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq) {
     struct addressed *slot = &addresses_of(engine)->slots[(seq + node_id[0]) % ADDRESS_SLOTS];
     uint8_t key[KEY_BYTES];
     const bool same = slot->seq == seq && memcmp(slot->node_id, node_id, NODE_ID_BYTES) == 0;
-    if (same && slot->has_readers && slot->changes == memory_of(engine)->changes) return slot;
+    if (same && slot->has_readers && slot->changes == changes_of(engine)) return slot;
     memcpy(slot->node_id, node_id, NODE_ID_BYTES);
     slot->seq = seq;
     buf_clear(&slot->value);
@@ -109,7 +114,7 @@ const struct addressed *address_of(struct engine *engine, const uint8_t node_id[
     const enum err err = memory_get(engine, FACT_ADDRESS, key_of(key, node_id, seq), &slot->value);
     slot->has_address = err == OK && address_read(&slot->address, bytes_of_buf(&slot->value));
     if (!slot->has_address) slot->address = (struct address){0};
-    slot->changes = err == OK || err == ERR_NOT_FOUND ? memory_of(engine)->changes : UINT64_MAX; /* a failure is not cached */
+    slot->changes = err == OK || err == ERR_NOT_FOUND ? changes_of(engine) : UINT64_MAX; /* a failure is not cached */
     return slot;
 }
 

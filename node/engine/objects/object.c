@@ -51,13 +51,22 @@ static enum err unwrap(struct engine *engine, struct object_view *out, const cha
 }
 
 uint64_t object_written_ms(struct engine *engine, const uint8_t node_id[static NODE_ID_BYTES], uint64_t seq, uint64_t unknown_ms) {
+    struct stored_cache *cache = stored_cache_of(engine);
     struct buf text = {0};
     struct entry entry;
     bool verified;
+    if (seq != 0 && cache->dated.seq == seq && cache->dated.rounds == cache->rounds &&
+        memcmp(cache->dated.node_id, node_id, NODE_ID_BYTES) == 0)
+        return cache->dated.time_ms;
     const bool known =
         store_entry(engine->store, node_id, seq, &text, &verified) == OK && entry_parse(&entry, bytes_of_buf(&text)) == OK;
     buf_free(&text);
-    return known ? entry.time_ms : unknown_ms;
+    if (!known) return unknown_ms;
+    memcpy(cache->dated.node_id, node_id, NODE_ID_BYTES);
+    cache->dated.seq = seq;
+    cache->dated.rounds = cache->rounds;
+    cache->dated.time_ms = entry.time_ms;
+    return entry.time_ms;
 }
 
 uint64_t object_date_ms(const struct item *item) {

@@ -45,6 +45,10 @@ struct stored_cache {
     } slots[STORED_SLOTS];
     size_t total;
     uint64_t rounds; /* counts rounds of the engine and completed commits */
+    struct {         /* the entry whose date was read last, and `rounds` then: all items of a block ask for the same */
+        uint8_t node_id[NODE_ID_BYTES];
+        uint64_t seq, rounds, time_ms;
+    } dated;
 };
 MODULE_STATE(stored_cache);
 
