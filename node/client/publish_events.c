@@ -5,6 +5,7 @@
 #include "node/formats/misp/misp_draft.h"
 #include "node/formats/misp/misp_manifest.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/own_list.h"
 
 #include <stdio.h>
 #include <sys/param.h>
@@ -18,8 +19,17 @@ static void memory_fail(struct publish_send *send) {
     if (!publish_send_failed(send)) send->batches.end = (struct link_end){.err = ERR_MEMORY};
 }
 
-/* A list has no memory of events: each edition is all of it. */
-static bool remembers(const struct publish_send *send) { return !send->unsent && !list_set(send->options.list); }
+/* Of the lists, only the own archive has a memory of events: an edition is all of its list. */
+static bool remembers(const struct publish_send *send) {
+    return !send->unsent && (!list_set(send->options.list) || own_list_is(send->options.list, send->options.agency_id));
+}
+
+/* An event that is both kept and shared is remembered twice, so each list turns the UUIDs in its own way. */
+static bool uuid_take(uint8_t out[static UUID_BYTES], const struct publish_send *send, struct bytes text) {
+    if (!uuid_parse(out, text)) return false;
+    list_uuid_turn(out, send->options.list);
+    return true;
+}
 
 /* Sends `uuids` in as many requests as they need. `told` gets the counts of the first reply, and a first count ends it. */
 static bool uuids_send(struct publish_send *send, struct ask_event *ask, const struct buf *uuids, uint64_t *told, size_t count) {
@@ -46,15 +56,17 @@ static uint64_t seconds_of(struct bytes text) {
 static bool event_tell(struct publish_send *send, const struct misp_event *event, bool draft) {
     struct ask_event ask = {.verb = asked_text("event"),
                             .timestamp = seconds_of(event->timestamp),
-                            .source = send->feed,
+                            .source = list_set(send->options.list) ? 0 : send->feed,
                             .draft = draft,
                             .certain = send->certain};
     struct buf uuids = {0};
     uint64_t told[2] = {0};
     uint8_t uuid[UUID_BYTES];
-    if (!uuid_parse(ask.uuid, event->uuid)) return true;
+    if (!uuid_take(ask.uuid, send, event->uuid)) return true;
     for (size_t i = 0; i < event->attribute_count; i++)
-        if (uuid_parse(uuid, event->attributes[i].uuid)) buf_put_raw(&uuids, uuid, UUID_BYTES);
+        if (uuid_take(uuid, send, event->attributes[i].uuid)) buf_put_raw(&uuids, uuid, UUID_BYTES);
+    for (size_t i = 0; list_set(send->options.list) && i < event->object_count; i++)
+        if (uuid_take(uuid, send, event->objects[i].uuid)) buf_put_raw(&uuids, uuid, UUID_BYTES);
     (void)uuids_send(send, &ask, &uuids, told, 2); /* the event's first item finds a failure */
     buf_free(&uuids);
     send->events.repeated = told[1] != 0;
@@ -100,6 +112,7 @@ void publish_events_open(struct publish_send *send) {
     send->options.misp_judge = on_judge;
     send->options.misp_repeated = on_repeated;
     send->options.withdraw = on_withdraw;
+    send->options.misp_drafts = send->drafts;
 }
 
 bool publish_events_draft(struct publish_send *send) {
@@ -114,7 +127,7 @@ void publish_send_listed(struct publish_send *send, const struct misp_manifest *
     struct ask_event ask = {.verb = asked_text("listed"), .source = send->feed, .certain = send->certain};
     struct buf uuids = {0};
     uint8_t uuid[UUID_BYTES];
-    if (!remembers(send)) return;
+    if (!remembers(send) || list_set(send->options.list)) return; /* an archive keeps the events that a later feed lacks */
     for (size_t i = 0; i < manifest->event_count; i++)
         if (uuid_parse(uuid, bytes_of_text(manifest->events[i].uuid))) buf_put_raw(&uuids, uuid, UUID_BYTES);
     (void)uuids_send(send, &ask, &uuids, NULL, 0);

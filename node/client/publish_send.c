@@ -3,6 +3,8 @@
 #include "node/client/first_pass.h"
 #include "node/client/publish_events.h"
 #include "node/control/requests_publications.h"
+#include "node/control/readers/audience_rows.h"
+#include "node/formats/values/own_list.h"
 #include "node/formats/json/document.h"
 #include "node/formats/markings/answers.h"
 #include "node/formats/markings/answers_file.h"
@@ -244,6 +246,16 @@ static bool verb_ask(struct publish_send *send, const char *verb, link_part *par
     return publish_batches_ask(&send->batches, &question, NULL, 0);
 }
 
+/* As the engine has decided (node/engine/publish/listing.h): a partner that is pinned as `self` is among the recipients. */
+static bool is_for_own_list(const struct publish_send *send, const struct ask_publish *ask) {
+    struct pack_reader names = pack_reader_of(ask->recipients.values);
+    struct audience_rows rows = audience_rows_of(bytes_of_buf(&send->audience));
+    struct audience_row row;
+    bool own = ask->list.size == 0 && ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&names), LIST_SELF);
+    while (own && audience_rows_next(&rows, &row)) own = !bytes_equal_text(row.name, LIST_SELF);
+    return own;
+}
+
 bool publish_send_open(struct publish_send *send, const struct ask_publish *ask) {
     struct intake_options *options = &send->options;
     const struct link_question question = {.type = send->dry ? FRAME_ASK_LINT : FRAME_ASK_PUBLISH,
@@ -261,8 +273,9 @@ bool publish_send_open(struct publish_send *send, const struct ask_publish *ask)
     options->leave_out = on_leave_out;
     options->containers = on_containers;
     publish_events_open(send);
-    return publish_batches_ask(&send->batches, &question, NULL, 0) &&
-           (!publish_send_whole(send) || verb_ask(send, "whole", NULL, NULL));
+    if (!publish_batches_ask(&send->batches, &question, NULL, 0)) return false;
+    if (is_for_own_list(send, ask)) options->list = own_list(options->agency_id);
+    return !publish_send_whole(send) || verb_ask(send, "whole", NULL, NULL);
 }
 
 enum err publish_send_look(struct publish_send *send, struct intake_input input, uint64_t size) {

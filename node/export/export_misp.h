@@ -5,6 +5,9 @@
 
 #include "node/export/export.h"
 
+/* `export misp --archive` */
+extern const struct export_format export_misp_archive;
+
 struct export_withdrawal {
     struct bytes author; /* the author of the withdrawn object */
     struct bytes event;  /* UUID of the MISP event that the object belonged to; empty: none */

@@ -95,7 +95,7 @@ enum outcome audience_begin(struct client *client, const struct audience_request
                                     .to_all = request->to_all,
                                     .recipients = {request->to != NULL, bytes_of_buf(&names)},
                                     .own_source = asked_text(request->own_source),
-                                    .list = asked_text(request->list[0] ? request->list : NULL),
+                                    .list = asked_text(request->list[0] && !request->own ? request->list : NULL),
                                     .valid_for_ms = request->valid_for_ms,
                                     .earlier = request->earlier,
                                     .recalled_too = request->recalled_too};

@@ -22,6 +22,7 @@ struct audience_request {
     /* Of `comity publish` (edition_options): */
     char list[LIST_NAME_BYTES_MAX + 1]; /* the list to which the objects belong; "": none */
     bool kept;                          /* it is for this agency alone, and `to` is LIST_SELF */
+    bool own;                           /* and its list is `own` (own_list.h) */
     bool edition;                       /* the input is all that the list has now */
     uint64_t valid_for_ms;              /* indicators without an end get one so far ahead; 0: they do not */
 };

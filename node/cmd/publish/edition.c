@@ -5,7 +5,9 @@
 #include "node/formats/table/victims.h"
 #include "node/formats/json/document.h"
 #include "node/formats/json/document_map.h"
+#include "node/formats/misp/misp.h"
 #include "node/formats/text/when.h"
+#include "node/formats/values/own_list.h"
 #include "node/base/budget.h"
 #include "node/base/log.h"
 #include "node/identity/trust_files.h"
@@ -17,7 +19,9 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
 #include <unistd.h>
+#include <zlib.h>
 
 #define VALID_FOR_MS_MAX (3650 * DAY_MS)
 
@@ -37,6 +41,19 @@ static void name_of_path(char out[static LIST_NAME_BYTES_MAX + 1], const char *p
     if (size == 0) snprintf(out, LIST_NAME_BYTES_MAX + 1, LIST_SELF);
 }
 
+/* MISP events go to the list `own`, and so does what comes through a pipe, which has no name. */
+static bool is_for_own_list(const struct invocation *invocation, const char *path) {
+    uint8_t head[4096];
+    struct stat status;
+    bool more;
+    if (command_has(invocation, "format") && strcmp(command_value(invocation, "format"), "misp") == 0) return true;
+    if (command_has(invocation, "misp-feed") || stat(path, &status) != 0 || !S_ISREG(status.st_mode)) return true;
+    gzFile file = gzopen(path, "rbe");
+    const int size = file ? gzread(file, head, sizeof head) : 0;
+    if (file) gzclose(file);
+    return size > 0 && misp_likely(bytes_of(head, (size_t)size), &more);
+}
+
 enum outcome edition_options(const struct invocation *invocation, const char *path, struct audience_request *request) {
     const char *name = command_value(invocation, "edition"), *span = command_value(invocation, "valid-for");
     if (span && (!when_parse(&request->valid_for_ms, bytes_of_text(span), 0) || request->valid_for_ms == 0 ||
@@ -52,7 +69,8 @@ enum outcome edition_options(const struct invocation *invocation, const char *pa
     request->kept = request->to && strcmp(request->to, LIST_SELF) == 0 && (name || !trust_name_known(invocation->dir, LIST_SELF));
     request->edition = name != NULL;
     if (name) snprintf(request->list, sizeof request->list, "%s", name);
-    if (!name && request->kept) name_of_path(request->list, path);
+    request->own = !name && request->kept && is_for_own_list(invocation, path);
+    if (!name && request->kept) name_of_path(request->list, request->own ? OWN_LIST : path);
     return OUTCOME_SUCCESS;
 }
 

@@ -14,7 +14,11 @@
 #include "node/cmd/query/rule_export.h"
 #include "node/cmd/query/write_behind.h"
 #include "node/export/export.h"
+#include "node/export/export_misp.h"
 #include "node/export/misp_feed.h"
+#include "node/base/texts.h"
+#include "node/formats/stix/properties.h"
+#include "node/formats/values/own_list.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/neverblock/stops.h"
@@ -143,10 +147,22 @@ static enum outcome distribution_read(const struct work *work, unsigned *out) {
     return OUTCOME_SUCCESS;
 }
 
+static enum outcome archive_choose(struct work *work) {
+    if (work->format != &export_misp || command_has(work->invocation, "from") || command_has(work->invocation, "distribution"))
+        return command_usage(work->invocation, "--archive is for misp, and takes neither --from nor --distribution: it writes the "
+                                               "events of the list own as they were");
+    work->format = &export_misp_archive;
+    return OUTCOME_SUCCESS;
+}
+
 static enum outcome format_read(struct work *work) {
     const char *name = work->invocation->arguments[0];
     struct buf known = {0};
     work->format = export_format_find(name);
+    const char *event = command_value(work->invocation, "event");
+    if (event && (!command_has(work->invocation, "archive") || !uuid_valid(bytes_of_text(event))))
+        return command_usage(work->invocation, "--event goes with --archive, and takes the UUID of an event");
+    if (work->format && command_has(work->invocation, "archive")) return archive_choose(work);
     if (work->format) return OUTCOME_SUCCESS;
     for (size_t i = 0; export_formats[i]; i++) buf_put_format(&known, "%s%s", i ? ", " : "", export_formats[i]->name);
     for (size_t i = 0; rule_formats[i].name; i++) buf_put_format(&known, ", %s", rule_formats[i].name);
@@ -160,7 +176,7 @@ static enum outcome format_read(struct work *work) {
 static enum outcome options_read(struct work *work, struct export_options *options, struct ask_feed *ask) {
     const struct invocation *invocation = work->invocation;
     const char *type = command_value(invocation, "type");
-    const char *from = command_value(invocation, "from");
+    const char *from = command_has(invocation, "archive") ? OWN_LIST_AUTHOR : command_value(invocation, "from");
     struct bytes filter;
     const char *subscription = command_value(invocation, "subscription");
     enum tlp tlp = TLP_NONE;
@@ -268,7 +284,16 @@ static enum outcome end_take(struct work *work, const struct client *client, str
     return OUTCOME_SUCCESS;
 }
 
+/* A file names no event. It is only written if its attribute is. */
+static bool of_other_event(const struct work *work, const struct answer *answer) {
+    uint8_t room[UUID_CHARS];
+    const char *uuid = command_value(work->invocation, "event");
+    const struct bytes event = uuid ? property_event(answer->item.text, room) : bytes_of(NULL, 0);
+    return event.size > 0 && !bytes_begins_any_case(event, uuid);
+}
+
 static bool wanted(const struct work *work, const struct answer *answer) {
+    if (of_other_event(work, answer)) return false;
     for (size_t i = 0; i < work->definition_count; i++)
         if (bytes_equal(work->definitions[i], answer->item.id)) return true;
     return work->definition_count == 0;
@@ -407,6 +432,8 @@ static const struct command_option options_known[] = {
     {"subscription", "NAME", "only objects that this subscription would receive; its position does not move"},
     {"zone", "NAME", "for rpz: the zone's name (default rpz.comity)"},
     {"distribution", "N", "for misp: the widest distribution that an event may get in the MISP that loads it (default 0)"},
+    {"archive", NULL, "for misp: the events that this agency keeps for itself, whole, with creators, distributions and local tags"},
+    {"event", "UUID", "with --archive: only this event"},
     {"for-source", NULL, "for the MISP in which this agency writes its events: those keep their time, so that it overwrites none"},
     {"for-others", NULL, NULL},
     {"misp-published", NULL,

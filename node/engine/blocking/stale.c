@@ -2,9 +2,15 @@
 
 #include "crypto/units.h"
 #include "node/engine/blocking/quarantine.h"
+#include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/list_note.h"
+#include "node/engine/policy/kept.h"
 #include "node/engine/runtime/carried.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/formats/text/input.h"
+#include "node/formats/values/own_list.h"
 
 static unsigned days_of(const struct engine *engine, enum observable_kind kind) {
     static const unsigned defaults[OBSERVABLE_KIND_COUNT] = {
@@ -25,9 +31,18 @@ static unsigned days_least(const struct engine *engine) {
 static uint64_t today(const struct engine *engine) { return engine_wall_ms(engine) / DAY_MS; }
 static bool over(const struct engine *engine, uint64_t since_ms, unsigned days) { return since_ms / DAY_MS + days < today(engine); }
 
+/* An archive arrives on one day, and is as old as its own dates say. 0: the object is no attribute of it. */
+static uint64_t archive_date_ms(const struct engine *engine, const struct object_view *view) {
+    if (!list_is_author(view->author) || !jsonpick_exists(view->item.text, "extensions." MISP_EXTENSION ".rest")) return 0;
+    return own_list_is(kept_list(&view->item), engine->agency_id) ? misp_archive_date_ms(&view->item) : 0;
+}
+
 bool stale_is(struct engine *engine, const struct object_view *view, enum observable_kind kind) {
     const unsigned days = days_of(engine, kind);
-    if (days == 0 || !over(engine, view->head.arrived_ms, days)) return false;
+    if (days == 0) return false;
+    const uint64_t dated_ms = archive_date_ms(engine, view);
+    if (dated_ms != 0) return over(engine, dated_ms, days);
+    if (!over(engine, view->head.arrived_ms, days)) return false;
     if (!engine->policy.stale.given && list_note_in_edition(engine, &view->head)) return false;
     return !stale_of(engine)->renewed_ms || over(engine, stale_of(engine)->renewed_ms(engine, view), days);
 }
@@ -48,6 +63,7 @@ static bool any_possible(const struct engine *engine) {
     const unsigned days = days_least(engine);
     struct page_head first;
     if (days == 0) return false;
+    if (list_row_find(engine, own_list(engine->agency_id))) return true;
     const enum err err = store_page_head(engine->store, 1, &first);
     return err != ERR_NOT_FOUND && (err != OK || carried_of(engine)->author_count > 0 || over(engine, first.arrived_ms, days));
 }

@@ -1,6 +1,7 @@
 #include "node/engine/exchange/dialogue.h"
 
 #include "node/base/hashtable.h"
+#include "gossip/records/list_id.h"
 #include "node/engine/ledger/ledger.h"
 #include "node/control/bodies.h"
 #include "node/engine/runtime/request_answers.h"
@@ -239,9 +240,10 @@ enum err dialogue_say(struct engine *engine, struct store_batch *batch, struct d
     const struct dialogue *dialogue;
     struct ledger_basis cause = {0};
     /* A person hears at once that their words cannot go. Any other message counts here, and is left out when it is sealed. */
-    const bool basic = (said->stays_inside || said->person) && dialogue_gate_leaves_out(engine, said);
+    const bool listed = list_is_author(said->to);
+    const bool basic = !listed && (said->stays_inside || said->person) && dialogue_gate_leaves_out(engine, said);
     if (basic && !said->stays_inside) return ERR_DENIED;
-    const bool unreachable = basic || carried_only(engine, said->to);
+    const bool unreachable = basic || listed || carried_only(engine, said->to);
     if (unreachable && (!said->stays_inside || said->over_link)) return said->stays_inside ? OK : ERR_UNKNOWN_AUTHOR;
     if (unreachable) said->to = engine->agency_id;
     enum err err = said->marks ? dialogue_gate(engine, said, &cause) : OK;

@@ -1,5 +1,6 @@
 #include "node/engine/runtime/runtime.h"
 
+#include "gossip/records/list_id.h"
 #include "node/control/answer.h"
 #include "node/control/requests_sharing.h"
 #include "node/engine/objects/object.h"
@@ -214,7 +215,7 @@ bool sighting_may_tell(struct engine *engine, const struct object_view *view) {
    forwarding. */
 static enum err marks_take(struct marks *marks, const struct item *item) {
     enum err err = marks_decode(marks, item->marks);
-    marks->group = marks->unknown = marks->selector = bytes_of(NULL, 0);
+    marks->group = marks->unknown = marks->selector = marks->kept = bytes_of(NULL, 0);
     marks->sightings = SIGHTINGS_TO_AUTHOR;
     return err;
 }
@@ -340,6 +341,6 @@ enum err sighting_ask(struct engine *engine, struct client *client, const struct
     if (err != OK) return err;
     return reply(client, frame, KEY("author", AGENCY(engine, view.author)),
                  KEY("kind", opinion ? "opinion" : sighting_kind_name(ask->kind)), KEY("object", ask->object),
-                 KEY("to", carried_only(engine, view.author) ? "nobody" : sightings_to_name(to)),
+                 KEY("to", carried_only(engine, view.author) || list_is_author(view.author) ? "nobody" : sightings_to_name(to)),
                  opinion ? KEY("opinion", opinion_name(total)) : KEY("total", total));
 }

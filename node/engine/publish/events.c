@@ -12,6 +12,7 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/document_map.h"
 #include "node/formats/stix/correction.h"
+#include "node/formats/values/own_list.h"
 
 #include <string.h>
 
@@ -39,8 +40,10 @@ static enum err events_open(struct client *client, struct events **out) {
     return server_refuse(client, ERR_LIMIT, "these events have too many attributes for one publication: split the input");
 }
 
-static enum err terms_take(struct events *events, struct client *client, const struct ask_event *ask) {
-    if (ask->uuids.size % UUID_BYTES != 0 || list_set(publishing_of(client)->publication.list)) return ERR_FORMAT;
+static enum err terms_take(const struct engine *engine, struct events *events, struct client *client, const struct ask_event *ask) {
+    const struct list_id list = publishing_of(client)->publication.list;
+    if (ask->uuids.size % UUID_BYTES != 0) return ERR_FORMAT;
+    if (list_set(list) && (!own_list_is(list, engine->agency_id) || ask->source != 0)) return ERR_FORMAT;
     if (client->principal.role != BY_LOGIN && (ask->certain || ask->source != 0))
         return server_refuse(client, ERR_DENIED, "only the node's operator publishes feeds, or recalls most of an event");
     events->certain = ask->certain;
@@ -89,7 +92,7 @@ enum err events_ask_event(struct engine *engine, struct client *client, const st
     uint64_t before = 0;
     bool found = false;
     enum err err = events_open(client, &events);
-    if (err == OK) err = terms_take(events, client, ask);
+    if (err == OK) err = terms_take(engine, events, client, ask);
     if (err == OK && !ask->continued) err = timestamp_before(engine, events, ask->uuid, &before, &found);
     const bool repeated = found && !ask->certain && ask->timestamp != 0 && ask->timestamp <= before;
     /* An export from a wrong clock must not bar all later ones. */
@@ -102,9 +105,8 @@ enum err events_ask_event(struct engine *engine, struct client *client, const st
 enum err events_ask_listed(struct engine *engine, struct client *client, const struct frame *frame) {
     const struct ask_event *ask = frame->record;
     struct events *events;
-    (void)engine;
     enum err err = events_open(client, &events);
-    if (err == OK) err = ask->source != 0 ? terms_take(events, client, ask) : ERR_FORMAT;
+    if (err == OK) err = ask->source != 0 ? terms_take(engine, events, client, ask) : ERR_FORMAT;
     if (err != OK) return err;
     events->swept = true;
     buf_put(&events->listed, ask->uuids);

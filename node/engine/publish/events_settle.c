@@ -67,14 +67,28 @@ static enum power power_over(const struct settling *work, struct bytes id) {
     struct object_view view;
     if (!events_published(engine, work->client, id)) return POWER_ABSENT;
     if (principal->role == BY_LOGIN) return POWER_RECALLS;
-    if (object_view_newest(engine, &view, id, engine->agency_id) == OK && !object_shown(engine, principal, &view))
+    const struct list_id list = publishing_of(work->client)->publication.list;
+    uint8_t author[AGENCY_ID_BYTES];
+    list_author(author, list);
+    if (object_view_newest(engine, &view, id, list_kept(list) ? author : engine->agency_id) == OK &&
+        !object_shown(engine, principal, &view))
         return POWER_HIDDEN;
+    if (list_kept(list)) return POWER_RECALLS;
     if (principal->role != BY_API || principal_addresses(engine, principal, bytes_of_text(""))) return POWER_RECALLS;
     return token_reaches(work, id) ? POWER_RECALLS : POWER_BARRED;
 }
 
-static struct bytes id_of(char out[static MISP_ID_BYTES], int form, const uint8_t uuid[static UUID_BYTES]) {
+static struct list_id list_of(const struct settling *work) { return publishing_of(work->client)->publication.list; }
+
+/* The number of forms that a remembered UUID may have. */
+static int forms_of(const struct settling *work) { return list_set(list_of(work)) ? MISP_OBJECT + 1 : MISP_OTHER; }
+
+/* The memory has the UUIDs of a list as that list turns them. */
+static struct bytes id_of(char out[static MISP_ID_BYTES], const struct settling *work, int form,
+                          const uint8_t remembered[static UUID_BYTES]) {
+    uint8_t uuid[UUID_BYTES];
     char text[UUID_CHARS + 1];
+    list_uuid_turn(memcpy(uuid, remembered, UUID_BYTES), list_of(work));
     uuid_text(text, uuid);
     misp_id(out, (enum misp_form)form, bytes_of_text(text));
     return bytes_of_text(out);
@@ -83,8 +97,8 @@ static struct bytes id_of(char out[static MISP_ID_BYTES], int form, const uint8_
 static enum power attribute_power(const struct settling *work, const uint8_t uuid[static UUID_BYTES]) {
     enum power power = POWER_ABSENT;
     char id[MISP_ID_BYTES];
-    for (int form = 0; form < MISP_FORM_COUNT; form++) {
-        const enum power one = power_over(work, id_of(id, form, uuid));
+    for (int form = 0; form < forms_of(work); form++) {
+        const enum power one = power_over(work, id_of(id, work, form, uuid));
         if (one > power) power = one;
     }
     return power;
@@ -229,8 +243,8 @@ static enum err missed_name(struct settling *work) {
     event_uuids_sort(&work->present, 0);
     for (size_t at = 0; at < work->missed.size; at += UUID_BYTES) {
         const uint8_t *uuid = work->missed.data + at;
-        for (int form = 0; form < MISP_FORM_COUNT && !event_uuids_have(bytes_of_buf(&work->present), uuid); form++)
-            pack_write_str(&work->events->gone, id_of(id, form, uuid));
+        for (int form = 0; form < forms_of(work) && !event_uuids_have(bytes_of_buf(&work->present), uuid); form++)
+            pack_write_str(&work->events->gone, id_of(id, work, form, uuid));
     }
     return err;
 }

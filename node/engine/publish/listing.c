@@ -4,6 +4,7 @@
 #include "node/engine/policy/fetched_lists.h"
 #include "node/engine/publish/publishing.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/values/own_list.h"
 
 #include <stdio.h>
 
@@ -11,6 +12,8 @@ static bool names_self(const struct ask_publish *ask) {
     struct pack_reader names = pack_reader_of(ask->recipients.values);
     return ask->recipients.count == 1 && bytes_equal_text(pack_read_str(&names), LIST_SELF);
 }
+
+static struct bytes name_of(const struct ask_publish *ask) { return ask->list.size > 0 ? ask->list : bytes_of_text(OWN_LIST); }
 
 enum err listing_take(struct engine *engine, struct client *client, const struct ask_publish *ask) {
     struct publication *publication = &publishing_of(client)->publication;
@@ -20,22 +23,26 @@ enum err listing_take(struct engine *engine, struct client *client, const struct
     user->fetches = client->principal.role == BY_FETCH;
     const char *why = user->fetches ? fetched_list_refuses(engine, client, ask) : NULL;
     if (why) return server_refuse(client, ERR_DENIED, "%s", why);
-    if (ask->list.size == 0) return OK;
-    if (!list_name_valid(ask->list)) return server_refuse(client, ERR_FORMAT, "the list's name is not well formed");
-    if (client->principal.role & (BY_TOKEN | BY_ENTITLED))
+    const bool kept = names_self(ask), pinned = kept && engine_agency_of_name(engine, bytes_of_text(LIST_SELF), named);
+    if (ask->list.size == 0 && (!kept || pinned)) return OK;
+    if (ask->list.size > 0 && !list_name_valid(ask->list))
+        return server_refuse(client, ERR_FORMAT, "the list's name is not well formed");
+    const bool limited = client->principal.role & (BY_TOKEN | BY_ENTITLED);
+    if (ask->list.size > 0 && limited)
         return server_refuse(client, ERR_DENIED, "only the node's operator publishes lists; nothing was published");
-    const bool kept = names_self(ask);
-    if (kept && engine_agency_of_name(engine, bytes_of_text(LIST_SELF), named))
+    if (pinned)
         return server_refuse(client, ERR_DENIED,
                              "an agency is pinned as '" LIST_SELF "', which in a list means this agency alone: "
                              "pin it under another name; nothing was published");
-    publication->list = list_id_of(engine->agency_id, ask->list, kept);
-    if (!list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
+    const struct bytes name = name_of(ask);
+    publication->list = ask->list.size > 0 ? list_id_of(engine->agency_id, name, kept) : own_list(engine->agency_id);
+    if (ask->list.size > 0 && !list_row_find(engine, publication->list) && list_rows_of(engine)->count >= LIST_ROWS_MAX)
         return server_refuse(client, ERR_LIMIT, "this agency has %d lists: use one of them with --edition; nothing was published",
                              LIST_ROWS_MAX);
-    /* That a partner has told the same value in confidence does not keep it out of a feed. */
-    if (kept && !user->own_source[0])
-        snprintf(user->own_source, sizeof user->own_source, "the list %.*s", (int)ask->list.size, (const char *)ask->list.data);
+    /* That a partner has told the same value in confidence does not keep it out of the operator's feed or archive. A user or a
+       token could give it a weaker label in this way, and so show it to others. */
+    if (kept && !limited && !user->own_source[0])
+        snprintf(user->own_source, sizeof user->own_source, "the list %.*s", (int)name.size, (const char *)name.data);
     return OK;
 }
 
@@ -45,6 +52,6 @@ void listing_open(struct engine *engine, const struct publication *publication, 
     if (known && (known->fetched || !publication->user.fetches)) return;
     struct list_row row = known ? *known : (struct list_row){.id = publication->list};
     row.fetched = publication->user.fetches;
-    snprintf(row.name, sizeof row.name, "%.*s", (int)ask->list.size, (const char *)ask->list.data);
+    snprintf(row.name, sizeof row.name, "%.*s", (int)name_of(ask).size, (const char *)name_of(ask).data);
     list_row_put(engine, row);
 }

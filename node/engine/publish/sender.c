@@ -8,6 +8,7 @@
 #include "node/control/requests_publish.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/values/stixid.h"
+#include "node/formats/values/own_list.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -73,7 +74,11 @@ bool sender_displaces(struct engine *engine, const struct publication *publicati
     struct item held;
     uint64_t *cursors = NULL;
     size_t count = 0;
-    if (list_kept(publication->list)) return false; /* its objects are no versions of the agency's */
+    uint8_t author[AGENCY_ID_BYTES];
+    /* A kept list's objects are no versions of the agency's, and only the list `own` has several writers. */
+    if (list_kept(publication->list) && !own_list_is(publication->list, engine->agency_id)) return false;
+    memcpy(author, engine->agency_id, AGENCY_ID_BYTES);
+    if (list_kept(publication->list)) list_author(author, publication->list);
     if (!sender_limited(sender) || (stixid_named(item->id) && stixid_observable(stixid_type(item->id)))) return false;
     bool displaces = store_find_id_all(engine->store, item->id, &cursors, &count) != OK;
     for (size_t i = 0; i < count && !displaces; i++) {
@@ -81,7 +86,7 @@ bool sender_displaces(struct engine *engine, const struct publication *publicati
         struct bytes encoded;
         if (store_item(engine->store, cursors[i], &head, &held, &encoded) != OK || !bytes_equal(held.id, item->id)) continue;
         kept_head(engine, &head, &held);
-        displaces = memcmp(head.agency_id, engine->agency_id, AGENCY_ID_BYTES) == 0 &&
+        displaces = memcmp(head.agency_id, author, AGENCY_ID_BYTES) == 0 &&
                     (!sender_replaces(sender, &held) ||
                      (sender->fetches && is_of_others(engine, publication, &head, cursors[i], &held, item)));
     }

@@ -6,6 +6,7 @@
 #include "node/engine/runtime/list_rows.h"
 #include "node/engine/runtime/rows.h"
 #include "node/engine/runtime/runtime.h"
+#include "node/formats/values/own_list.h"
 
 #include <stdio.h>
 #include <stdlib.h>
@@ -42,14 +43,16 @@ bool carried_author_of_name(const struct engine *engine, struct bytes name, uint
         memcpy(id, carried->authors[i].id, AGENCY_ID_BYTES);
         return true;
     }
-    return false;
+    const struct list_rows *lists = list_rows_of(engine);
+    struct list_id list = bytes_equal_text(name, OWN_LIST_AUTHOR) ? own_list(engine->agency_id) : (struct list_id){0};
+    for (size_t i = 0; i < lists->count && !list_set(list); i++)
+        if (list_kept(lists->rows[i].id) && bytes_equal_text(name, lists->rows[i].author)) list = lists->rows[i].id;
+    if (list_set(list)) list_author(id, list);
+    return list_set(list);
 }
 
 static bool name_taken(const struct engine *engine, const uint8_t *id, const char *name) {
-    const struct list_rows *lists = list_rows_of(engine);
     uint8_t other[AGENCY_ID_BYTES];
-    for (size_t i = 0; i < lists->count; i++)
-        if (strcmp(lists->rows[i].author, name) == 0) return true;
     return carried_author_of_name(engine, bytes_of_text(name), other) && memcmp(other, id, AGENCY_ID_BYTES) != 0;
 }
 

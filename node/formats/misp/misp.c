@@ -1,46 +1,29 @@
 #include "node/formats/misp/misp.h"
 
+#include "node/base/texts.h"
 #include "node/formats/text/excerpt.h"
-#include "node/formats/text/left_out.h"
 #include "node/formats/misp/misp_distribution.h"
-#include "node/formats/misp/misp_put.h"
-#include "node/base/moment.h"
+#include "node/formats/misp/misp_private.h"
 #include "node/formats/stix/stix.h"
-#include "node/formats/markings/marklabel.h"
-#include "node/formats/markings/unknown_markings.h"
 #include "node/formats/misp/misp_person.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/values/own_list.h"
 
+#include <ctype.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
 #define ABOUT_PEOPLE    FOR_SHELL("about people: published only with --personal", "about people: published only as personal data")
 #define WITHDRAWN       ": withdrawn, if they were published"
+#define NO_OBSERVABLE   "without to_ids it is not an indicator, and STIX has no observable for it"
+#define NAME_BYTES_MAX  256
 #define REASON_BYTES    256
 #define SHOWN_BYTES_MAX 60
 
-struct misp {
-    const struct intake_options *options;
-    struct intake_options inner; /* of the STIX that is made here: it judges it and reads its markings, as any other STIX */
-    struct stix *stix;
-    struct json *json;
-    struct misp_reader *reader;
-    struct arena arena;
-    struct buf text;
-    struct intake_place place; /* of the attribute under way */
-    uint64_t index;
-    enum tlp event_tlp; /* what the tags of the event under way say */
-    unsigned told;      /* a bit for each label of which a note has said that a distribution asks for it */
-    bool refused;       /* the STIX of it was */
-    struct marks marks; /* the options', and what tags say that may not leave: `inner` adds them to the object */
-    struct unknown_markings unclear;
-    struct left_out left, withdrawn; /* of the event under way */
-};
-
 /* --- what is told --- */
 
-static void refuse(struct misp *misp, struct bytes uuid, const char *reason) {
+void misp_refuse(struct misp *misp, struct bytes uuid, const char *reason) {
     char id[UUID_CHARS + 1] = "";
     if (uuid_valid(uuid)) memcpy(id, uuid.data, UUID_CHARS);
     const bool narrow = misp_distribution_keeps_back(reason);
@@ -68,97 +51,17 @@ static void left_tell(struct misp *misp, const struct intake_place *place) {
     list_tell(misp->options, place, &misp->left);
 }
 
-static void withdraw(struct misp *misp, enum misp_form form, struct bytes uuid) {
+void misp_withdraw(struct misp *misp, enum misp_form form, struct bytes uuid) {
     char id[MISP_ID_BYTES];
     misp_id(id, form, uuid);
     if (misp->options->withdraw) misp->options->withdraw(misp->options->context, &misp->place, id);
 }
 
 static void withdraw_all(struct misp *misp, struct bytes uuid) {
-    for (int form = 0; form < MISP_FORM_COUNT; form++) withdraw(misp, (enum misp_form)form, uuid);
-}
-
-/* --- values --- */
-
-static uint64_t seconds(struct bytes text) {
-    uint64_t value = 0;
-    if (text.size == 0 || text.size > 11) return 0;
-    for (size_t i = 0; i < text.size; i++) {
-        if (text.data[i] < '0' || text.data[i] > '9') return 0;
-        value = value * 10 + (text.data[i] - '0');
-    }
-    return value * 1000;
-}
-
-/* "2020-10-01T08:00:00.000000+00:00", as MISP writes it. 0: none. */
-static uint64_t moment_of(struct bytes text) {
-    char utc[64];
-    uint64_t ms;
-    size_t size = text.size;
-    if (size < 20 || size >= sizeof utc) return 0;
-    memcpy(utc, text.data, size);
-    if (memcmp(utc + size - 6, "+00:00", 6) == 0) utc[size - 6] = 'Z', size -= 5;
-    return moment_parse(&ms, bytes_of(utc, size)) ? ms : 0;
-}
-
-static uint64_t day_of(struct bytes date) {
-    char text[32];
-    uint64_t ms;
-    if (date.size != 10) return 0;
-    snprintf(text, sizeof text, "%.10sT00:00:00Z", (const char *)date.data);
-    return moment_parse(&ms, bytes_of_text(text)) ? ms : 0;
+    for (int form = 0; form < MISP_OTHER + misp->archive.on; form++) misp_withdraw(misp, (enum misp_form)form, uuid);
 }
 
 static bool yes(struct bytes text) { return bytes_equal_text(text, "1") || bytes_equal_text(text, "true"); }
-
-/* --- labels and distribution --- */
-
-static enum tlp tags_label(const struct misp_event *event, struct misp_span tags) {
-    struct marks marks = {0};
-    enum tlp tlp = TLP_NONE;
-    for (size_t i = 0; i < tags.count; i++) {
-        /* The STIX reader refuses by name what is not understood. */
-        (void)!marklabel_read(event->all_tags[tags.first + i].name, &marks, &tlp);
-    }
-    return tlp;
-}
-
-/* Tags that may not leave are no labels of the object; the classification that they say holds all the same. */
-static void private_tags(struct misp *misp, struct misp_put *put) {
-    const struct misp_event *event = put->event;
-    const struct misp_span spans[] = {event->tags, put->attribute->tags, put->object ? put->object->tags : (struct misp_span){0}};
-    misp->inner.marks = misp->options->marks;
-    misp->unclear.count = 0;
-    for (size_t k = 0; k < sizeof spans / sizeof *spans; k++)
-        for (size_t i = spans[k].first; i < spans[k].first + spans[k].count; i++) {
-            struct marks said = {0};
-            if (event->all_tags[i].leaves) continue;
-            if (misp->inner.marks != &misp->marks) misp->marks = misp->options->marks ? *misp->options->marks : (struct marks){0};
-            misp->inner.marks = &misp->marks;
-            if (scheme_tag(event->all_tags[i].name, &said, &put->tlp) == SCHEME_UNKNOWN)
-                unknown_markings_add(&misp->unclear, event->all_tags[i].name, bytes_of(NULL, 0), &misp->marks, &put->tlp);
-            else
-                unknown_markings_merge(&misp->marks, &said);
-        }
-}
-
-/* The label comes from the tags. If there is a label at all, it is at least as strict as the distribution. */
-static const char *label_find(struct misp *misp, struct misp_put *put) {
-    const struct misp_event *event = put->event;
-    enum tlp least = TLP_NONE;
-    const struct bytes values[] = {event->distribution, put->object ? put->object->distribution : bytes_of(NULL, 0),
-                                   put->attribute->distribution};
-    for (size_t i = 0; i < sizeof values / sizeof *values; i++) {
-        enum tlp one = TLP_NONE;
-        const char *bar = misp_distribution_bar(values[i], &one);
-        if (bar) return bar;
-        least = tlp_stricter(least, one);
-    }
-    put->tlp = tlp_stricter(misp->event_tlp, tags_label(event, put->attribute->tags));
-    if (put->object) put->tlp = tlp_stricter(put->tlp, tags_label(event, put->object->tags));
-    if (put->tlp != TLP_NONE || misp->options->tlp != TLP_NONE) put->tlp = tlp_stricter(put->tlp, least);
-    return NULL;
-}
 
 /* MISP raises an event's time when a distribution changes. */
 static bool repeated(struct misp *misp) {
@@ -167,9 +70,9 @@ static bool repeated(struct misp *misp) {
 
 /* --- one object out --- */
 
-static enum err deliver(struct misp *misp) {
+enum err misp_deliver(struct misp *misp) {
     if (buf_result(&misp->text) == ERR_TOO_BIG) {
-        refuse(misp, bytes_of(NULL, 0), "the resulting object exceeds the size limit; split it");
+        misp_refuse(misp, bytes_of(NULL, 0), "the resulting object exceeds the size limit; split it");
         buf_clear(&misp->text);
         return OK;
     }
@@ -218,9 +121,9 @@ static enum err sightings_take(struct misp *misp, const struct misp_put *put) {
     enum err err = OK;
     for (size_t i = 0; i < span.count && err == OK; i++) {
         const struct misp_sighting *sighting = &put->event->sightings[span.first + i];
-        uint64_t moment_ms = seconds(sighting->date);
+        uint64_t moment_ms = misp_timestamp_ms(sighting->date);
         if (bytes_equal_text(sighting->type, "2")) { /* the creator's date is the end of the object itself */
-            if (!misp_event_by_creator(put->event, sighting))
+            if (!misp->archive.event && !misp_event_by_creator(put->event, sighting))
                 leave_out(misp, 1, bytes_of(NULL, 0), "expiration sightings that are not the event's creator's; they end nothing");
             continue;
         }
@@ -229,45 +132,22 @@ static enum err sightings_take(struct misp *misp, const struct misp_put *put) {
             continue;
         }
         misp_put_sighting(&misp->text, put, sighting, moment_ms);
-        err = deliver(misp);
+        err = misp_deliver(misp);
     }
     return err;
 }
 
 /* --- one attribute --- */
 
-static uint64_t expiry_of(const struct misp_event *event, struct misp_span span) {
-    uint64_t until_ms = 0;
-    for (size_t i = 0; i < span.count; i++) {
-        const struct misp_sighting *sighting = &event->sightings[span.first + i];
-        uint64_t moment_ms =
-            bytes_equal_text(sighting->type, "2") && misp_event_by_creator(event, sighting) ? seconds(sighting->date) : 0;
-        if (moment_ms > 0 && (until_ms == 0 || moment_ms < until_ms)) until_ms = moment_ms;
-    }
-    return until_ms;
-}
-
-static void times_read(const struct misp *misp, struct misp_put *put) {
-    const struct misp_attribute *attribute = put->attribute;
-    uint64_t event_ms = seconds(put->event->timestamp);
-    put->stated_ms = seconds(attribute->timestamp);
-    if (put->stated_ms == 0) put->stated_ms = event_ms;
-    if (put->stated_ms == 0) put->stated_ms = misp->options->now_ms;
-    put->modified_ms = event_ms > put->stated_ms ? event_ms : put->stated_ms;
-    put->created_ms = day_of(put->event->date);
-    if (put->created_ms == 0 || put->created_ms > put->stated_ms) put->created_ms = put->stated_ms;
-    put->seen_first_ms = moment_of(attribute->first_seen);
-    put->seen_last_ms = moment_of(attribute->last_seen);
-    put->until_ms = expiry_of(put->event, attribute->sightings);
-    uint64_t from_ms = put->seen_first_ms ? put->seen_first_ms : put->stated_ms;
-    if (put->until_ms > 0 && put->until_ms <= from_ms) put->until_ms = from_ms + 1;
-}
-
 static void value_refuse(struct misp *misp, const struct misp_attribute *attribute, const char *why) {
     char reason[REASON_BYTES], value[EXCERPT_BYTES(SHOWN_BYTES_MAX)], type[EXCERPT_BYTES(SHOWN_BYTES_MAX)];
     snprintf(reason, sizeof reason, "\"%s\" as %s: %s", excerpt(value, SHOWN_BYTES_MAX, attribute->value),
              excerpt(type, SHOWN_BYTES_MAX, attribute->type), why);
-    refuse(misp, attribute->uuid, reason);
+    misp_refuse(misp, attribute->uuid, reason);
+}
+
+static bool expired(const struct misp *misp, const struct misp_put *put) {
+    return put->until_ms > 0 && put->until_ms <= misp->options->now_ms;
 }
 
 /* Why an attribute of this type is left out. */
@@ -280,48 +160,63 @@ static const char *unused_reason(const struct misp *misp, const struct misp_put 
                                                         : "nothing to match or search by";
 }
 
-/* Which object it becomes; MISP_FORM_COUNT: none, and why was told. */
-static enum err form_of(struct misp *misp, struct misp_put *put, enum misp_form *form) {
+/* The archive keeps an attribute that has nothing to match; otherwise it is left out. */
+static enum misp_form unmatched(struct misp *misp, const struct misp_put *put, const char *why) {
+    if (misp->archive.event && (!put->personal || intake_personal(misp->options))) return MISP_OTHER;
+    leave_out(misp, 1, put->attribute->type, why);
+    return MISP_FORM_COUNT;
+}
+
+/* The attribute's CVE number in capitals; empty: it is none. */
+static struct bytes cve_of(struct misp *misp, const struct misp_attribute *attribute) {
+    const struct bytes value = bytes_trimmed(attribute->value);
+    bool valid = bytes_equal_text(attribute->type, "vulnerability") && bytes_begins_any_case(value, "cve-") && value.size >= 13 &&
+                 value.size <= 28;
+    for (size_t i = 4; valid && i < value.size; i++) valid = i == 8 ? value.data[i] == '-' : isdigit(value.data[i]) != 0;
+    uint8_t *name = valid ? arena_take(&misp->arena, value.size) : NULL;
+    for (size_t i = 0; name && i < value.size; i++) name[i] = (uint8_t)toupper(value.data[i]);
+    return bytes_of(name, name ? value.size : 0);
+}
+
+/* Sets put->form to the object that it becomes; MISP_FORM_COUNT: none, and why was told. */
+static enum err form_find(struct misp *misp, struct misp_put *put) {
     const struct misp_attribute *attribute = put->attribute;
+    const enum person_field field = misp_person_field(attribute->type, attribute->relation);
     const char *why = NULL;
     struct buf probe = {0};
     struct identifier identifier;
-    *form = MISP_FORM_COUNT;
     /* STIX has no observables for identifiers, so they are indicators with or without to_ids. */
     const bool unused = put->type && (misp_type_use(put->type) > MISP_USE_RULE || !put->to_ids);
     const struct misp_type *identifies = unused ? misp_type_identifier(attribute->type, attribute->relation) : NULL;
+    const bool blocks = (put->to_ids || identifies) && !misp->archive.draft && !expired(misp, put);
+    put->personal |=
+        identifies || (put->type && misp_type_use(put->type) == MISP_USE_PRIVATE) || (field != PERSON_FIELD_NONE && put->object);
+    put->name = cve_of(misp, attribute);
+    put->form = put->name.size > 0 ? MISP_VULNERABILITY : MISP_FORM_COUNT;
+    if (put->form == MISP_VULNERABILITY) return OK;
+    if (attribute->value.size <= NAME_BYTES_MAX) put->name = attribute->value;
     if (identifies && !intake_personal(misp->options)) {
         leave_out(misp, 1, attribute->type, ABOUT_PEOPLE);
         return OK;
     }
     if (identifies) put->type = identifies;
-    if (!put->type || misp_type_use(put->type) > MISP_USE_RULE) {
-        leave_out(misp, 1, attribute->type, unused_reason(misp, put));
-        return OK;
-    }
-    if (misp_type_use(put->type) == MISP_USE_RULE) {
-        if (put->to_ids) *form = MISP_INDICATOR;
-        if (!put->to_ids)
-            leave_out(misp, 1, attribute->type, "without to_ids it is not an indicator, and STIX has no observable for it");
+    if (!put->type || misp_type_use(put->type) >= MISP_USE_RULE) {
+        const bool rule = put->type && misp_type_use(put->type) == MISP_USE_RULE;
+        put->form = rule && blocks ? MISP_INDICATOR : unmatched(misp, put, rule ? NO_OBSERVABLE : unused_reason(misp, put));
         return OK;
     }
     enum err err = misp_type_value(&put->value, put->type, attribute->value, &misp->arena, &why);
     if (err == ERR_MEMORY) return err;
-    if (err == OK && identifies) {
-        const enum person_field field = misp_person_field(attribute->type, attribute->relation);
-        if ((why = identifier_read(&identifier, person_field_identifier(field), attribute->value)) != NULL) err = ERR_SYNTAX;
-    }
-    if (err != OK) {
+    if (err == OK && identifies && (why = identifier_read(&identifier, person_field_identifier(field), attribute->value)) != NULL)
+        err = ERR_SYNTAX;
+    if (err != OK && !misp->archive.event)
         value_refuse(misp, attribute, why);
-        return OK;
-    }
-    if (put->to_ids || identifies) {
-        *form = MISP_INDICATOR;
-    } else if (misp_type_observables(&probe, put->type, &put->value)) {
-        *form = MISP_OBSERVED;
-    } else {
-        leave_out(misp, 1, attribute->type, "without to_ids it is not an indicator, and STIX has no observable for it");
-    }
+    else if (err != OK)
+        put->form = unmatched(misp, put, why);
+    else if (blocks)
+        put->form = MISP_INDICATOR;
+    else
+        put->form = misp_type_observables(&probe, put->type, &put->value) ? MISP_OBSERVED : unmatched(misp, put, NO_OBSERVABLE);
     buf_free(&probe);
     return OK;
 }
@@ -332,9 +227,9 @@ static bool gone(struct misp *misp, const struct misp_put *put, const char *bar)
     if (yes(attribute->deleted) || (put->object && yes(put->object->deleted))) {
         left_out_add(&misp->withdrawn, "attributes deleted in MISP" WITHDRAWN, 1);
     } else if (bar) {
-        refuse(misp, attribute->uuid, bar);
+        misp_refuse(misp, attribute->uuid, bar);
         if (repeated(misp)) return true;
-    } else if (put->until_ms > 0 && put->until_ms <= misp->options->now_ms) {
+    } else if (expired(misp, put) && !misp->archive.event) {
         left_out_add(&misp->withdrawn, "attributes that a sighting says have expired" WITHDRAWN, 1);
     } else {
         return false;
@@ -345,20 +240,20 @@ static bool gone(struct misp *misp, const struct misp_put *put, const char *bar)
 
 static void place_set(struct misp *misp, const struct misp_attribute *attribute) {
     misp->index++;
-    if (attribute->offset > 0) misp->place = json_locate(misp->json, attribute->offset);
+    if (attribute->offset > 0 && !misp->archive.relabels) misp->place = json_locate(misp->json, attribute->offset);
     misp->place.index = misp->index;
     misp->place.converted = true;
     arena_reset(&misp->arena);
 }
 
-static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute) {
-    struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids)};
-    enum misp_form form = MISP_FORM_COUNT;
+static enum err attribute_take(struct misp *misp, const struct misp_event *event, const struct misp_attribute *attribute,
+                               bool of_person) {
+    struct misp_put put = {.event = event, .attribute = attribute, .to_ids = yes(attribute->to_ids), .personal = of_person};
     put.uncorrelated = yes(attribute->uncorrelated) || yes(event->uncorrelated);
     place_set(misp, attribute);
     if (attribute->object > 0) put.object = &event->objects[attribute->object - 1];
     if (!uuid_valid(attribute->uuid)) {
-        refuse(
+        misp_refuse(
             misp, bytes_of(NULL, 0),
             attribute->uuid.size == UUID_CHARS
                 ? "uuid: the attribute's is not one of RFC 4122 (its version or variant does not exist): give it a new one in MISP"
@@ -366,23 +261,23 @@ static enum err attribute_take(struct misp *misp, const struct misp_event *event
         return OK;
     }
     put.type = misp_type_find(attribute->type);
-    const char *bar = label_find(misp, &put);
-    times_read(misp, &put);
+    const char *bar = misp_label_find(misp, &put);
+    misp_put_times(&put, misp->options->now_ms);
     put.confidence = misp_confidence(event, attribute->tags);
     if (put.confidence < 0) put.confidence = misp_confidence(event, event->tags);
     if (gone(misp, &put, bar)) return OK;
-    enum err err = form_of(misp, &put, &form);
-    if (err != OK || form == MISP_FORM_COUNT) {
+    enum err err = form_find(misp, &put);
+    if (err != OK || put.form == MISP_FORM_COUNT) {
         if (put.type && misp_type_use(put.type) <= MISP_USE_RULE) withdraw_all(misp, attribute->uuid);
         return err;
     }
-    withdraw(misp, form == MISP_INDICATOR ? MISP_OBSERVED : MISP_INDICATOR, attribute->uuid);
+    /* Its earlier form. An attribute that was a CVE number is too rare to ask about each time. */
+    for (enum misp_form form = MISP_INDICATOR; form <= (misp->archive.on ? MISP_OTHER : MISP_OBSERVED); form++)
+        if (form != put.form && form != MISP_VULNERABILITY) misp_withdraw(misp, form, attribute->uuid);
     misp->refused = false;
-    put.form = form;
-    private_tags(misp, &put);
-    if (unknown_markings_report(&misp->unclear, &misp->place, attribute->uuid)) return OK;
-    misp_put_attribute(&misp->text, &put, form);
-    err = deliver(misp);
+    if (!misp_marks_find(misp, &put)) return OK;
+    if (!misp->archive.event) misp_put_part(&misp->text, &put, attribute->uuid);
+    err = misp->archive.event ? misp_archive_attribute(misp, &put) : misp_deliver(misp);
     return err == OK && !misp->refused ? sightings_take(misp, &put) : err;
 }
 
@@ -398,7 +293,7 @@ static void person_withdraw(struct misp *misp, const struct misp_event *event, c
 /* May the attribute be part of its person's record? If so, `whole` gets its label. */
 static bool part_stays(struct misp *misp, struct misp_put *whole, const struct misp_attribute *attribute) {
     struct misp_put put = {.event = whole->event, .attribute = attribute, .object = whole->object};
-    const bool stays = !label_find(misp, &put) && !yes(attribute->deleted) && !(put.object && yes(put.object->deleted));
+    const bool stays = !misp_label_find(misp, &put) && !yes(attribute->deleted) && !(put.object && yes(put.object->deleted));
     if (stays) whole->tlp = tlp_stricter(whole->tlp, put.tlp);
     return stays;
 }
@@ -420,23 +315,25 @@ static enum err attributes_take(struct misp *misp, const struct misp_event *even
     if (whole.uuid.size > 0 && !named && !repeated(misp)) person_withdraw(misp, event, first);
     named = named && intake_personal(misp->options);
     for (const struct misp_attribute *each = first; each < end && err == OK; each++)
-        if (!named || misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each))
-            err = attribute_take(misp, event, each);
+        if (!named || misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each) || misp->archive.event)
+            err = attribute_take(misp, event, each, named && misp->archive.event);
     if (!named || err != OK) return err;
     place_set(misp, first);
     record.count = 0;
     if (put.object) put.edited = put.object->timestamp;
     for (const struct misp_attribute *each = first; each < end; each++) {
-        if (seconds(each->timestamp) > seconds(put.edited)) put.edited = each->timestamp;
+        if (misp_timestamp_ms(each->timestamp) > misp_timestamp_ms(put.edited)) put.edited = each->timestamp;
         if (misp_person_part(each) == PERSON_FIELD_NONE || !part_stays(misp, &put, each)) continue;
         const char *why = person_record_add(&record, misp_person_part(each), each->value, DATE_ORDER_UNKNOWN, &misp->arena);
         if (why) value_refuse(misp, each, why);
     }
-    times_read(misp, &put);
-    private_tags(misp, &put);
-    if (unknown_markings_report(&misp->unclear, &misp->place, whole.uuid)) return OK;
+    misp_put_times(&put, misp->options->now_ms);
+    put.personal = true;
+    if (!misp_marks_find(misp, &put)) return OK;
+    if (misp->archive.event) put.parts = misp_archive_person(misp, first, count);
     misp_put_person(&misp->text, &put, &record);
-    return deliver(misp);
+    buf_clear(&misp->archive.parts);
+    return misp_deliver(misp);
 }
 
 /* --- the answer to a search for attributes --- */
@@ -454,11 +351,12 @@ static enum err searched_take(struct misp *misp, const struct misp_event *answer
     event.info = attribute->event.info;
     event.date = attribute->event.date;
     event.distribution = attribute->event.distribution;
-    if (tags_label(answer, attribute->tags) != TLP_NONE) return attribute_take(misp, &event, attribute);
+    if (misp_tags_tlp(answer, attribute->tags) != TLP_NONE) return attribute_take(misp, &event, attribute, false);
     place_set(misp, attribute);
-    refuse(misp, attribute->uuid,
-           "no tag gives its label, and the tags of its event are not in this answer: search with includeEventTags, or export the "
-           "event");
+    misp_refuse(
+        misp, attribute->uuid,
+        "no tag gives its label, and the tags of its event are not in this answer: search with includeEventTags, or export the "
+        "event");
     return OK;
 }
 
@@ -480,6 +378,7 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
     char reason[INTAKE_REASON_BYTES] = "";
     enum tlp least = TLP_NONE;
     const char *bar = NULL, *narrow = misp_distribution_bar(event->distribution, &least);
+    if (misp->archive.on && misp_distribution_keeps_back(narrow)) narrow = NULL;
     if (event->event_count > 1)
         bar = "several events in one object; write them as a list";
     else if ((!uuid_valid(event->uuid) || (event->event_count == 0 && event->info.size == 0)) && event->attribute_count == 0)
@@ -500,7 +399,7 @@ static bool event_judge(struct misp *misp, const struct misp_event *event) {
                             "the event's timestamp is unchanged, so its distribution may be that of a copy: the published "
                             "objects stay. --recall-missing recalls them");
     if (!bar) bar = narrow;
-    if (bar && bar[0]) refuse(misp, event->uuid, bar);
+    if (bar && bar[0]) misp_refuse(misp, event->uuid, bar);
     if (!bar && least != TLP_NONE && misp->options->note && !(misp->told >> least & 1)) {
         misp->told |= 1u << least;
         snprintf(reason, sizeof reason, "this event has distribution %.*s: the content of all such is %s, or more restrictive",
@@ -518,22 +417,25 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
     if (err == ERR_MEMORY) return err;
     if (err != OK) {
         misp->place = json_locate(misp->json, fault.offset);
-        refuse(misp, bytes_of(NULL, 0), fault.reason);
+        misp_refuse(misp, bytes_of(NULL, 0), fault.reason);
         return fault.malformed ? err : OK;
     }
+    if (misp->archive.on && (err = misp_archive_open(misp, text)) != OK) return err;
     const struct misp_event *event = misp_reader_event(misp->reader);
     misp->left.count = misp->withdrawn.count = 0;
-    misp->event_tlp = tags_label(event, event->tags);
+    misp->event_tlp = misp_tags_tlp(event, event->tags);
     misp->unclear.source = misp->inner.source = event->creator.size > 0 ? event->creator : misp->options->source;
     bool answer = searched(event);
-    if ((!answer && !event_judge(misp, event)) || intake_too_old(misp->options, seconds(event->timestamp), *place)) return OK;
+    if ((!answer && !event_judge(misp, event)) || intake_too_old(misp->options, misp_timestamp_ms(event->timestamp), *place))
+        return OK;
     for (size_t i = 0, count; i < event->attribute_count && err == OK; i += count) {
         const struct misp_attribute *first = &event->attributes[i];
         for (count = 1; !answer && first->object > 0 && i + count < event->attribute_count && first[count].object == first->object;)
             count++;
         err = answer ? searched_take(misp, event, first) : attributes_take(misp, event, first, count);
     }
-    extras_leave(misp, event);
+    if (err == OK && misp->archive.event) err = misp_archive_event(misp, event);
+    if (!misp->archive.event) extras_leave(misp, event);
     left_tell(misp, place);
     return err;
 }
@@ -568,6 +470,7 @@ struct misp *misp_new(const struct intake_options *options, uint64_t offset_firs
     misp->inner.answered = options->answered ? on_inner_answered : NULL;
     misp->inner.containers = on_inner_containers;
     misp->unclear.options = options;
+    misp->archive.on = own_list_is(options->list, options->agency_id);
     buf_init(&misp->text, ITEM_TEXT_BYTES_MAX);
     misp->json = json_new(&handlers, MISP_EVENT_BYTES_MAX, offset_first);
     misp->stix = stix_new(&misp->inner, 0);
@@ -582,6 +485,7 @@ void misp_free(struct misp *misp) {
     json_free(misp->json);
     stix_free(misp->stix);
     misp_reader_free(misp->reader);
+    misp_archive_free(&misp->archive);
     arena_free(&misp->arena);
     buf_free(&misp->text);
     free(misp);

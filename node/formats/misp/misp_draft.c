@@ -1,6 +1,6 @@
 #include "node/formats/misp/misp_draft.h"
 
-#include "node/formats/json/json_out.h"
+#include "node/formats/json/jsontree_out.h"
 #include "node/formats/markings/scheme.h"
 #include "node/formats/misp/misp_event.h"
 #include "node/formats/misp/misp_select.h"
@@ -71,32 +71,6 @@ static const struct drafted *drafted_find(const struct applying *work, uint32_t 
 
 /* --- writing --- */
 
-static void key_put(struct applying *work, struct bytes key) {
-    json_out_string(&work->json, key);
-    buf_put_u8(work->json.out, ':');
-    work->json.comma = false;
-}
-
-static void node_put(struct applying *work, uint32_t index) {
-    const struct jsontree_node *node = jsontree_at(work->tree, index);
-    const bool object = node->kind == JSONTREE_OBJECT;
-    switch (node->kind) {
-    case JSONTREE_NULL: json_out_null(&work->json); break;
-    case JSONTREE_FALSE:
-    case JSONTREE_TRUE: json_out_bool(&work->json, node->kind == JSONTREE_TRUE); break;
-    case JSONTREE_NUMBER: json_out_raw(&work->json, node->text); break;
-    case JSONTREE_STRING: json_out_string(&work->json, node->text); break;
-    case JSONTREE_ARRAY:
-    case JSONTREE_OBJECT:
-        (object ? json_out_object : json_out_array)(&work->json);
-        EACH(child, node->child) {
-            if (object) key_put(work, jsontree_at(work->tree, child)->key);
-            node_put(work, child);
-        }
-        (object ? json_out_object_end : json_out_array_end)(&work->json);
-    }
-}
-
 /* Opens an object, and writes those of its members that are not among `own`. */
 static void members_put(struct applying *work, uint32_t object, const char *const *own) {
     json_out_object(&work->json);
@@ -104,8 +78,7 @@ static void members_put(struct applying *work, uint32_t object, const char *cons
         const char *const *key = own;
         while (*key && !bytes_equal_text(jsontree_at(work->tree, child)->key, *key)) key++;
         if (*key) continue;
-        key_put(work, jsontree_at(work->tree, child)->key);
-        node_put(work, child);
+        jsontree_member_out(&work->json, work->tree, child);
     }
 }
 
@@ -130,14 +103,14 @@ static void restrictions_put(struct applying *work, uint32_t taken, uint32_t for
     struct bytes distribution = text_of(work, taken, "distribution");
     json_out_key(&work->json, "Tag");
     json_out_array(&work->json);
-    EACH(tag, first_of(work, taken, "Tag")) node_put(work, tag);
+    EACH(tag, first_of(work, taken, "Tag")) jsontree_out(&work->json, work->tree, tag);
     for (size_t i = 0; i < sizeof drafts / sizeof *drafts; i++) {
         EACH(tag, first_of(work, drafts[i], "Tag")) {
             const struct bytes name = text_of(work, tag, "name");
             struct marks marks = {0};
             enum tlp tlp = TLP_NONE;
             if (scheme_tag(name, &marks, &tlp) == SCHEME_OTHER || has_tag(work, taken, name)) continue;
-            node_put(work, tag);
+            jsontree_out(&work->json, work->tree, tag);
             work->stricter = true;
         }
         if (reach_of(text_of(work, drafts[i], "distribution")) >= reach_of(distribution)) continue;

@@ -3,6 +3,7 @@
 #include "node/formats/json/document_map.h"
 #include "node/formats/json/json_out.h"
 #include "node/formats/misp/misp.h"
+#include "node/formats/misp/misp_archive.h"
 #include "node/formats/misp/misp_context.h"
 #include "node/base/moment.h"
 
@@ -13,9 +14,11 @@
 static const uint8_t space[UUID_BYTES] = {0x9e, 0x21, 0x4d, 0x0b, 0x6f, 0x3a, 0x4c, 0x55,
                                           0x8d, 0x10, 0x77, 0x3e, 0x02, 0xb9, 0x5a, 0xc4};
 
-static void id_write(char out[static MISP_ID_BYTES], const char *head, struct bytes uuid) {
-    size_t size = strlen(head);
-    memcpy(out, head, size);
+static const char *const types[MISP_FORM_COUNT] = {"indicator",     "observed-data", "vulnerability", "x-misp-attribute",
+                                                   "x-misp-object", "x-misp-report", MISP_HEAD_TYPE,  "x-misp-rest"};
+
+static void id_write(char out[static MISP_ID_BYTES], const char *type, struct bytes uuid) {
+    size_t size = (size_t)snprintf(out, MISP_ID_BYTES, "%s--", type);
     for (size_t i = 0; i < uuid.size && i < UUID_CHARS; i++) {
         uint8_t c = uuid.data[i];
         out[size++] = (char)(c >= 'A' && c <= 'F' ? c + ('a' - 'A') : c);
@@ -23,11 +26,9 @@ static void id_write(char out[static MISP_ID_BYTES], const char *head, struct by
     out[size] = 0;
 }
 
-void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid) {
-    id_write(out, form == MISP_INDICATOR ? "indicator--" : "observed-data--", uuid);
-}
+void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid) { id_write(out, types[form], uuid); }
 
-void misp_person_id(char out[static MISP_ID_BYTES], struct bytes uuid) { id_write(out, "identity--", uuid); }
+void misp_person_id(char out[static MISP_ID_BYTES], struct bytes uuid) { id_write(out, "identity", uuid); }
 
 static void text_out(struct json_out *json, const char *key, struct bytes text) {
     if (text.size == 0) return;
@@ -37,6 +38,63 @@ static void text_out(struct json_out *json, const char *key, struct bytes text) 
 static void time_out(struct json_out *json, const char *key, uint64_t ms) {
     if (ms == 0) return;
     json_out_keys(json, KEY_MOMENT(key, ms));
+}
+
+/* --- times --- */
+
+uint64_t misp_timestamp_ms(struct bytes text) {
+    uint64_t value = 0;
+    if (text.size == 0 || text.size > 11) return 0;
+    for (size_t i = 0; i < text.size; i++) {
+        if (text.data[i] < '0' || text.data[i] > '9') return 0;
+        value = value * 10 + (text.data[i] - '0');
+    }
+    return value * 1000;
+}
+
+uint64_t misp_moment_ms(struct bytes text) {
+    char utc[64];
+    uint64_t ms;
+    size_t size = text.size;
+    if (size < 20 || size >= sizeof utc) return 0;
+    memcpy(utc, text.data, size);
+    if (memcmp(utc + size - 6, "+00:00", 6) == 0) utc[size - 6] = 'Z', size -= 5;
+    return moment_parse(&ms, bytes_of(utc, size)) ? ms : 0;
+}
+
+static uint64_t day_of(struct bytes date) {
+    char text[32];
+    uint64_t ms;
+    if (date.size != 10) return 0;
+    snprintf(text, sizeof text, "%.10sT00:00:00Z", (const char *)date.data);
+    return moment_parse(&ms, bytes_of_text(text)) ? ms : 0;
+}
+
+static uint64_t expiry_of(const struct misp_event *event, struct misp_span span) {
+    uint64_t until_ms = 0;
+    for (size_t i = 0; i < span.count; i++) {
+        const struct misp_sighting *sighting = &event->sightings[span.first + i];
+        uint64_t moment_ms =
+            bytes_equal_text(sighting->type, "2") && misp_event_by_creator(event, sighting) ? misp_timestamp_ms(sighting->date) : 0;
+        if (moment_ms > 0 && (until_ms == 0 || moment_ms < until_ms)) until_ms = moment_ms;
+    }
+    return until_ms;
+}
+
+void misp_put_times(struct misp_put *put, uint64_t now_ms) {
+    const struct misp_attribute *attribute = put->attribute;
+    uint64_t event_ms = misp_timestamp_ms(put->event->timestamp);
+    put->stated_ms = misp_timestamp_ms(attribute->timestamp);
+    if (put->stated_ms == 0) put->stated_ms = event_ms;
+    if (put->stated_ms == 0) put->stated_ms = now_ms;
+    put->modified_ms = event_ms > put->stated_ms ? event_ms : put->stated_ms;
+    put->created_ms = day_of(put->event->date);
+    if (put->created_ms == 0 || put->created_ms > put->stated_ms) put->created_ms = put->stated_ms;
+    put->seen_first_ms = misp_moment_ms(attribute->first_seen);
+    put->seen_last_ms = misp_moment_ms(attribute->last_seen);
+    put->until_ms = expiry_of(put->event, attribute->sightings);
+    uint64_t from_ms = put->seen_first_ms ? put->seen_first_ms : put->stated_ms;
+    if (put->until_ms > 0 && put->until_ms <= from_ms) put->until_ms = from_ms + 1;
 }
 
 /* --- tags --- */
@@ -125,20 +183,14 @@ static void extension_object(struct json_out *json, const struct misp_put *put) 
     json_out_object_end(json);
 }
 
-static void extension_out(struct json_out *json, const struct misp_put *put, enum misp_form form, uint64_t tags) {
+static void extension_attribute(struct json_out *json, const struct misp_put *put) {
     const struct misp_attribute *attribute = put->attribute;
-    json_out_key(json, "extensions");
-    json_out_object(json);
-    json_out_key(json, MISP_EXTENSION);
-    json_out_object(json);
-    json_out_keys(json, KEY("extension_type", "property-extension"));
-    extension_event(json, put->event, tags);
     json_out_key(json, "attribute");
     json_out_object(json);
     text_out(json, "type", attribute->type);
     text_out(json, "category", attribute->category);
     text_out(json, "value", attribute->value);
-    if (form == MISP_OBSERVED) text_out(json, "comment", attribute->comment); /* observed-data has no description */
+    if (put->form == MISP_OBSERVED) text_out(json, "comment", attribute->comment); /* observed-data has no description */
     text_out(json, "first_seen", attribute->first_seen);
     text_out(json, "last_seen", attribute->last_seen);
     text_out(json, "updated", attribute->timestamp); /* the object's own time is also that of the event */
@@ -147,6 +199,33 @@ static void extension_out(struct json_out *json, const struct misp_put *put, enu
     json_out_object_end(json);
     if (put->object) extension_object(json, put);
     misp_context_put(json, put->event, attribute, put->object);
+}
+
+static void extension_archive(struct json_out *json, const struct misp_put *put) {
+    if (put->rest.size > 0) {
+        json_out_key(json, "rest");
+        json_out_object(json);
+        json_out_raw(json, put->rest);
+        json_out_object_end(json);
+    }
+    if (put->parts.size == 0) return;
+    json_out_key(json, "parts");
+    json_out_array(json);
+    json_out_raw(json, put->parts);
+    json_out_array_end(json);
+}
+
+static void extension_out(struct json_out *json, const struct misp_put *put, uint64_t tags) {
+    json_out_key(json, "extensions");
+    json_out_object(json);
+    json_out_key(json, MISP_EXTENSION);
+    json_out_object(json);
+    json_out_keys(json, KEY("extension_type", "property-extension"));
+    extension_event(json, put->event, tags);
+    if (put->form <= MISP_OTHER) extension_attribute(json, put);
+    /* A change of `timestamp` alone makes no new version (restated.h). */
+    if (put->form > MISP_OTHER && put->form != MISP_REST) text_out(json, "updated", put->attribute->timestamp);
+    extension_archive(json, put);
     json_out_object_end(json);
     json_out_object_end(json);
 }
@@ -194,19 +273,29 @@ static void observed_out(struct json_out *json, const struct misp_put *put) {
     buf_free(&objects);
 }
 
-void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_form form) {
+static void vulnerability_out(struct json_out *json, struct bytes name) {
+    json_out_keys(json, KEY("name", name));
+    json_out_key(json, "external_references");
+    json_out_array(json);
+    json_out_map(json, KEY("source_name", "cve"), KEY("external_id", name));
+    json_out_array_end(json);
+}
+
+void misp_put_part(struct buf *out, const struct misp_put *put, struct bytes uuid) {
     struct json_out json = json_out_of(out);
+    const enum misp_form form = put->form;
     char id[MISP_ID_BYTES];
-    misp_id(id, form, put->attribute->uuid);
-    start(&json, form == MISP_INDICATOR ? "indicator" : "observed-data", id, put->created_ms, put->modified_ms);
-    if (form == MISP_INDICATOR) text_out(&json, "description", put->attribute->comment);
-    form == MISP_INDICATOR ? pattern_out(&json, put) : observed_out(&json, put);
-    if (put->confidence >= 0) {
-        json_out_keys(&json, KEY("confidence", (uint64_t)put->confidence));
-    }
+    misp_id(id, form, uuid);
+    start(&json, types[form], id, put->created_ms, put->modified_ms);
+    if (form <= MISP_OTHER && form != MISP_OBSERVED) text_out(&json, "description", put->attribute->comment);
+    if (form == MISP_INDICATOR) pattern_out(&json, put);
+    if (form == MISP_OBSERVED) observed_out(&json, put);
+    if (form == MISP_VULNERABILITY) vulnerability_out(&json, put->name);
+    if (form >= MISP_OTHER) text_out(&json, "name", put->name);
+    if (form <= MISP_OTHER && put->confidence >= 0) json_out_keys(&json, KEY("confidence", (uint64_t)put->confidence));
     uint64_t tags = labels_out(&json, put);
     marking_out(&json, put->tlp);
-    extension_out(&json, put, form, tags);
+    extension_out(&json, put, tags);
     json_out_object_end(&json);
 }
 
@@ -227,6 +316,7 @@ void misp_put_person(struct buf *out, const struct misp_put *put, const struct p
     json_out_keys(&json, KEY("extension_type", "property-extension"));
     extension_event(&json, put->event, tags);
     text_out(&json, "timestamp", put->edited);
+    extension_archive(&json, put);
     json_out_object_end(&json);
     json_out_object_end(&json);
     json_out_object_end(&json);

@@ -8,11 +8,22 @@
 #include "node/formats/text/uuid.h"
 #include "node/formats/stix/person_record.h"
 
-enum misp_form { MISP_INDICATOR, MISP_OBSERVED, MISP_FORM_COUNT };
+/* Only the own archive has the forms from MISP_OTHER on (misp_archive.h). Those up to it are an attribute's. */
+enum misp_form {
+    MISP_INDICATOR,
+    MISP_OBSERVED,
+    MISP_VULNERABILITY,
+    MISP_OTHER,
+    MISP_OBJECT,
+    MISP_REPORT,
+    MISP_HEAD,
+    MISP_REST,
+    MISP_FORM_COUNT
+};
 
 #define MISP_ID_BYTES 64
 
-/* "indicator--UUID", "observed-data--UUID"; in lower case. */
+/* Such as "indicator--UUID"; in lower case. */
 void misp_id(char out[static MISP_ID_BYTES], enum misp_form form, struct bytes uuid);
 
 /* "identity--UUID" */
@@ -35,9 +46,20 @@ struct misp_put {
     uint64_t until_ms;                                /* expires then; 0: never */
     int confidence;                                   /* -1: not said */
     struct bytes edited;                              /* of a person: the latest timestamp of its object and attributes */
+    /* In the own archive: */
+    bool personal;
+    struct bytes name;        /* of a vulnerability, and of the forms after it */
+    struct bytes rest, parts; /* JSON, without the brackets */
 };
 
-void misp_put_attribute(struct buf *out, const struct misp_put *put, enum misp_form form);
+/* From MISP's seconds, and from its "2020-10-01T08:00:00.000000+00:00". 0: it is none. */
+uint64_t misp_timestamp_ms(struct bytes text);
+uint64_t misp_moment_ms(struct bytes text);
+/* Sets all times of `put`. */
+void misp_put_times(struct misp_put *put, uint64_t now_ms);
+
+/* Writes the object of put->form. */
+void misp_put_part(struct buf *out, const struct misp_put *put, struct bytes uuid);
 /* Writes a person. put->attribute stands for all its attributes (misp_person_whole). */
 void misp_put_person(struct buf *out, const struct misp_put *put, const struct person_record *record);
 void misp_put_sighting(struct buf *out, const struct misp_put *put, const struct misp_sighting *sighting, uint64_t moment_ms);

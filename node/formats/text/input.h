@@ -149,6 +149,7 @@ struct intake_options {
        distribution "your organisation only" withdraws an event's published objects. With an unchanged timestamp it does not,
        because that distribution then stems from an exported copy, not from a decision of the author. A null callback means no. */
     bool (*misp_repeated)(void *context);
+    bool misp_drafts; /* a person says that events count although they are not published, as in a vendor's file */
 };
 
 /* Has the operator said that the input is personal data? Only then are columns, lines and attributes about people published. */

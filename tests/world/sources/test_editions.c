@@ -96,7 +96,7 @@ static void test_kept_reaches_no_partner(void **state) {
     assert_false(store_payload_exists(world->nodes[B].engine->store, author->node_id, block));
     world_refused(world, A, "kept.self", "share %s --to b", id);
     world_must(world, A, "publish --again-to b");
-    world_refused(world, A, "kept.self", "sighting %s --seen", id);
+    assert_non_null(strstr(world_must(world, A, "sighting %s --seen", id), "to: nobody"));
     world_run(world, 10 * MINUTE);
     assert_false(world_holds(world, B, "kept.example") || world_holds(world, B, id));
     const size_t third = sibling_add(world, A);

@@ -1,13 +1,17 @@
 #include "node/engine/recall/ends/belongings.h"
 
+#include "gossip/records/list_id.h"
 #include "gossip/statements/inquiry.h"
 #include "node/engine/memory/memory.h"
 #include "node/engine/objects/stored.h"
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/json/jsonpick.h"
+#include "node/formats/misp/misp_archive.h"
+#include "node/formats/misp/misp_put.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/stix/comment.h"
 #include "node/formats/stix/file_object.h"
+#include "node/formats/stix/properties.h"
 #include "node/formats/stix/request_object.h"
 #include "node/formats/text/person.h"
 #include "node/formats/values/stixid.h"
@@ -27,6 +31,7 @@ void belongings_add(struct belongings *belongings, struct engine *engine, const 
     struct buf content = {0};
     struct inquiry request;
     uint32_t count = file_object_parts(&content, whole) + comment_files(&content, whole);
+    if (list_is_author(author)) count += misp_archive_parts(&content, whole);
     if (bytes_equal_text(whole->type, INQUIRY_TYPE) && inquiry_read(&request, whole->text)) {
         buf_put(&content, request.attached.values);
         pack_write_str(&content, request_object_id((char[REQUEST_OBJECT_ID_BYTES]){0}, whole->id));
@@ -67,10 +72,11 @@ void belongings_erased(struct belongings *belongings, struct engine *engine, con
     const struct object_name name = {author, request.size > 0 ? request : whole->id};
     const bool file = bytes_equal_text(whole->type, "file") && jsonpick_exists(whole->text, FILE_OBJECT_PARTS_KEY);
     belongings_add(belongings, engine, author, whole);
-    if (request.size == 0 && !file && !person_record_type(whole->type)) return;
+    const bool head = list_is_author(author) && bytes_equal_text(whole->type, MISP_HEAD_TYPE);
+    if (request.size == 0 && !file && !head && !person_record_type(whole->type)) return;
     if (belongings->wholes.size == 0) random_bytes(&engine->random, belongings->erased.key, sizeof belongings->erased.key);
     if (erased_add(belongings, inflight_mark_of(&belongings->erased, name.id))) pack_write_str(&belongings->wholes, name.id);
-    erased_add(belongings, mark_of(&belongings->erased, name, file ? END_ALL : whole->modified_ms));
+    erased_add(belongings, mark_of(&belongings->erased, name, file || head ? END_ALL : whole->modified_ms));
 }
 
 static bool id_is_erased(const struct belongings *belongings, struct bytes id) {
@@ -88,11 +94,20 @@ static bool person_is_erased(const struct belongings *belongings, struct engine 
     return stored.err == OK;
 }
 
+static bool event_is_erased(const struct belongings *belongings, const uint8_t *author, const struct item *item) {
+    uint8_t room[UUID_CHARS];
+    char id[MISP_ID_BYTES];
+    misp_id(id, MISP_HEAD, property_event(item->text, room));
+    return inflight_has(&belongings->erased,
+                        mark_of(&belongings->erased, (struct object_name){author, bytes_of_text(id)}, END_ALL));
+}
+
 bool belongings_erase_takes(const struct belongings *belongings, struct engine *engine,
                             const uint8_t author[static AGENCY_ID_BYTES], const struct item *item) {
     uint8_t room[ITEM_ID_BYTES_MAX];
     if (belongings_have(belongings, (struct object_name){author, item->id})) return true;
     if (belongings->wholes.size == 0) return false;
+    if (list_is_author(author) && event_is_erased(belongings, author, item)) return true;
     const struct bytes about = about_request(item, (uint8_t[ITEM_VALUE_BYTES_MAX]){0});
     if (about.size > 0 && about.size <= sizeof room)
         return person_is_erased(belongings, engine, bytes_of(memcpy(room, about.data, about.size), about.size));

@@ -451,11 +451,11 @@ static void test_real(void **state) {
     } rows[] = {
         {"misp/eset-events/xdspy/misp-xdspy-event.json", 59, 11, 311, 32}, /* eleven of distribution 0 */
         {"misp/eset-events/gelsemium/misp.event_2021-06-09_gelsemium-when-threat-actors-go-gardening.json", 153, 0, 0, 0},
-        {"misp/eset-events/windigo/ebury.misp.json", 247, 0, 0, 0},
+        {"misp/eset-events/windigo/ebury.misp.json", 249, 0, 0, 0},       /* two are CVE numbers */
         {"misp/eset-events/machete/misp-machete-event.json", 0, 1, 3, 5}, /* the event is of distribution 0 */
         {"misp/eset-events/pypi_backdoor/malicious_pypi_packages.misp-event.json", 0, 1, 37374, 9},
         {"misp/pymisp-tests/57c4445b-c548-4654-af0b-4be3950d210f.json", 5, 0, 0, 0},
-        {"misp/pymisp-tests/reportlab_testfiles/long_event.json", 293, 0, 0, 0},
+        {"misp/pymisp-tests/reportlab_testfiles/long_event.json", 297, 0, 0, 0}, /* four are */
     };
     struct taking taking;
     struct buf text = {0};

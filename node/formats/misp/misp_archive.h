@@ -1,0 +1,27 @@
+/* misp_archive: how the list `own` keeps a MISP event whole. An event can be larger than any object, and a copy of its file would
+   keep what was recalled. So each fact stands in one *part*:
+
+       the event                            x-misp-event--UUID, its head
+       an attribute with a value to match   indicator, observed-data or vulnerability, as for partners
+       any other attribute                  x-misp-attribute--UUID, which blocks nothing
+       an object, with its references       x-misp-object--UUID
+       an event report                      x-misp-report--UUID
+       an attachment or a sample            a file (file_bundle.h), which is never unpacked
+
+   Each part names its event in the extension. There, `rest` has its members as MISP wrote them, without the server's numbers and
+   without what stands elsewhere in the part. Members that MISP shows to fewer people, such as local tags, proposals, notes and
+   sharing groups, and all members that are not known here, stand in a further part, x-misp-rest, under TLP:AMBER+STRICT at least.
+   `parts` lists what ends with a part: that rest, a file, a person's attributes, or a head's reports. Pure. */
+#ifndef NODE_MISP_ARCHIVE_H
+#define NODE_MISP_ARCHIVE_H
+
+#include "gossip/records/item.h"
+
+#define MISP_HEAD_TYPE "x-misp-event"
+
+/* Appends the ids in the item's `parts` as MessagePack strings, and returns their number. */
+uint32_t misp_archive_parts(struct buf *ids, const struct item *item);
+/* When was the attribute last seen, or else last changed? 0: the item is no attribute, or does not say. */
+uint64_t misp_archive_date_ms(const struct item *item);
+
+#endif

@@ -1,0 +1,206 @@
+#!/usr/bin/python3
+"""The agency's own archive: MISP events move into the list `own` and out again whole, and what they restrict stays restricted."""
+import base64
+import contextlib
+import glob
+import json
+import os
+import sys
+import uuid
+
+sys.path.insert(0, os.path.join(os.path.dirname(os.path.abspath(__file__)), ".."))
+from lib import OK, REFUSED, ROOT, check, check_equal, indicator, main, must, settle, short, skip, story  # noqa: E402
+from web import Web, token, web_mesh  # noqa: E402
+from world import now, virtual  # noqa: E402
+
+DAY = 86400
+DATA = os.path.join(os.environ.get("COMITY_SHARED", os.path.join(ROOT, "../shared")), "data/misp")
+DROPPED = {"id", "event_id", "object_id", "attribute_id", "referenced_id", "tag_id", "galaxy_id", "galaxy_cluster_id", "user_id",
+           "old_id", "event_tag_id", "attribute_tag_id", "event_creator_email", "email", "RelatedEvent", "RelatedAttribute",
+           "Attribute", "Object", "EventReport"}
+
+
+def named(name):
+    return str(uuid.uuid5(uuid.NAMESPACE_URL, name))
+
+
+def attribute(kind, value, to_ids=True, age=1, **more):
+    return dict({"uuid": named(value), "type": kind, "category": "Other", "value": value, "to_ids": to_ids, "distribution": "5",
+                 "timestamp": str(int(now()) - age * DAY), "comment": ""}, **more)
+
+
+def event(name, attributes, later=0, **more):
+    return {"Event": dict({"uuid": named(name), "info": name, "date": "2026-01-01", "timestamp": str(int(now()) - 600 + later),
+                           "published": True, "distribution": "3", "Orgc": {"name": "Harbour Lab", "uuid": named("lab")},
+                           "Tag": [{"name": "tlp:green", "colour": "#33FF00"}], "Attribute": attributes}, **more)}
+
+
+def keep(node, document, *words, code=OK):
+    result = node("publish", node.place.path("in.json", json.dumps(document)), "--to", "self", "--json", *words)
+    check_equal(result.code, code, "the events are kept", result)
+    return result
+
+
+def archive(node):
+    result = node("export", "misp", "--archive")
+    check_equal(result.code, OK, "the archive is exported", result)
+    return json.loads(result.text)
+
+
+def blocked(node, *words):
+    return sorted(line for line in node("export", "list", "--quiet", *words).text.splitlines() if line and line[0] != "#")
+
+
+def plain(value, key=""):
+    if isinstance(value, dict) and key not in ("meta", "Org", "Orgc", "Organisation"):
+        dropped = DROPPED | ({"distribution"} if value.get("default") else set())
+        return {name: plain(each, name) for name, each in value.items() if name not in dropped}
+    return [plain(each) for each in value] if isinstance(value, list) else value
+
+
+def things(events):
+    """Each event, object, attribute and report by its UUID, with what it stands in."""
+    found = {}
+    for whole in (each.get("Event", each) for each in events):
+        found[whole["uuid"]] = plain(whole)
+        for part in whole.get("Attribute", []) + whole.get("Object", []) + whole.get("EventReport", []):
+            found[part["uuid"]] = dict(plain(part), within=whole["uuid"])
+            found.update({each["uuid"]: dict(plain(each), within=part["uuid"]) for each in part.get("Attribute", [])})
+    return found
+
+
+def differences(ours, theirs):
+    return [(key, name, short(each.get(name), 99), short(theirs.get(key, {}).get(name), 99)) for key, each in ours.items()
+            for name in set(each) | set(theirs.get(key, ())) if each.get(name) != theirs.get(key, {}).get(name)][:5]
+
+
+def incident():
+    sample = base64.b64encode(bytes(range(256)) * 1200).decode()
+    server = attribute("ip-dst", "198.51.100.77", object_relation="ip")
+    return event("Einbruch im Klärwerk", [
+        attribute("domain", "pump.example", Tag=[{"name": "look-again-friday", "local": True}], comment="the loader's server"),
+        attribute("text", "運転員の報告", False, unheard_of={"deep": [1, None]}), attribute("vulnerability", "CVE-2030-4711", False),
+        attribute("attachment", "dump.bin", False, data=sample), attribute("link", "https://advisory.example/4711", False),
+        attribute("hostname", "shift.example", distribution="4", sharing_group_id="3",
+                  SharingGroup={"uuid": named("water"), "name": "Waterworks"})],
+        Object=[{"uuid": named("port"), "name": "ip-port", "meta-category": "network", "distribution": "5", "Attribute": [server],
+                 "ObjectReference": [{"uuid": named("ref"), "referenced_uuid": named("pump.example"), "relationship_type": "calls",
+                                      "Attribute": {"uuid": named("pump.example"), "value": "pump.example"}}]}],
+        EventReport=[{"uuid": named("report"), "name": "Timeline", "content": "Valve opened at noon", "distribution": "0"}])
+
+
+@story
+@virtual
+def whole(place):
+    """All of an event comes back; a tool that reads TLP:GREEN sees nothing that MISP keeps from it; each ending takes its parts."""
+    a, b = place.mesh("agency.a", "agency.b")
+    made = incident()
+    keep(a, made)
+    out = archive(a)
+    check_equal(differences(things([made]), things(out["response"])), [], "the export has each member of each part")
+    check_equal(keep(a, out).value["accepted"], 0, "a second round changes nothing")
+    green = a("export", "stix", "--tlp-max", "green", "--quiet").text
+    check("pump.example" in green and "4711" in green, "the open parts are TLP:GREEN")
+    check_equal([word for word in ("look-again", "unheard_of", "shift.example", "Waterworks", "Valve") if word in green], [],
+                "local tags, unknown members, a sharing group's attribute and an internal report are not")
+    check_equal(blocked(a), ["198.51.100.77", "pump.example", "shift.example"], "texts, links and CVE numbers block nothing")
+    check_equal(a("recall", "pump.example", "--reason", "wrong").code, OK, "an attribute is recalled")
+    left = lambda: a("export", "stix", "--quiet").text  # noqa: E731
+    must(lambda: "pump.example" not in left() and "look-again" not in left(), 20, "no part keeps its value or its local tag")
+    keep(a, made)
+    check("pump.example" not in left() and "look-again" not in left(), "loading the event again revives nothing")
+    made["Event"]["Attribute"] = [each for each in made["Event"]["Attribute"] if each["type"] != "attachment"]
+    made["Event"]["timestamp"] = str(int(now()))
+    keep(a, made)
+    must(lambda: "dump.bin" not in left() and "payload_bin" not in left(), 20, "what a later state lacks ends, with its file")
+    check_equal(archive(a)["response"][0]["Event"]["timestamp"], made["Event"]["timestamp"], "the event has its later time")
+    keep(a, event("another", [attribute("domain", "stays.example")]))
+    result = a("ledger", "erase", "x-misp-event--" + made["Event"]["uuid"], "--reason", "asked for")
+    check_equal(result.code, OK, "the head is erased", result)
+    must(lambda: "Klärwerk" not in left() and "stays.example" in left(), 20, "with every part, and no other event's", left)
+    settle([a, b])
+    check_equal(b.feed(), [], "the partner got nothing")
+
+
+@story
+@virtual
+def careful(place):
+    """Internal events and drafts are kept closed, old values block nothing, and persons need their terms."""
+    a, b = place.mesh("agency.a", "agency.b")
+    internal = event("internal", [attribute("domain", "inside.example")], distribution="0")
+    keep(a, [internal, event("draft", [attribute("domain", "unsure.example")], published=False),
+             event("old", [attribute("ip-dst", "198.51.100.9", age=100), attribute("domain", "lasting.example", age=100),
+                           attribute("domain", "gone.example", age=400), attribute("md5", "1f" * 16, age=4000),
+                           attribute("ip-dst", "198.51.100.10", last_seen="2019-05-01T00:00:00.000000+00:00")])])
+    check_equal(blocked(a), ["1f" * 16, "inside.example", "lasting.example"], "neither a draft nor a stale value blocks")
+    check_equal([each["tlp"] for name in ("inside", "unsure") for each in a("search", name + ".example", "--json").values],
+                ["TLP:AMBER+STRICT"] * 2, "both are found, under a label that few read")
+    check(things(archive(a)["response"])[named("unsure.example")]["to_ids"], "the draft's attribute keeps its to_ids")
+    result = a("publish", place.path("out.json", json.dumps(internal)), "--to", b.name)
+    check_equal(result.code, REFUSED, "an internal event still goes to no partner", result)
+    a("publish", "-", "--tlp", "green", "--to", "self", "--edition", "own", "--recall-missing", input=b"x.example\n")
+    check({"x.example", "inside.example"} <= set(blocked(a)), "no edition replaces the archive")
+    one = a("export", "misp", "--archive", "--event", named("old").upper(), "--quiet").value["response"]
+    check_equal([each["Event"]["info"] for each in one], ["old"], "one event can be taken out")
+    keep(a, event("bare", [attribute("domain", "bare.example")], Tag=[]), "--tlp", "amber")
+    check_equal(things(archive(a)["response"])[named("bare")]["Tag"], [{"name": "tlp:amber"}], "a label that was given leaves with it")
+    victim = event("victim", [attribute("target-user", "j.hartog", False), attribute("domain", "beside.example")])
+    keep(a, victim)
+    check(named("j.hartog") not in things(archive(a)["response"]), "a victim's account is left out")
+    keep(a, victim, "--personal", "--purpose", "inquiry", "--legal-basis", "a law", "--retain-until", "2d")
+    tags = {key: json.dumps(each.get("Tag")) for key, each in things(archive(a)["response"]).items()}
+    check("personal" in tags[named("j.hartog")] and "personal" not in tags[named("beside.example")], "or it alone is personal", tags)
+    result = a("sighting", "lasting.example", "--seen", "--count", "3", "--json")
+    check_equal((result.code, result.value.get("to")), (OK, "nobody"), "a kept value is sighted", result)
+    check_equal(a("search", "lasting.example", "--json").value["sightings"]["seen"], 3, "and shows it")
+    result = a("publish", place.path("cve.json", json.dumps(event("gateways", [attribute("vulnerability", "cve-2030-0815", False)]))),
+               "--to", b.name)
+    settle([a, b])
+    check_equal([each["object"].get("name") for each in b.feed()], ["CVE-2030-0815"], "the partner gets a CVE number, and no more", result)
+
+
+@story
+def tools(place):
+    """A token writes for the agency alone. It can weaken no partner's label, and replace nothing that it may not read."""
+    a, b = web_mesh(place, "agency.a", "agency.b")
+    b.publish_good([indicator("confided.example")], "TLP:AMBER", [a])
+    keep(a, event("internal", [attribute("domain", "inside.example")], distribution="0"))
+    check(a.finds("confided.example"), "the partner's value is here")
+    sandbox = Web(a, "sandbox", token(a, "sandbox", "--may", "query,share", "--publish-to", "self", "--tlp-max", "amber"))
+
+    def post(**body):
+        return sandbox("/api/v1/publications", method="POST", body=json.dumps(dict({"tlp": "TLP:GREEN", "to": ["self"]}, **body)),
+                       Accept="application/json", Content_Type="application/json")
+
+    check_equal(post(values=["dropper.example"]).status, 200, "a value is taken")
+    check_equal(a("search", "dropper.example", "--json").value["author"], "list:own", "into the list own")
+    post(values=["confided.example"])
+    post(objects=[indicator("other.example", id="indicator--" + named("inside.example"), modified="2090-01-01T00:00:00.000Z")])
+    check_equal(blocked(a, "--tlp-max", "green"), ["dropper.example"], "but no partner's secret, and no version of a closed part")
+    check_equal(post(values=["wider.example"], to=[b.name]).status, 403, "the token reaches no partner")
+
+
+@story
+@virtual
+def real(place):
+    """ESET's published events."""
+    if not os.path.isdir(DATA):
+        skip("../shared/data is not there")
+    a = place.alone("agency.a")
+    events = []
+    for path in sorted(glob.glob(DATA + "/eset-events/*/*.json")):
+        with open(path, encoding="utf-8") as file:
+            with contextlib.suppress(ValueError):  # one file is damaged
+                document = json.load(file)
+                events += [each for each in document.get("response", [document]) if "Event" in each]
+    keep(a, {"response": events}, "--tlp", "clear", "--personal", "--purpose", "research", "--legal-basis", "a law", "--retain-until", "9d")
+    out = archive(a)
+    ours, theirs = things(events), things(out["response"])
+    for key, each in theirs.items():
+        added = [tag for tag in each.get("Tag", []) if tag in ours[key].get("Tag", [])]
+        each.update({"Tag": added} if "Tag" in ours[key] else {"Tag": None})
+    check(len(ours) > 1000, "%d events have %d parts" % (len(events), len(ours)))
+    check_equal(differences(ours, theirs), [], "each comes back, with markings added")
+
+
+main()
