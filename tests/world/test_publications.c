@@ -4,6 +4,7 @@
 #include "node/engine/objects/stored.h"
 #include "node/engine/objects/recall_text.h"
 #include "node/engine/objects/register.h"
+#include "node/engine/ownlog/publisher.h"
 #include "node/engine/runtime/runtime.h"
 #include "tests/world/helpers/askers.h"
 #include "tests/world/parts.h"
@@ -175,6 +176,28 @@ static void test_nothing_returns_to_a_reader(void **state) {
     world_run(world, MINUTE);
     assert_false(world_finds(world, C, "other.example"));
     assert_has(world_must(world, A, "publication list"), "reason: it was erased");
+    world_close(world);
+}
+
+/* How many entries a's log gets by the recall of a publication of so many names. */
+static uint64_t recall_entries(struct world *world, unsigned count) {
+    struct buf names = {0};
+    for (unsigned i = 0; i < count; i++) buf_put_format(&names, "n%u-of-%u.example\n", i, count);
+    buf_put_u8(&names, 0);
+    const struct id id = publish(world, A, (const char *)names.data, "--tlp green --to b");
+    const uint64_t before = publisher_of(world->nodes[A].engine)->durable;
+    recall(world, A, id, "");
+    buf_free(&names);
+    assert_lacks(world_must(world, B, "export list"), ".example");
+    return publisher_of(world->nodes[A].engine)->durable - before;
+}
+
+/* A large recall is spread over several rounds of the engine, and still does not replace its block again and again. */
+static void test_a_large_recall_takes_its_block_at_once(void **state) {
+    (void)state;
+    struct world *world = world_open(2, 6);
+    const uint64_t few = recall_entries(world, 2);
+    assert_in_range(recall_entries(world, 1300), 1, few);
     world_close(world);
 }
 
@@ -544,6 +567,7 @@ int main(void) {
         world_test(test_two_nodes_recall_two_of_three_publications),
         world_test(test_a_shared_value_keeps_the_other_label),
         world_test(test_nothing_returns_to_a_reader),
+        world_test(test_a_large_recall_takes_its_block_at_once),
         world_test(test_crash_in_the_midst),
         world_test(test_parts_that_wait_in_the_outbox),
         world_test(test_an_order_leaves_the_other_publications),

@@ -31,7 +31,7 @@
 #include <sys/param.h>
 
 #define STEP_ITEMS      8192 /* that one step of a job looks at */
-#define TURN_PARTS      1024 /* that a request weighs in one round */
+#define TURN_PARTS      512  /* that a request weighs, or a job ends, in one round */
 #define RETRY_MS        10000
 #define PAUSE_MS        500
 #define SIBLINGS_REASON "its publications were recalled"
@@ -183,8 +183,9 @@ static enum err step_make(struct step *step, struct whole_job *job) {
                         .skip = foreign_skip,
                         .context = engine};
     struct object_view view;
+    size_t parts = 0;
     enum err err = OK;
-    while (err == OK && walk_next(&walk, &view)) {
+    while (err == OK && parts < TURN_PARTS && walk_next(&walk, &view)) {
         const bool own = !view.via && memcmp(view.author, engine->agency_id, AGENCY_ID_BYTES) == 0;
         if (!own || !parts_include(engine, job->id, &view.item)) continue;
         if (finding_part_is(&view.item))
@@ -192,6 +193,7 @@ static enum err step_make(struct step *step, struct whole_job *job) {
         else
             err = part_end(step, view.item.id);
         if (err != OK) walk_back(&walk);
+        parts++;
     }
     const enum err read = walk_end(&walk);
     for (size_t i = 0; i < step->record_count; i++)
@@ -200,6 +202,7 @@ static enum err step_make(struct step *step, struct whole_job *job) {
                        step->found.size / sizeof(struct part));
     if (err == OK) err = read;
     job->after = walk.after;
+    ending_of(engine)->more_made = err == OK && parts == TURN_PARTS && !walk.done;
     if (err == OK && walk.done)
         rows_erase(step->batch, ROW_KEY(ROW_WHOLE_RECALL, job->id)); /* the reason may name a person */
     else if (job_keep(step->batch, job) != OK)
@@ -336,6 +339,7 @@ void whole_recalls_work(struct engine *engine) {
     struct step step = {.engine = engine};
     struct whole_job job;
     struct buf value = {0};
+    ending_of(engine)->more_made = false;
     if (recalls->heard && !recalls->due) keepers_look(engine);
     if (!recalls->due) return;
     engine_wake_at(engine, MAX(recalls->retry_ms, recalls->pause_ms));

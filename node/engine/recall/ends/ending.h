@@ -42,6 +42,10 @@ struct ending {
     struct recall_task task;
     uint64_t task_end;   /* the task does the jobs from `recalled` up to this one, which it excludes */
     struct buf finished; /* their numbers */
+    size_t task_jobs;    /* how many it has so far, while it is gathered over several rounds; otherwise 0 */
+    /* More jobs of the same recall follow in the next round: from its maker, who sets this; or from the first pass. The passes wait
+       for them, up to a full step, so that a block is not rewritten for each slice. */
+    bool more_made, more_removed;
     /* While a recall is carried out: the date of its replacement block, or of the statement for a lost node. Otherwise 0. */
     uint64_t recall_written_ms;
     bool recall_for_lost; /* a recall in a lost node's name is being carried out */

@@ -23,6 +23,7 @@
 #include <sys/param.h>
 
 #define JOBS_MAX     4096 /* in one step */
+#define SLICE_JOBS   512  /* in one round, where that does not rewrite a block more often */
 #define SEARCH_ITEMS 4096 /* in one round */
 #define RETRY_MS     10000
 #define PAUSE_MAX_MS DAY_MS
@@ -71,8 +72,9 @@ static enum fate fate_of(struct engine *engine, const struct ending_job *job, co
 struct step {
     struct engine *engine;
     struct store_batch *batch;
-    uint64_t end; /* the number after the last job that the step may do; then, that it did */
-    size_t jobs;
+    uint64_t end;           /* the number after the last job that the step may do; then, that it did */
+    size_t jobs, slice_end; /* so far; after so many, the round's slice is over */
+    bool sliced;            /* the step has ended for that reason alone */
     enum recall_cause cause;
     struct buf reason;
     struct secrecy source;
@@ -89,10 +91,13 @@ static bool step_takes(struct step *step, uint64_t number, const struct ending_j
         buf_put(&step->reason, job->reason);
     }
     const bool alike = job->cause == step->cause && bytes_equal(job->reason, bytes_of_buf(&step->reason));
-    if (!alike || step->jobs++ == JOBS_MAX) {
+    const bool over = !alike || step->jobs == JOBS_MAX;
+    step->sliced = !over && step->jobs == step->slice_end && step->leaving.size == 0 && step->lost.size == 0;
+    if (over || step->sliced) {
         step->end = number;
         return false;
     }
+    step->jobs++;
     secrecy_join(&step->source, job->source);
     return true;
 }
@@ -213,12 +218,13 @@ static void others_remove(struct engine *engine) {
     struct ending *ending = ending_of(engine);
     const uint64_t end = ending->next; /* settling may add jobs, which cannot be read yet */
     engine_settle(engine);
-    struct step step = {.engine = engine, .end = end, .batch = store_batch_new(engine->store)};
+    struct step step = {.engine = engine, .end = end, .slice_end = SLICE_JOBS, .batch = store_batch_new(engine->store)};
     step_run(&step, ending->removed, others_find);
     lost_recall_make(engine, &step.lost, step.cause, bytes_of_buf(&step.reason), step.source.tlp ? step.source : secrecy_unknown());
     leaving_remove(&step);
     withdraw_commit(engine, step.batch);
     ending->removed = step.end;
+    ending->more_removed = step.sliced;
     step_free(&step);
 }
 
@@ -242,18 +248,26 @@ static bool own_find(void *context, const struct stored_row *row) {
     return true;
 }
 
-static void own_begin(struct engine *engine) {
+/* Gathers a slice of the task, and begins it with the last. */
+static void own_gather(struct engine *engine) {
     struct ending *ending = ending_of(engine);
-    struct step step = {.engine = engine, .end = ending->removed};
+    struct recall_task *task = &ending->task;
+    struct step step = {.engine = engine,
+                        .end = ending->removed,
+                        .jobs = ending->task_jobs,
+                        .slice_end = ending->task_jobs + SLICE_JOBS,
+                        .cause = task->cause,
+                        .reason = task->reason};
     engine_settle(engine);
-    buf_clear(&ending->finished);
-    step_run(&step, ending->recalled, own_find);
-    ending->task.active = true;
-    ending->task.cause = step.cause;
-    buf_put(&ending->task.reason, bytes_of_buf(&step.reason));
-    secrecy_join(&ending->task.source, step.source);
+    if (step.jobs == 0) buf_clear(&ending->finished);
+    step_run(&step, step.jobs == 0 ? ending->recalled : ending->task_end, own_find);
+    task->active = !step.sliced;
+    task->cause = step.cause;
+    task->reason = step.reason;
+    secrecy_join(&task->source, step.source);
     ending->task_end = step.end;
-    step_free(&step);
+    ending->task_jobs = step.sliced ? step.jobs : 0;
+    if (step.sliced) engine_wake_at(engine, 0);
 }
 
 static void own_end(struct engine *engine) {
@@ -335,17 +349,20 @@ void ending_work(struct engine *engine) {
     const uint64_t now_ms = engine_monotonic_ms(engine);
     if (ending->retry_ms > now_ms) engine_wake_at(engine, ending->retry_ms);
     /* Both passes start over. Finished jobs are deleted, so they meet only those that are left. */
-    if (ending->retry_ms != 0 && ending->retry_ms <= now_ms && !ending->task.active)
+    if (ending->retry_ms != 0 && ending->retry_ms <= now_ms && !ending->task.active && ending->task_jobs == 0)
         ending->retry_ms = ending->failed = ending->removed = ending->recalled = 0;
     if (ending->search_again_ms > now_ms) engine_wake_at(engine, ending->search_again_ms);
     if (ending->searches == 0 && ending->search_again_ms != 0 && ending->search_again_ms <= now_ms) ending->searches = 1;
     if (ending->searches > 0 && !recalls_of(engine)->writing) search_go_on(engine);
     if ((ending->fence_due || ending->uncovered.size > 0) && !recalls_of(engine)->writing) fence_set(engine);
-    if (ending->removed < ending->next && !recalls_of(engine)->writing) {
+    const bool removes = ending->more_removed || !ending->more_made || ending->next - ending->removed >= JOBS_MAX;
+    if (ending->removed < ending->next && removes && !recalls_of(engine)->writing) {
         if (store_terms_ready(engine->store)) others_remove(engine);
         engine_wake_at(engine, now_ms + SOON_MS);
     }
-    if (!ending->task.active && ending->recalled < ending->removed && !recalls_of(engine)->writing) own_begin(engine);
+    const bool whole = !(ending->more_made || ending->more_removed) || ending->removed - ending->recalled >= JOBS_MAX;
+    const bool gathers = ending->task_jobs > 0 || (ending->recalled < ending->removed && whole);
+    if (!ending->task.active && gathers && !recalls_of(engine)->writing) own_gather(engine);
     if (!ending->task.active) return;
     recall_task_go_on(engine, &ending->task);
     if (recall_task_done(engine, &ending->task) && !withdraw_waits(engine)) own_end(engine);
@@ -353,6 +370,7 @@ void ending_work(struct engine *engine) {
 
 bool ending_recalls(const struct engine *engine) {
     const struct ending *ending = ending_of(engine);
+    if (ending->more_made || ending->more_removed || ending->task_jobs > 0) return true;
     return ending->failed != 0 || (ending->task.active && !recall_task_done(engine, &ending->task));
 }
 
