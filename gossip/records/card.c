@@ -3,6 +3,7 @@
 #include "crypto/agency_choice.h"
 #include "crypto/hash.h"
 #include "gossip/codec/armour.h"
+#include "gossip/records/card_id.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -84,14 +85,40 @@ static enum err parts_find(struct bytes binary, struct bytes *chain, struct byte
     return cursor.failed ? ERR_TRUNCATED : cursor_done(&cursor) ? OK : ERR_FORMAT;
 }
 
-enum err card_read(struct card *out, struct bytes bytes) {
+/* Like parts_find, for a card whose sum must be right. */
+static enum err parts_check(struct bytes binary, struct bytes *chain, struct bytes *prekeys) {
     uint8_t sum[HASH_BYTES];
-    struct bytes prekeys, said;
-    if (bytes.size > CARD_BYTES_MAX) return ERR_TOO_BIG;
-    enum err err = parts_find(bytes, &out->chain, &prekeys, &said);
+    struct bytes said;
+    if (binary.size > CARD_BYTES_MAX) return ERR_TOO_BIG;
+    const enum err err = parts_find(binary, chain, prekeys, &said);
     if (err != OK) return err;
-    hash_of(sum, "comity-card", bytes_of(bytes.data, bytes.size - HASH_BYTES), bytes_of(NULL, 0));
-    if (memcmp(sum, said.data, HASH_BYTES) != 0) return ERR_HASH;
+    hash_of(sum, "comity-card", bytes_of(binary.data, binary.size - HASH_BYTES), bytes_of(NULL, 0));
+    return memcmp(sum, said.data, HASH_BYTES) == 0 ? OK : ERR_HASH;
+}
+
+static bool is_binary(struct bytes text) {
+    return text.size >= CARD_MAGIC_BYTES && memcmp(text.data, CARD_MAGIC, CARD_MAGIC_BYTES) == 0;
+}
+
+enum err card_id(uint8_t out[static AGENCY_ID_BYTES], struct bytes text) {
+    struct buf binary = {0};
+    struct bytes chain = {0}, prekeys;
+    struct agency agency;
+    enum err err = is_binary(text) ? OK : armour_read(&binary, CARD_ARMOUR, text);
+    if (err == OK) err = parts_check(is_binary(text) ? text : bytes_of_buf(&binary), &chain, &prekeys);
+    struct cursor records = cursor_of(chain);
+    (void)cursor_take(&records, cursor_u16(&records));
+    if (err == OK)
+        err = records.failed ? ERR_TRUNCATED : agency_parse(&agency, bytes_of(chain.data, chain.size - records.left), NULL);
+    if (err == OK) memcpy(out, agency.id, AGENCY_ID_BYTES);
+    buf_free(&binary);
+    return err;
+}
+
+enum err card_read(struct card *out, struct bytes bytes) {
+    struct bytes prekeys;
+    enum err err = parts_check(bytes, &out->chain, &prekeys);
+    if (err != OK) return err;
     err = agency_parse(&out->agency, out->chain, NULL);
     if (err != OK) return err;
     out->prekey_count = 0;
@@ -148,7 +175,7 @@ static enum err charter_join(struct buf *binary, size_t start, struct bytes char
 enum err card_dearmour(struct buf *binary, struct bytes text) {
     const size_t start = binary->size;
     struct buf charter = {0}, more = {0};
-    if (text.size >= CARD_MAGIC_BYTES && memcmp(text.data, CARD_MAGIC, CARD_MAGIC_BYTES) == 0) {
+    if (is_binary(text)) {
         if (text.size > CARD_BYTES_MAX) return ERR_TOO_BIG;
         buf_put(binary, text);
         return buf_result(binary);

@@ -381,6 +381,7 @@ static bool entry_read(const struct lists *lists, struct cursor *in, struct entr
     out->place.kind = (uint8_t)out->value.kind;
     out->place.at = (uint32_t)(in->at - lists->copy.data);
     out->value.value = cursor_take(in, out->place.size);
+    if (lists->about) return true; /* the first pass has checked it */
     bool text = out->match == LISTS_PART || out->match == LISTS_REGEX;
     bool names = out->value.kind == OBSERVABLE_DOMAIN || out->value.kind == OBSERVABLE_IPV4 || out->value.kind == OBSERVABLE_IPV6;
     if (in->failed || out->place.size == 0 || out->match < LISTS_EXACT || out->match >= LISTS_MATCH_COUNT) return false;

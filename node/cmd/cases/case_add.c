@@ -264,7 +264,6 @@ static enum outcome options_read(struct adding *adding) {
     const struct invocation *invocation = adding->invocation;
     const bool file = invocation->argument_count > 2, values = command_has(invocation, "value");
     const bool links = command_has(invocation, "about") || command_has(invocation, "linked-to");
-    struct card_file own = {0};
     if (file ? values || command_has(invocation, "text") : values ? links : !links && !command_has(invocation, "text"))
         return command_usage(invocation, "add one of these: a FILE, --value VALUE, or a note with --text TEXT");
     if (!file && command_has(invocation, "file")) return command_usage(invocation, "--file needs the FILE as an argument");
@@ -287,9 +286,7 @@ static enum outcome options_read(struct adding *adding) {
     if (outcome == OUTCOME_SUCCESS) outcome = dealing_label(invocation, "tlp", &adding->options.tlp);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &adding->columns, &adding->layouts);
     if (outcome == OUTCOME_SUCCESS) outcome = input_format(invocation, &adding->options.format);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
-    if (outcome == OUTCOME_SUCCESS) memcpy(adding->options.agency_id, own.card.agency.id, sizeof adding->options.agency_id);
-    card_file_free(&own);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_id(invocation, adding->options.agency_id);
     return outcome;
 }
 

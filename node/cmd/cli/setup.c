@@ -1,5 +1,6 @@
 #include "node/cmd/cli/setup.h"
 
+#include "gossip/records/card_id.h"
 #include "crypto/secret.h"
 #include "node/hook/settings/hook_file.h"
 #include "node/base/dir.h"
@@ -134,17 +135,33 @@ enum outcome setup_hooks(const struct invocation *invocation, const char *path, 
     return err == OK ? OUTCOME_SUCCESS : command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
 }
 
+static enum outcome card_outcome(const struct invocation *invocation, enum err err) {
+    if (err == OK) return OUTCOME_SUCCESS;
+    if (err == ERR_NOT_FOUND || err == ERR_DENIED || err == ERR_IO) return file_unread(invocation, DIR_CARD, err);
+    return command_fail(invocation, OUTCOME_INTERNAL,
+                        "%s/" DIR_CARD ": this is no good card of this agency (%s): bring it back from a copy", invocation->dir,
+                        err_text(err));
+}
+
 enum outcome setup_own_card(const struct invocation *invocation, struct card_file *own) {
     char path[DIR_PATH_MAX];
     *own = (struct card_file){0};
-    enum outcome outcome = setup_owner(invocation);
+    const enum outcome outcome = setup_owner(invocation);
+    if (outcome != OUTCOME_SUCCESS) return outcome;
+    const enum err err = dir_path(path, invocation->dir, DIR_CARD);
+    return card_outcome(invocation, err == OK ? card_file_read(own, path) : err);
+}
+
+enum outcome setup_own_id(const struct invocation *invocation, uint8_t id[static AGENCY_ID_BYTES]) {
+    char path[DIR_PATH_MAX];
+    struct buf text = {0};
+    const enum outcome outcome = setup_owner(invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     enum err err = dir_path(path, invocation->dir, DIR_CARD);
-    if (err == OK) err = card_file_read(own, path);
-    if (err == OK) return OUTCOME_SUCCESS;
-    if (err == ERR_NOT_FOUND || err == ERR_DENIED || err == ERR_IO) return file_unread(invocation, DIR_CARD, err);
-    return command_fail(invocation, OUTCOME_INTERNAL, "%s: this is no good card of this agency (%s): bring it back from a copy",
-                        path, err_text(err));
+    if (err == OK) err = dir_read_given(&text, path, 2 * CARD_BYTES_MAX);
+    if (err == OK) err = card_id(id, bytes_of_buf(&text));
+    buf_free(&text);
+    return card_outcome(invocation, err);
 }
 
 static enum outcome key_open(const struct invocation *invocation, const struct buf *sealed, const struct passphrase *passphrase,

@@ -36,6 +36,8 @@ enum outcome setup_hooks(const struct invocation *invocation, const char *path, 
 
 /* Reads DIR/card, this agency's own. Release with card_file_free, also after a failure. */
 enum outcome setup_own_card(const struct invocation *invocation, struct card_file *own) MUST_USE;
+/* Only the agency's id from it, which is quicker. */
+enum outcome setup_own_id(const struct invocation *invocation, uint8_t id[static AGENCY_ID_BYTES]) MUST_USE;
 
 /* Reads DIR/node.key, gets the passphrase (--passphrase-file, credential, terminal) if it needs one, and opens it to see whether it
    fits. `sealed` (owned) and `passphrase` are the caller's to release, also after a failure; `keyfile` is guarded memory, or null when

@@ -373,7 +373,7 @@ static void task_take(struct work *work, const uint8_t agency_id[static AGENCY_I
 enum outcome publish_run(const struct invocation *invocation, const struct publish_task *task) {
     struct work *work = calloc(1, sizeof *work);
     struct client client = {.link.channel.fd = -1};
-    struct card_file own = {0};
+    uint8_t own[AGENCY_ID_BYTES];
     int fd = -1;
     if (!work) return command_fail(invocation, OUTCOME_INTERNAL, "%s", err_text(ERR_MEMORY));
     work->invocation = invocation, work->task = task, work->ids = task->ids, work->client = &client;
@@ -386,9 +386,9 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     enum outcome outcome = reading_options(work, invocation);
     if (outcome == OUTCOME_SUCCESS) outcome = work_open(work, &fd);
     if (outcome == OUTCOME_SUCCESS) outcome = client_open(&client, invocation);
-    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_card(invocation, &own);
+    if (outcome == OUTCOME_SUCCESS) outcome = setup_own_id(invocation, own);
     if (outcome == OUTCOME_SUCCESS) {
-        task_take(work, own.card.agency.id);
+        task_take(work, own);
         outcome = publish(work, fd);
     }
     if (task->sourceless) *task->sourceless = work->sourceless;
@@ -405,7 +405,6 @@ enum outcome publish_run(const struct invocation *invocation, const struct publi
     edition_run_free(&work->edition);
     misp_folder_close(work->folder);
     free(work);
-    card_file_free(&own);
     client_close(&client);
     if (fd > STDIN_FILENO) close(fd);
     return outcome;

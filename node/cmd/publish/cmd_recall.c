@@ -119,14 +119,11 @@ static enum outcome query(struct recalling *recalling, const char *text) {
     const struct invocation *invocation = recalling->client.invocation;
     struct observable values[FILTER_REQUIRED_MAX];
     struct filter_problem problem;
-    struct card_file own = {0};
     struct bytes id;
     if (filter_parse(&recalling->filter, bytes_of_text(text), &problem) != OK)
         return command_usage(invocation, "--filter, line %u, column %u: %s", problem.line, problem.column, problem.text);
     if (filter_empty(recalling->filter)) return command_usage(invocation, "--filter: an empty filter would match everything");
-    enum outcome outcome = setup_own_card(invocation, &own);
-    if (outcome == OUTCOME_SUCCESS) memcpy(recalling->agency_id, own.card.agency.id, AGENCY_ID_BYTES);
-    card_file_free(&own);
+    enum outcome outcome = setup_own_id(invocation, recalling->agency_id);
     if (outcome == OUTCOME_SUCCESS) outcome = waiting_take(recalling, text);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     bool local = !filter_asks_group(recalling->filter) && !filter_asks_score(recalling->filter);

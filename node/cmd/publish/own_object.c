@@ -8,18 +8,16 @@
 
 enum outcome own_object_id(const struct invocation *invocation, struct bytes words, uint64_t now_ms,
                            char out[static UUID_CHARS + 1]) {
-    struct card_file own = {0};
     struct buf name = {0};
-    uint8_t uuid[UUID_BYTES];
-    enum outcome outcome = setup_own_card(invocation, &own);
+    uint8_t uuid[UUID_BYTES], own[AGENCY_ID_BYTES];
+    enum outcome outcome = setup_own_id(invocation, own);
     buf_put_u64(&name, now_ms);
     buf_put(&name, words);
     if (outcome == OUTCOME_SUCCESS) {
-        uuid_v5(uuid, own.card.agency.id, bytes_of_buf(&name));
+        uuid_v5(uuid, own, bytes_of_buf(&name));
         uuid_text(out, uuid);
     }
     buf_free(&name);
-    card_file_free(&own);
     return outcome;
 }
 

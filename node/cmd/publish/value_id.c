@@ -13,20 +13,17 @@ _Static_assert(VALUE_ID_BYTES >= GENERATE_ID_BYTES, "room for an id");
 const char *value_id(char room[static VALUE_ID_BYTES], const struct invocation *invocation, const char *text) {
     struct observable values[OBSERVABLE_CANDIDATES_MAX];
     struct arena arena = {0};
-    struct card_file own = {0};
     struct intake_options options = {0};
     struct generate *generate = malloc(sizeof *generate);
     const bool value = generate && stixid_type(bytes_of_text(text)).size == 0 &&
                        observable_guess(values, bytes_of_text(text), &arena) > 0 && values[0].kind != OBSERVABLE_TEXT &&
-                       setup_own_card(invocation, &own) == OUTCOME_SUCCESS;
+                       setup_own_id(invocation, options.agency_id) == OUTCOME_SUCCESS;
     if (value) {
-        memcpy(options.agency_id, own.card.agency.id, sizeof options.agency_id);
         generate_init(generate, &options);
         generate_id(generate, &(struct generate_source){.observable = values[0]}, room);
         generate_free(generate);
     }
     free(generate);
-    card_file_free(&own);
     arena_free(&arena);
     return value ? room : NULL;
 }

@@ -1,6 +1,7 @@
 /* card: what is written is read again in both forms; a changed byte, a foreign prekey or a bad signature is refused. */
 #include "crypto/hash.h"
 #include "gossip/records/card.h"
+#include "gossip/records/card_id.h"
 #include "tests/unit/support/fixture_gossip.h"
 
 #include <setjmp.h>
@@ -119,6 +120,21 @@ static void test_armour(void **state) {
     buf_free(&text), buf_free(&binary), buf_free(&mail);
 }
 
+static void test_id_alone(void **state) {
+    struct buf text = {0}, changed = {0};
+    uint8_t id[AGENCY_ID_BYTES] = {0};
+    (void)state;
+    assert_int_equal(card_armour(&text, bytes_of_buf(&sample)), OK);
+    assert_int_equal(card_id(id, bytes_of_buf(&text)), OK);
+    assert_memory_equal(id, agency.id, sizeof id);
+    buf_put(&changed, bytes_of_buf(&sample));
+    assert_int_equal(card_id(id, bytes_of_buf(&changed)), OK);
+    changed.data[changed.size / 2] ^= 1;
+    assert_int_equal(card_id(id, bytes_of_buf(&changed)), ERR_HASH);
+    assert_int_equal(card_id(id, bytes_of_text("no card at all")), ERR_FORMAT);
+    buf_free(&text), buf_free(&changed);
+}
+
 static void test_too_big(void **state) {
     struct bytes large = {calloc(1, 2 * CARD_BYTES_MAX + 1), 2 * CARD_BYTES_MAX + 1};
     struct buf binary = {0};
@@ -134,7 +150,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {
         cmocka_unit_test(test_round_trip),    cmocka_unit_test(test_every_byte_counts), cmocka_unit_test(test_bad_signature),
         cmocka_unit_test(test_wrong_prekeys), cmocka_unit_test(test_revoked_node),      cmocka_unit_test(test_armour),
-        cmocka_unit_test(test_too_big),
+        cmocka_unit_test(test_too_big),       cmocka_unit_test(test_id_alone),
     };
     return cmocka_run_group_tests(tests, setup, teardown);
 }
