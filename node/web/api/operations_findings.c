@@ -219,8 +219,10 @@ static bool rows_collect(struct api_call *call, struct tabling *tabling) {
     question.part = page_keep;
     question.context = tabling;
     do {
+        const size_t held = tabling->rows.size;
         tabling->next = 0;
         if (!api_ask(call, &question)) return false;
+        if (!web_call_holds(call->request, tabling->rows.size - held)) return api_failed(call, &(struct link_end){.err = ERR_BUSY});
         if (tabling->rows.size > TABLE_BYTES_MAX) return api_refuse(call, MHD_HTTP_UNPROCESSABLE_CONTENT, "api.table-too-large");
         ask.after = tabling->next;
     } while (ask.after != 0);
