@@ -10,6 +10,7 @@
 
 #include <stdlib.h>
 #include <string.h>
+#include <sys/param.h>
 
 #define EXPORTS_MAX 16 /* the most MISP catalogues kept for export commands; a further one replaces the least recently used */
 #define SWEEP_MS    (DAY_SECONDS * 1000)
@@ -43,6 +44,11 @@ static size_t uuid_place(const struct misp_catalogue *catalogue, const uint8_t *
     return BISECT(i, 0, catalogue->count, memcmp(catalogue->by_uuid[i]->uuid, uuid, UUID_BYTES) < 0);
 }
 
+uint64_t catalogue_event_due_s(const struct misp_head *event) {
+    if (event->stale || event->touched_to != 0) return 0;
+    return MIN(event->due_s != 0 ? event->due_s : UINT64_MAX, event->prune_s != 0 ? event->prune_s : UINT64_MAX);
+}
+
 const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue) {
     struct misp_overview *overview = &catalogue->overview;
     if (overview->known) return overview;
@@ -51,9 +57,7 @@ const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue)
         (struct misp_overview){.known = true, .due_s = UINT64_MAX, .spans = calloc(catalogue->count + 1, sizeof *overview->spans)};
     for (size_t i = 0; i < catalogue->count; i++) {
         const struct misp_head *event = catalogue->heads[i];
-        overview->pending |= event->stale || event->touched_to != 0;
-        if (event->due_s != 0 && event->due_s < overview->due_s) overview->due_s = event->due_s;
-        if (event->prune_s != 0 && event->prune_s < overview->due_s) overview->due_s = event->prune_s;
+        overview->due_s = MIN(overview->due_s, catalogue_event_due_s(event));
         if (overview->spans) overview->spans[i] = (struct misp_span){event->cursor_low, event->cursor_high};
     }
     return overview;
@@ -77,6 +81,7 @@ static struct misp_head *head_keep(struct misp_catalogue *catalogue, const struc
     struct misp_head *kept = heads && by_uuid ? malloc(sizeof *kept) : NULL;
     if (!kept) return failed(catalogue, ERR_MEMORY);
     *kept = *event;
+    catalogue->cursor_top = MAX(catalogue->cursor_top, event->cursor_high);
     heads[catalogue->count] = by_uuid[catalogue->count] = kept;
     catalogue->count++;
     return kept;
@@ -128,17 +133,36 @@ static void head_free(struct misp_head *event) {
 
 /* --- rows --- */
 
+/* Passes over a row without decoding it, and returns its cursor. Behind its two UUIDs a row has only numbers. */
+static uint64_t row_pass(struct pack_reader *reader) {
+    const uint32_t fields = pack_read_array(reader);
+    (void)pack_read_bin(reader);
+    (void)pack_read_bin(reader);
+    const uint64_t cursor = pack_read_uint(reader);
+    for (uint32_t i = 3; i < fields && !pack_failed(reader); i++) (void)pack_read_uint(reader);
+    return cursor;
+}
+
 enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
-                             struct misp_rows *out) {
+                             const struct found *among, struct misp_rows *out) {
     struct buf value = {0};
     *out = (struct misp_rows){0};
     enum err err = rows_need(engine->store, ROW_KEY(ROW_MISP_ROWS, catalogue->view.key, event->number), &value);
-    struct pack_reader reader = pack_reader_of(bytes_of_buf(&value));
-    while (err == OK && reader.cursor.left > 0) {
+    size_t at = 0;
+    for (struct cursor rest = cursor_of(bytes_of_buf(&value)); err == OK && rest.left > 0;) {
+        struct pack_reader reader = pack_reader_of(bytes_of(rest.at, rest.left)), passing = reader;
+        const uint64_t cursor = among ? row_pass(&passing) : 0;
+        /* Rows mostly ascend, so the place among the wanted cursors seldom moves. */
+        if (among && ((at > 0 && among->cursors[at - 1] >= cursor) || (at < among->count && among->cursors[at] < cursor)))
+            at = BISECT(i, 0, among->count, among->cursors[i] < cursor);
+        if (among && !pack_failed(&passing) && (at == among->count || among->cursors[at] != cursor)) {
+            rest = passing.cursor;
+            continue;
+        }
         struct misp_row *grown = array_room(out->list, out->count, &out->room, sizeof *grown);
         if (grown) out->list = grown;
-        reader = pack_reader_of(bytes_of(value.data + value.size - reader.cursor.left, reader.cursor.left));
         err = !grown ? ERR_MEMORY : schema_next(&out->list[out->count++], misp_row_schema(), &reader) ? OK : ERR_CORRUPT;
+        rest = reader.cursor;
     }
     buf_free(&value);
     return err == ERR_NOT_FOUND ? ERR_CORRUPT : err;
@@ -149,7 +173,7 @@ struct misp_rows *catalogue_rows(struct engine *engine, struct misp_catalogue *c
     if (event->rows) return event->rows;
     catalogue_event_changed(catalogue, event);
     event->rows = malloc(sizeof *event->rows);
-    const enum err err = event->rows ? catalogue_rows_read(engine, catalogue, event, event->rows) : ERR_MEMORY;
+    const enum err err = event->rows ? catalogue_rows_read(engine, catalogue, event, NULL, event->rows) : ERR_MEMORY;
     if (err != OK) return failed(catalogue, err);
     catalogue->rows_open += event->rows->count;
     return event->rows;
@@ -299,6 +323,8 @@ enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue)
         struct misp_head *event = catalogue->listed[i];
         if (!event_write(engine, catalogue, batch, event)) event->number = 0;
         dropped |= event->number == 0;
+        catalogue->cursor_top = MAX(catalogue->cursor_top, event->cursor_high);
+        catalogue->calm_until_s = MIN(catalogue->calm_until_s, catalogue_event_due_s(event));
         head_close(event);
     }
     const enum err err = catalogue->err;

@@ -17,6 +17,7 @@
 
 #include "crypto/units.h"
 #include "node/base/hashtable.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/query/selection.h"
 #include "node/engine/runtime/state.h"
 
@@ -149,8 +150,7 @@ SCHEMA_FOR(misp_catalogue_state);
 /* What a request needs to know of all events of a catalogue, so that it does not visit each of them. */
 struct misp_overview {
     bool known;     /* false: an event has changed since the overview was made */
-    bool pending;   /* some event has rows that have to be compared with their objects again */
-    uint64_t due_s; /* the first time at which the clock alone changes an event */
+    uint64_t due_s; /* the earliest catalogue_event_due_s */
     struct misp_span {
         uint64_t low, high;
     } * spans; /* the lowest and highest cursor of each event's rows, in the order of `heads`; null without memory */
@@ -170,7 +170,14 @@ struct misp_catalogue {
     struct misp_head **listed; /* the events that were changed, or whose rows were loaded, since the last catalogue_save */
     size_t listed_count, listed_room;
     size_t rows_open;
-    enum err err; /* the first error in reading or changing the MISP catalogue since it was last saved (catalogue_save) */
+    uint64_t cursor_top; /* no row has a higher cursor */
+    /* The objects behind the cursor `after` were first compared when the store had reached `end`. So no object before `end` changes
+       their attributes when its own turn comes. */
+    struct {
+        uint64_t after, end;
+    } informed;
+    uint64_t calm_until_s; /* before this time no event waits to be compared again; 0: not known */
+    enum err err;          /* the first error in reading or changing the MISP catalogue since it was last saved (catalogue_save) */
     struct misp_catalogue *next;
 };
 
@@ -213,6 +220,8 @@ enum err catalogue_save(struct engine *engine, struct misp_catalogue *catalogue)
    seen, so that the reader notices the change. */
 uint64_t catalogue_stamp(const struct engine *engine, const struct misp_catalogue *catalogue);
 
+/* When the event next has to be compared with its objects, or pruned; 0: now; UINT64_MAX: never. */
+uint64_t catalogue_event_due_s(const struct misp_head *event);
 /* Brings the overview up to date if that is needed, and returns it. */
 const struct misp_overview *catalogue_overview(struct misp_catalogue *catalogue);
 
@@ -235,8 +244,8 @@ struct misp_row *catalogue_row_add(struct engine *engine, struct misp_catalogue 
                                    const struct misp_row *row);
 
 /* Reads a copy of a MISP event's attribute rows from the store into `out`; the caller frees `out->list`, also after an error.
-   ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
+   With `among`, only the rows of those objects. ERR_MEMORY, ERR_CORRUPT, ERR_IO. */
 enum err catalogue_rows_read(struct engine *engine, const struct misp_catalogue *catalogue, const struct misp_head *event,
-                             struct misp_rows *out) MUST_USE;
+                             const struct found *among, struct misp_rows *out) MUST_USE;
 
 #endif

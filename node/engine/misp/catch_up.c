@@ -36,6 +36,7 @@ struct turn {
     uint64_t *touched;
     size_t touched_count, touched_room;
     bool touched_all;
+    uint64_t touch_upto; /* objects behind this cursor need no touch */
 };
 
 static uint64_t now_s(const struct engine *engine) { return engine_wall_ms(engine) / 1000; }
@@ -59,6 +60,7 @@ static void cursor_compare(struct turn *turn, uint64_t cursor) {
 /* --- rows that have to be compared again --- */
 
 static void touch(struct turn *turn, uint64_t cursor) {
+    if (cursor > turn->touch_upto) return;
     uint64_t *grown = array_room(turn->touched, turn->touched_count, &turn->touched_room, sizeof *grown);
     if (!grown) {
         turn_fail(turn, ERR_MEMORY);
@@ -71,6 +73,7 @@ static void touch(struct turn *turn, uint64_t cursor) {
 static void event_touch(struct misp_catalogue *catalogue, struct misp_head *event, uint64_t from, uint64_t to) {
     if (event->touched_from == 0 || from < event->touched_from) event->touched_from = from;
     if (to > event->touched_to) event->touched_to = to;
+    catalogue->calm_until_s = 0;
     catalogue_event_changed(catalogue, event);
 }
 
@@ -107,10 +110,6 @@ static void touched_note(struct turn *turn) {
 
 static bool time_come(const struct misp_head *event, uint64_t now) { return event->due_s != 0 && event->due_s <= now; }
 
-static bool event_waits(const struct misp_head *event, uint64_t now) {
-    return event->stale || event->touched_to != 0 || time_come(event, now) || (event->prune_s != 0 && event->prune_s <= now);
-}
-
 static void rows_mark(struct misp_head *event, uint64_t now) {
     const bool all = time_come(event, now);
     for (size_t i = 0; i < event->rows->count; i++) {
@@ -145,8 +144,16 @@ static void event_compare(struct turn *turn, struct misp_head *event) {
 static void events_compare(struct turn *turn) {
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
     const uint64_t now = now_s(turn->comparing.engine);
-    for (size_t i = 0; i < catalogue->count && !turn_over(turn); i++)
-        if (event_waits(catalogue->heads[i], now)) event_compare(turn, catalogue->heads[i]);
+    uint64_t calm_until_s = UINT64_MAX;
+    size_t i = 0;
+    if (now < catalogue->calm_until_s) return;
+    for (; i < catalogue->count && !turn_over(turn); i++) {
+        const uint64_t due_s = catalogue_event_due_s(catalogue->heads[i]);
+        if (due_s <= now) event_compare(turn, catalogue->heads[i]);
+        if (due_s > now) calm_until_s = MIN(calm_until_s, due_s);
+    }
+    /* Saving an event that was compared or changed lowers it again. */
+    if (i == catalogue->count) catalogue->calm_until_s = calm_until_s;
 }
 
 /* --- objects --- */
@@ -191,12 +198,15 @@ static void others_touch(struct turn *turn) {
    up to `end`, and advances `*at`. `arrived`: these objects are new, so they may also change the attributes of earlier objects. */
 static void objects_compare(struct turn *turn, uint64_t *at, uint64_t end, bool arrived) {
     struct engine *engine = turn->comparing.engine;
+    const struct misp_catalogue *catalogue = turn->comparing.catalogue;
     struct offer *offer = turn->comparing.offer;
     struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .after = *at, .before = end + 1, .items_max = TURN_WORK};
     offer->reader.in_order = true;
     while (!turn_over(turn) && offer_next(offer, &walk)) {
         turn->comparing.work++;
-        if (arrived && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
+        if (offer->object.view.cursor < catalogue->informed.end) turn->touch_upto = catalogue->informed.after;
+        if (arrived && turn->touch_upto > 0 && !versions_superseded(engine, &offer->object.view)) others_touch(turn);
+        turn->touch_upto = UINT64_MAX;
         compare_object(&turn->comparing);
         *at = walk.after;
     }
@@ -279,20 +289,30 @@ static bool is_current(struct engine *engine, struct misp_catalogue *catalogue, 
     if (state->cursor < cursor_last(engine, until) || state->again < state->again_end) return false;
     if (state->tombstone != tombstones_of(engine)->last || all_due(engine, catalogue)) return false;
     const struct misp_overview *overview = catalogue_overview(catalogue);
-    return !overview->pending && overview->due_s > now;
+    return overview->due_s > now;
 }
 
 bool catch_up_complete(const struct engine *engine, struct misp_catalogue *catalogue) {
     if (catalogue->state.cursor < cursor_last(engine, UINT64_MAX)) return false;
     if (catalogue->state.tombstone != tombstones_of(engine)->last) return false;
-    return !catalogue_overview(catalogue)->pending;
+    return catalogue_overview(catalogue)->due_s != 0;
+}
+
+static void turn_begin(struct turn *turn) {
+    struct engine *engine = turn->comparing.engine;
+    struct misp_catalogue *catalogue = turn->comparing.catalogue;
+    offer_begin(turn->comparing.offer, engine, &catalogue->view);
+    turn->touch_upto = UINT64_MAX;
+    if (catalogue->state.cursor + 1 < catalogue->informed.end) return;
+    catalogue->informed.after = MAX(catalogue->state.cursor, catalogue->cursor_top);
+    catalogue->informed.end = store_cursor_end(engine->store);
 }
 
 /* Does one bounded step of updating the MISP catalogue. Withdrawals come first, but new objects get a part of every step. */
 static void turn_take(struct turn *turn) {
     struct engine *engine = turn->comparing.engine;
     struct misp_catalogue *catalogue = turn->comparing.catalogue;
-    offer_begin(turn->comparing.offer, engine, &catalogue->view);
+    turn_begin(turn);
     if (tombstones_missed(engine, &catalogue->state)) {
         catalogue->state.terms = 0;
         catalogue->state.tombstone = tombstones_of(engine)->last;
@@ -347,13 +367,17 @@ bool catch_up_far(const struct engine *engine, const struct misp_catalogue *cata
     return catalogue->state.cursor + TURN_WORK < cursor_last(engine, UINT64_MAX);
 }
 
+bool catch_up_first(const struct misp_catalogue *catalogue) {
+    return catalogue->informed.after == 0 && catalogue->state.cursor + 1 < catalogue->informed.end;
+}
+
 enum err catch_up_objects(struct engine *engine, struct misp_catalogue *catalogue, const uint64_t *cursors, size_t count) {
     /* Look-ups come faster than seconds, so their timestamps must not run ahead. */
     const uint64_t stamp = MAX(now_s(engine), catalogue->state.changed_s);
     struct turn turn = {.comparing = {.engine = engine, .catalogue = catalogue, .stamp = stamp, .offer = offer_new()}};
     if (!turn.comparing.offer) return ERR_MEMORY;
     const struct read_mark mark = store_read_mark(engine->store);
-    offer_begin(turn.comparing.offer, engine, &catalogue->view);
+    turn_begin(&turn);
     for (size_t i = 0; i < count; i++) cursor_compare(&turn, cursors[i]);
     turn_fail(&turn, store_read_since(engine->store, mark));
     offer_free(turn.comparing.offer);

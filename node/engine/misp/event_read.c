@@ -167,7 +167,7 @@ static int row_order(const void *one, const void *other) {
 enum err event_read_begin(struct event_reading *reading, struct engine *engine, const struct misp_catalogue *catalogue,
                           const struct misp_head *event) {
     event_read_end(reading);
-    const enum err err = catalogue_rows_read(engine, catalogue, event, &reading->rows);
+    const enum err err = catalogue_rows_read(engine, catalogue, event, NULL, &reading->rows);
     if (err == OK && reading->rows.count > 1) qsort(reading->rows.list, reading->rows.count, sizeof *reading->rows.list, row_order);
     return err;
 }

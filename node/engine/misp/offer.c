@@ -44,6 +44,7 @@ void offer_free(struct offer *offer) {
     buf_free(&offer->other.copy);
     buf_free(&offer->value);
     free(offer->namings);
+    found_free(&offer->naming);
     free(offer);
 }
 
@@ -82,6 +83,13 @@ static bool object_timed(const struct misp_view *view, const struct object_view 
     return marks.group.size > 0 || reading_facts_needed(&marks) || marks.iep.start_ms != 0 || marks.iep.end_ms != 0;
 }
 
+bool offer_back_read(struct offer *offer) {
+    const struct item *item = &offer->object.view.item;
+    const struct misp_back *back = misp_back_read(offer->back_reader, item);
+    offer->back = back && uuid_valid(stixid_uuid(item->id)) ? back : NULL;
+    return back && bytes_equal(back->stix_id, item->id) && bytes_equal(back->stix_type, item->type);
+}
+
 bool offer_shown(struct offer *offer) {
     const struct misp_view *view = offer->view;
     const struct object_view *object = &offer->object.view;
@@ -91,11 +99,8 @@ bool offer_shown(struct offer *offer) {
     if (view->type[0] && !bytes_equal_text(object->item.type, view->type)) return false;
     offer->timed = offer->timed || object_timed(view, object);
     if (!sight_allows(&offer->sight, object) || !selection_matches(&view->selection, &offer->sight, object)) return false;
-    const struct misp_back *back = misp_back_read(offer->back_reader, &object->item);
-    /* The text must be a JSON object with the item's id and type. The reading above can tell that, and spares a second one. */
-    const bool agrees = back && bytes_equal(back->stix_id, object->item.id) && bytes_equal(back->stix_type, object->item.type);
-    offer->back = back && uuid_valid(stixid_uuid(object->item.id)) ? back : NULL;
-    return agrees || web_facts_read(offer->facts_reader, &object->item, &facts) == OK;
+    /* The text must be a JSON object with the item's id and type. The first reading can tell that, and spares a second one. */
+    return offer_back_read(offer) || web_facts_read(offer->facts_reader, &object->item, &facts) == OK;
 }
 
 bool offer_shown_at(struct offer *offer, uint64_t cursor) {
@@ -217,19 +222,17 @@ static struct offer_naming naming_at(struct offer *offer, uint64_t cursor) {
 static uint64_t report_find(struct offer *offer, uint64_t after) {
     static const uint8_t unmarked[HASH_BYTES];
     const struct object_view *object = &offer->object.view;
-    struct found found = {0};
+    const struct found *found = &offer->naming;
     uint8_t marks[HASH_BYTES];
     uint64_t report = 0;
-    const enum err err = found_add(&found, offer->engine, (struct observable){OBSERVABLE_TEXT, object->item.id});
-    if (found.count > 0) marks_hash(marks, &object->item);
-    for (size_t i = 0; err == OK && report == 0 && i < found.count; i++) {
-        if (found.cursors[i] <= after) continue;
-        const struct offer_naming naming = naming_at(offer, found.cursors[i]);
+    if (found->count > 0) marks_hash(marks, &object->item);
+    for (size_t i = 0; report == 0 && i < found->count; i++) {
+        if (found->cursors[i] <= after) continue;
+        const struct offer_naming naming = naming_at(offer, found->cursors[i]);
         if (naming.usable && memcmp(naming.author, object->author, AGENCY_ID_BYTES) == 0 && naming.tlp <= object->item.tlp &&
             (memcmp(naming.marks, unmarked, HASH_BYTES) == 0 || memcmp(naming.marks, marks, HASH_BYTES) == 0))
             report = naming.cursor;
     }
-    found_free(&found);
     return report != 0 && offer_report(offer, report) ? report : 0;
 }
 
@@ -293,7 +296,9 @@ void offer_place(struct offer *offer, const struct misp_catalogue *catalogue, st
     } else if (first.cursor < misp_catalogues_of(offer->engine)->released_end) {
         offer_place_released(offer, &out->event);
     } else {
-        out->report = report_find(offer, 0);
+        found_free(&offer->naming);
+        if (found_add(&offer->naming, offer->engine, (struct observable){OBSERVABLE_TEXT, object->item.id}) == OK)
+            out->report = report_find(offer, 0);
         made_place(offer, &first, out);
     }
     out->event.grouped_ever = group_of(&object->item).size > 0;

@@ -54,6 +54,7 @@ struct offer {
     /* What decides whether a report can be an object's event, by a hash of its cursor. A report is as large as its members are
        many, so it must not be read again for each. Null before the first. */
     struct offer_naming *namings;
+    struct found naming; /* the objects that name the one which was placed last */
     struct misp_back_reader *back_reader;
     struct web_facts_reader *facts_reader;
     struct buf value;
@@ -74,6 +75,8 @@ static inline bool offer_timed(const struct offer *offer) { return offer->timed 
 bool offer_load(struct offer *offer, uint64_t cursor);
 /* Makes the walk's next object the loaded one, until the walk goes on or ends. */
 bool offer_next(struct offer *offer, struct walk *walk);
+/* Sets offer->back for the loaded object, whoever may see it. True: it came from MISP, and its text has the item's id and type. */
+bool offer_back_read(struct offer *offer);
 /* May the reader of the MISP feed see the loaded object (offer->object), and do the reader's filters select it? If so, also sets
    offer->back to the MISP attribute from which the object was converted, if any. Other versions of the object are not
    considered. */
@@ -86,7 +89,7 @@ bool offer_shown_at(struct offer *offer, uint64_t cursor);
 bool offer_report(struct offer *offer, uint64_t cursor);
 
 /* Returns how many MISP attributes the loaded object yields, including those that the reader's filters exclude. Call it only after
-   offer_shown returned true. */
+   offer_back_read, or when offer_shown returned true. */
 size_t offer_count(const struct offer *offer);
 bool offer_wanted(const struct offer *offer, size_t index);
 /* Returns the loaded object's MISP attribute number `index`, without UUID, to_ids and timestamp. Valid until the next call. */

@@ -6,6 +6,7 @@
 #include "node/engine/misp/catch_up.h"
 #include "node/engine/misp/feed_ask.h"
 #include "node/engine/misp/search_match.h"
+#include "node/engine/misp/search_plan.h"
 #include "node/engine/policy/principals.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
@@ -18,6 +19,7 @@
 #define BATCH 2048 /* the most candidate results that one request of a search sorts and examines */
 /* the most attribute rows that one request of a search reads, unless ordering by time needs more */
 #define PIECE_ROWS 50000
+#define ROW_BYTES  1024 /* rows that are only passed over count as one for so much of their attributes' JSON */
 /* the most objects that one request of a search reads; an event that was begun is still finished */
 #define PIECE_LOADS 4096
 #define PIECE_BYTES (256 * 1024) /* one request of a search stops when its reply has this many bytes of text */
@@ -83,9 +85,17 @@ static void candidate_add(struct piece *piece, const struct candidate *candidate
     if (piece->count == 2 * BATCH) batch_sort(piece);
 }
 
+static enum err rows_read(struct piece *piece, const struct misp_head *event, struct misp_rows *out) {
+    const struct found among = {piece->terms->cursors, piece->terms->cursor_count};
+    const enum err err =
+        catalogue_rows_read(piece->search.engine, piece->catalogue, event, piece->terms->indexed ? &among : NULL, out);
+    piece->rows_read += piece->terms->indexed ? event->bytes / ROW_BYTES : out->count;
+    return err;
+}
+
 static enum err rows_add(struct piece *piece, struct misp_head *event) {
     struct misp_rows rows = {0};
-    const enum err err = catalogue_rows_read(piece->search.engine, piece->catalogue, event, &rows);
+    const enum err err = rows_read(piece, event, &rows);
     for (size_t i = 0; err == OK && i < rows.count; i++) {
         const struct misp_row *row = &rows.list[i];
         const struct misp_place place = {piece->search.query->by_time ? row->changed_s : 0, event->number, row->cursor,
@@ -95,7 +105,6 @@ static enum err rows_add(struct piece *piece, struct misp_head *event) {
                                                          : search_row(&piece->search, event, row);
         if (wanted) candidate_add(piece, &(struct candidate){place, event, *row});
     }
-    piece->rows_read += rows.count;
     free(rows.list);
     return err;
 }
@@ -138,11 +147,12 @@ static enum err batch_gather(struct piece *piece) {
 
 static bool event_has_match(struct piece *piece, struct misp_head *event, enum err *err) {
     struct misp_rows rows = {0};
+    const size_t before = piece->rows_read;
     bool found = false;
     if (!search_needs_attributes(piece->search.query)) return true;
-    *err = catalogue_rows_read(piece->search.engine, piece->catalogue, event, &rows);
+    *err = rows_read(piece, event, &rows);
     /* reading 16 attribute rows counts as much towards the request's work limit as reading one object */
-    piece->loads += rows.count / 16;
+    piece->loads += (piece->rows_read - before) / 16;
     for (size_t i = 0; *err == OK && i < rows.count && !found; i++) {
         if (!search_row(&piece->search, event, &rows.list[i])) continue;
         piece->loads++;
@@ -271,8 +281,10 @@ static enum err catalogue_ready(struct engine *engine, struct piece *piece) {
         err = catch_up_objects(engine, piece->catalogue, terms->cursors, terms->cursor_count);
     }
     search->rejudge = state != CATCH_UP_CURRENT;
+    /* A search that has begun goes on although objects arrive. But it may have begun as a look-up, and now have too many objects. */
+    const bool goes_on = err == OK && piece->ask->waited && !catch_up_first(piece->catalogue);
     piece->told.current =
-        err == OK && (ahead || state == CATCH_UP_CURRENT || piece->ask->waited || catch_up_complete(engine, piece->catalogue));
+        err == OK && (ahead || state == CATCH_UP_CURRENT || goes_on || catch_up_complete(engine, piece->catalogue));
     return err;
 }
 
@@ -283,6 +295,7 @@ static enum err piece_make(struct engine *engine, struct piece *piece) {
     err = catalogue_open(engine, &view, &piece->catalogue);
     neverblock_fresh(engine);
     if (err == OK) err = search_terms_find(engine, piece->terms);
+    if (err == OK) err = search_plan(engine, piece->catalogue, piece->terms);
     if (err == OK) err = search_begin(&piece->search, engine, piece->catalogue, piece->terms);
     if (err == OK) err = catalogue_ready(engine, piece);
     if (err == OK && piece->told.current) {

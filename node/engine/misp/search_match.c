@@ -2,6 +2,7 @@
 
 #include "node/engine/runtime/runtime.h"
 #include "node/engine/objects/versions.h"
+#include "node/export/export.h"
 
 #include <inttypes.h>
 #include <stdio.h>
@@ -128,7 +129,7 @@ bool search_row(struct search *search, const struct misp_head *event, const stru
 
 /* Does the attribute's value match the MISP query's filter on values? It can match as written, by either half if it is composite
    ("domain|ip"), in any spelling with the same normal form, or by a network or *.name that it lies in. */
-static bool value_passes(struct search *search, const struct misp_row *row) {
+static bool value_passes(struct search *search, size_t index) {
     const struct misp_written *attribute = &search->attribute;
     const struct bytes value = attribute->value;
     const uint8_t *bar = misp_written_composite(attribute) && value.size > 0 ? memchr(value.data, '|', value.size) : NULL;
@@ -137,7 +138,7 @@ static bool value_passes(struct search *search, const struct misp_row *row) {
         text_add(search, bytes_of(value.data, (size_t)(bar - value.data)));
         text_add(search, bytes_of(bar + 1, value.size - (size_t)(bar + 1 - value.data)));
     }
-    const size_t from = attribute->back ? 0 : row->index, to = attribute->back ? attribute->item->observable_count : from + 1;
+    const size_t from = attribute->back ? 0 : index, to = attribute->back ? attribute->item->observable_count : from + 1;
     for (size_t i = from; i < to && search->terms->reading_count > 0; i++)
         search_terms_spellings(search->terms, attribute->item->observables[i], text_add, search);
     arena_reset(&search->outers);
@@ -172,9 +173,21 @@ bool search_attribute(struct search *search, const struct misp_row *row) {
     attribute->tags = query->event_tags ? MISP_TAGS_WITH_EVENT : MISP_TAGS_OWN;
     if (!text_passes(search, MISP_FILTER_TYPE, attribute->type) || !text_passes(search, MISP_FILTER_CATEGORY, attribute->category))
         return false;
-    if (misp_query_has(query, MISP_FILTER_VALUE) && !value_passes(search, row)) return false;
+    if (misp_query_has(query, MISP_FILTER_VALUE) && !value_passes(search, row->index)) return false;
     if (query->warninglist && offer_never_blocked(search->offer, row->index)) return false;
     return !misp_query_has(query, MISP_FILTER_TAGS) || attribute_tags_pass(search);
+}
+
+bool search_object(struct search *search) {
+    struct offer *offer = search->offer;
+    if (!export_carries_values(offer->object.view.item.type)) return false;
+    (void)offer_back_read(offer);
+    for (size_t i = 0; i < offer_count(offer); i++) {
+        search->attribute = offer_attribute(offer, i);
+        if (!text_passes(search, MISP_FILTER_TYPE, search->attribute.type)) continue;
+        if (!misp_query_has(search->query, MISP_FILTER_VALUE) || value_passes(search, i)) return true;
+    }
+    return false;
 }
 
 bool search_needs_attributes(const struct misp_query *query) {

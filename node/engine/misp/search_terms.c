@@ -88,7 +88,7 @@ static enum err holders_find(struct engine *engine, struct search_terms *terms) 
 }
 
 enum err search_terms_find(struct engine *engine, struct search_terms *terms) {
-    if (!terms->indexed || (terms->looked_up && terms->store_end == store_cursor_end(engine->store))) return OK;
+    if (!terms->indexed || terms->planned || (terms->looked_up && terms->store_end == store_cursor_end(engine->store))) return OK;
     terms->store_end = store_cursor_end(engine->store);
     terms->cursor_count = terms->reading_count = 0;
     terms->entered = 0;

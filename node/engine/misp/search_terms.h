@@ -23,8 +23,9 @@ struct search_terms {
     struct buf address, body; /* the request's, into which `query` points */
     uint64_t now_s;
     struct misp_query query;
-    bool indexed;      /* the query's values were looked up in the index, so only the objects in `cursors` can match */
-    uint64_t *cursors; /* of the objects that have one of the query's values, in ascending order */
+    bool indexed;      /* the index or the planner has found the objects in `cursors`, and only these can match */
+    bool planned;      /* the planner was tried (search_plan.h) */
+    uint64_t *cursors; /* in ascending order */
     size_t cursor_count, cursor_room;
     struct search_reading *readings; /* those that some object has, sorted by value */
     size_t reading_count, reading_room;

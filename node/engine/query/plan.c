@@ -94,6 +94,7 @@ static uint64_t plan_where(void *wanted, struct text_index_stretch *stretch) {
     for (size_t i = 0; i < 2; i++)
         if (slices != 0 && plan->filters[i]) slices &= filter_where(plan->filters[i], &index);
     if (slices != 0 && plan->words) slices &= words_where(plan->words, keys);
+    if (slices != 0 && plan->where) slices &= plan->where(plan->wanted, keys);
     plan->own.stretch = NULL;
     return slices;
 }
@@ -118,8 +119,9 @@ void plan_walk(struct plan *plan, struct walk *walk) {
     const uint64_t end = walk->before != 0 ? walk->before : store_cursor_end(walk->engine->store);
     uint64_t values = 0;
     for (size_t i = 0; i < 2; i++) values += plan->filters[i] ? filter_value_count(plan->filters[i]) : 0;
-    const bool narrows = values > 0 || (plan->words && plan->words->count > 0) || plan->type_count > 0 || plan->valueless ||
-                         plan->id_beginning.size > 0 || plan->inside.kind != 0 || plan->side != 0 || plan->mark_count > 0;
+    const bool narrows = values > 0 || plan->where || (plan->words && plan->words->count > 0) || plan->type_count > 0 ||
+                         plan->valueless || plan->id_beginning.size > 0 || plan->inside.kind != 0 || plan->side != 0 ||
+                         plan->mark_count > 0;
     plan->own.walk = walk;
     plan->own.indexed = narrows && end > walk->after + RANGE_MIN + VALUE_ITEMS * values;
     plan->own.scan = (struct text_index_scan){.engine = walk->engine, .where = plan_where, .wanted = plan};

@@ -33,6 +33,9 @@ struct plan {
     /* It is this agency's, and has one of these marks in the register (objects/register.h) or is a part of such a notification. */
     const uint64_t *marks;
     size_t mark_count;
+    /* Any other condition: a bit for each slice that may have a wanted object, by the functions of item_keys.h. */
+    uint64_t (*where)(const void *wanted, struct key_index keys);
+    const void *wanted;
 
     uint64_t passed; /* cursors that were not read */
 

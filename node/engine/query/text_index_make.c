@@ -13,6 +13,7 @@
 #include "node/formats/stix/file_object.h"
 #include "node/formats/stix/particular_terms.h"
 #include "node/formats/stix/references.h"
+#include "node/formats/values/observable.h"
 
 #include <stdlib.h>
 
@@ -61,6 +62,17 @@ static void marks_add(struct engine *engine, struct text_index_draft *draft, con
     draft->head.mark_keys = text_indexer_of(engine)->mark_keys;
 }
 
+/* The text may spell a value otherwise than the node shows it. Hashes have no grams. */
+static void values_add(struct text_index_draft *draft, const struct item *item, struct buf *scratch) {
+    for (const struct observable *value = item->observables; value < item->observables + item->observable_count; value++) {
+        if (value->kind >= OBSERVABLE_MD5 && value->kind <= OBSERVABLE_SHA512) continue;
+        buf_clear(scratch);
+        observable_text(scratch, *value);
+        text_draft_grams(draft->keys, bytes_of_buf(scratch));
+        if (scratch->failed) draft->head.unkeyed = KEYS_EVERYWHERE;
+    }
+}
+
 /* Adds the keys of all that ledger_match reads, and of what a plan asks for. */
 static void item_add(struct engine *engine, struct text_index_draft *draft, const struct object_view *view, struct buf *scratch) {
     const struct item *item = &view->item;
@@ -68,6 +80,7 @@ static void item_add(struct engine *engine, struct text_index_draft *draft, cons
     text_draft_slice(draft->keys, slice);
     item_keys(item, text_draft_seed, draft->keys);
     text_draft_grams(draft->keys, item->text);
+    values_add(draft, item, scratch);
     const bool own = !view->via && agency_is_own(engine, view->author);
     mark_key(own ? TEXT_INDEX_OWN : TEXT_INDEX_OTHERS, text_draft_seed, draft->keys);
     if (own) marks_add(engine, draft, item);

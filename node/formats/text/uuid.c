@@ -25,7 +25,11 @@ bool uuid_valid(struct bytes text) {
 }
 
 bool uuid_parse(uint8_t out[static UUID_BYTES], struct bytes text) {
-    return uuid_valid(text) && uuid_parse_range((const char *)text.data, (const char *)text.data + UUID_CHARS, out) == 0;
+    static const size_t groups[] = {4, 2, 2, 2, 6}; /* bytes between the hyphens */
+    bool valid = uuid_valid(text);
+    for (size_t i = 0, at = 0; valid && i < sizeof groups / sizeof *groups; at += groups[i++])
+        valid = hex_decode(out + at, groups[i], bytes_of(text.data + 2 * at + i, 2 * groups[i]));
+    return valid;
 }
 
 void uuid_lower(char out[static UUID_CHARS + 1], struct bytes uuid) {

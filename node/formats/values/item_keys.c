@@ -14,7 +14,17 @@
 #define GRAMS_ASKED_MAX 8
 
 /* A key's first byte. Those of text_keys.h are small letters. */
-enum kind { TYPE = 'T', VALUELESS = 'V', VALUE_KIND = 'K', NETWORK = 'N', DOMAIN = 'D', ID = 'I', MARK = 'M', GRAM = 'G' };
+enum kind {
+    TYPE = 'T',
+    VALUELESS = 'V',
+    VALUE_KIND = 'K',
+    NETWORK = 'N',
+    DOMAIN = 'D',
+    ID = 'I',
+    MARK = 'M',
+    GRAM = 'G',
+    ESCAPED = 'E'
+};
 
 struct key {
     uint8_t bytes[KEY_BYTES];
@@ -82,11 +92,20 @@ static void value_keys(struct observable value, text_key_visit *visit, void *con
         if (name.data[at - 1] == '.') visit(context, text_key(&key, DOMAIN, bytes_of(name.data + at, name.size - at)));
 }
 
+static bool has_escape(struct bytes text) {
+    if (text.size == 0) return false;
+    const uint8_t *end = text.data + text.size;
+    for (const uint8_t *at = text.data; (at = memchr(at, '\\', (size_t)(end - at))); at++)
+        if (end - at > 4 && memcmp(at + 1, "u00", 3) == 0 && at[4] >= '2' && at[4] <= '7') return true;
+    return false;
+}
+
 void item_keys(const struct item *item, text_key_visit *visit, void *context) {
     struct key key;
     const struct bytes behind = behind_type(item->id), uuid = stixid_uuid(item->id);
     visit(context, text_key(&key, TYPE, item->type));
     if (item->observable_count == 0) visit(context, text_key(&key, VALUELESS, item->type));
+    if (has_escape(item->text)) visit(context, number_key(&key, ESCAPED, 0));
     visit(context, id_key(&key, item->id));
     if (behind.size > 0) visit(context, id_key(&key, behind));
     if (uuid.size > 0 && uuid.data != behind.data) visit(context, id_key(&key, uuid));
@@ -102,6 +121,8 @@ uint64_t type_where(struct key_index index, struct bytes type) { return key_wher
 uint64_t valueless_where(struct key_index index, struct bytes type) {
     return key_where(index, text_key(&(struct key){0}, VALUELESS, type));
 }
+
+uint64_t escaped_where(struct key_index index) { return key_where(index, number_key(&(struct key){0}, ESCAPED, 0)); }
 
 uint64_t kind_where(struct key_index index, enum observable_kind kind) {
     return key_where(index, number_key(&(struct key){0}, VALUE_KIND, kind));

@@ -250,6 +250,26 @@ def look_up_first(place):
 
 
 @story
+def planned(place):
+    """Among many objects, a wildcard, a network and a type find the same before the catalogue is made and after, however an author has
+    spelled the values."""
+    node, partner = stocked(place)
+    spelled = [dict(indicator("umlaut"), pattern="[domain-name:value = 'b\u00fccher.wren.example']"), address("45.83.65.9")]
+    event = {"uuid": str(uuid.uuid4()), "info": "Escapes", "date": "2026-01-01", "timestamp": THEN, "Tag": [{"name": "tlp:green"}],
+             "Attribute": [attribute("C:/wren/lark.exe", "filename", category="Payload delivery")]}
+    node.publish_good(indicators("many", 1200)[0] + spelled + indicators("more", 1200)[0], "green", [partner])
+    node.publish_good(json.dumps({"Event": event}), "green", [partner])
+    tool = Tool(node, "soc", "--tlp-max", "green")
+    wanted = [({"value": "xn--bcher%"}, ["xn--bcher-kva.wren.example"]), ({"value": "%:/WREN/lark%"}, ["C:/wren/lark.exe"]),
+              ({"value": ["45.83.65.0/24", "%sted.example"]}, ["45.83.65.9", "listed.example"]), ({"value": "%amber.exa%"}, []),
+              ({"type": "md5"}, [HASH]), ({"type": "ip-dst", "value": "!45.%"}, ["2a01:4f8::7"]), ({"type": "sha1"}, [])]
+    for when in ("before", "after"):
+        for query, values in wanted:
+            check_equal(tool.values(**query), values, "%s: %s" % (when, query))
+        check(len(tool.attributes(type="domain")) > 2400, "a type that many have is found, too")
+
+
+@story
 def sightings(place):
     """A sighting needs its own right, and reaches the author only by the rule of `match --tell`."""
     node, partner = stocked(place)
