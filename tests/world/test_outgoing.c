@@ -110,6 +110,29 @@ static void a_url_is_known_under_another_scheme(void **state) {
     world_close(world);
 }
 
+static void a_url_restricts_a_host_that_is_not_shared(void **state) {
+    struct world *world = *state = world_open(3, 13);
+    world_must(world, B, "publish %s --tlp amber --to a",
+               world_file(world, "list",
+                          "https://gate.example.org/in.php\nhttp://45.83.66.9:8080/x\nhttps://drive.google.com/file/d/1aB\n"
+                          "https://told.example.org/in.php\n"));
+    world_publish(world, C, "told.example.org", "green", "a");
+    world_run(world, SETTLE);
+    for (int run = 0; run < 2; run++) {
+        world_refused(world, A, "derived.held", "publish --value gate.example.org --tlp green --to c");
+        world_refused(world, A, "derived.held", "publish --value https://gate.example.org/other --tlp amber --to c");
+        world_refused(world, A, "derived.held", "request send --to c --kind context --about 45.83.66.9");
+        world_stop(world, A);
+        world_start(world, A);
+        world_run(world, SETTLE);
+    }
+    world_refused(world, A, "derived.held", "publish --value https://drive.google.com/file/d/1aB --tlp amber --to c");
+    world_must(world, A, "publish --value https://drive.google.com/file/d/2cD --tlp green --to c");
+    world_must(world, A, "publish %s --tlp green --to c", world_file(world, "free", "told.example.org\nnext.example.org\n"));
+    world_must(world, A, "request send --to b --kind context --about gate.example.org");
+    world_close(world);
+}
+
 /* --- a node that lacks the objects --- */
 
 static void a_later_node_knows_older_restrictions(void **state) {
@@ -243,6 +266,7 @@ int main(void) {
         world_test(a_typed_marking_binds),
         world_test(a_value_is_known_in_a_compound_and_with_a_query),
         world_test(a_url_is_known_under_another_scheme),
+        world_test(a_url_restricts_a_host_that_is_not_shared),
         world_test(a_later_node_knows_older_restrictions),
         world_test(a_received_finding_restricts_its_values),
         world_test(a_profile_claims_only_what_its_group_may_know),

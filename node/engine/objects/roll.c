@@ -4,7 +4,9 @@
 #include "node/engine/runtime/runtime.h"
 #include "node/formats/stix/particular_terms.h"
 
-#define LAYOUT_VERSION 1 /* raise it also when the hashes change */
+#include <string.h>
+
+#define LAYOUT_VERSION 2 /* raise it also when the hashes change */
 #define PLACE_BITS     26
 #define PLACE_MASK     ((1u << PLACE_BITS) - 1)
 #define LABELS_AT      4
@@ -39,9 +41,13 @@ void roll_add(struct buf *roll, const struct engine *engine, const struct object
         id_put(roll, engine, item->id);
     }
     roll->data[LABELS_AT] |= (uint8_t)(1u << item->tlp);
-    for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
-        buf_put_u32(roll, (uint32_t)item->tlp << PLACE_BITS |
-                              (value_labels_hash(value_labels_of(engine), item->observables[i]) & PLACE_MASK));
+    const bool foreign = item == &original || memcmp(view->head.agency_id, engine->agency_id, AGENCY_ID_BYTES) != 0;
+    for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++) {
+        uint32_t hashes[1 + VALUE_LABELS_HOST_HASHES] = {value_labels_hash(value_labels_of(engine), item->observables[i])};
+        const bool host = foreign && value_labels_host_hashes(value_labels_of(engine), item->tlp, item->observables[i], hashes + 1);
+        for (size_t k = 0; k <= (host ? VALUE_LABELS_HOST_HASHES : 0u); k++)
+            buf_put_u32(roll, (uint32_t)item->tlp << PLACE_BITS | (hashes[k] & PLACE_MASK));
+    }
 }
 
 static void marks_note(struct engine *engine, struct bytes roll) {

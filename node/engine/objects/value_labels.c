@@ -1,6 +1,7 @@
 #include "node/engine/objects/value_labels.h"
 
 #include "node/formats/values/search_key.h"
+#include "node/formats/values/url_form.h"
 
 #include <stdlib.h>
 #include <string.h>
@@ -37,6 +38,20 @@ uint32_t value_labels_hash(const struct value_labels *held, struct observable ob
     return (uint32_t)hash_of_value(held, search_key_for_identity(observable, room));
 }
 
+static void host_hashes(const struct value_labels *held, struct observable host, uint32_t out[static VALUE_LABELS_HOST_HASHES]) {
+    const uint64_t hash = hash_of_value(held, (struct observable){OBSERVABLE_URL, host.value}); /* no URL is spelled so */
+    out[0] = (uint32_t)hash;
+    out[1] = (uint32_t)(hash >> 32);
+}
+
+bool value_labels_host_hashes(const struct value_labels *held, enum tlp tlp, struct observable value,
+                              uint32_t out[static VALUE_LABELS_HOST_HASHES]) {
+    struct url_comparable url;
+    if (tlp < TLP_AMBER || value.kind != OBSERVABLE_URL || !url_comparable(&url, value.value)) return false;
+    host_hashes(held, url.site, out);
+    return true;
+}
+
 void value_labels_set(struct value_labels *held, enum tlp tlp, uint32_t hash) {
     if (held->blind >> tlp & 1) return;
     if (!held->places[tlp] && !(held->places[tlp] = calloc(places_of(tlp) / 64, sizeof(uint64_t)))) {
@@ -54,8 +69,12 @@ void value_labels_note(struct value_labels *held, const struct item *item, bool 
     held->labels |= 1u << item->tlp;
     if (item->observable_count > 0) held->valued |= 1u << item->tlp;
     if (item->observable_count > 0 && foreign) held->foreign |= 1u << item->tlp;
-    for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++)
+    for (size_t i = 0; item->tlp > TLP_CLEAR && i < item->observable_count; i++) {
+        uint32_t host[VALUE_LABELS_HOST_HASHES];
         value_labels_set(held, item->tlp, value_labels_hash(held, item->observables[i]));
+        if (!foreign || !value_labels_host_hashes(held, item->tlp, item->observables[i], host)) continue;
+        for (size_t k = 0; k < VALUE_LABELS_HOST_HASHES; k++) value_labels_set(held, item->tlp, host[k]);
+    }
 }
 
 static void ahead_write(struct value_labels *held) {
@@ -65,13 +84,26 @@ static void ahead_write(struct value_labels *held) {
     }
 }
 
-unsigned value_labels_lookup(struct value_labels *held, struct observable observable) {
-    ahead_write(held);
-    const uint32_t hash = value_labels_hash(held, observable);
+static unsigned labels_at(const struct value_labels *held, uint32_t hash) {
     unsigned labels = held->blind;
     for (int tlp = TLP_GREEN; tlp <= TLP_RED; tlp++) {
         uint32_t place = hash & (places_of(tlp) - 1);
         if (held->places[tlp] && held->places[tlp][place / 64] >> place % 64 & 1) labels |= 1u << tlp;
     }
+    return labels;
+}
+
+unsigned value_labels_lookup(struct value_labels *held, struct observable observable) {
+    ahead_write(held);
+    return labels_at(held, value_labels_hash(held, observable));
+}
+
+unsigned value_labels_of_host(struct value_labels *held, struct observable host) {
+    uint32_t hashes[VALUE_LABELS_HOST_HASHES];
+    unsigned labels = held->foreign & ~((1u << TLP_AMBER) - 1);
+    if (labels == 0) return 0;
+    ahead_write(held);
+    host_hashes(held, host, hashes);
+    for (size_t k = 0; labels != 0 && k < VALUE_LABELS_HOST_HASHES; k++) labels &= labels_at(held, hashes[k]);
     return labels;
 }

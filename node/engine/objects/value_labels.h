@@ -43,6 +43,12 @@ void value_labels_note(struct value_labels *held, const struct item *item, bool 
    TLP:GREEN and above are set. */
 uint32_t value_labels_hash(const struct value_labels *held, struct observable observable);
 void value_labels_set(struct value_labels *held, enum tlp tlp, uint32_t hash);
+/* A partner's URL under TLP:AMBER or stricter also has two hashes for its host. False: this value has none. */
+#define VALUE_LABELS_HOST_HASHES 2
+bool value_labels_host_hashes(const struct value_labels *held, enum tlp tlp, struct observable value,
+                              uint32_t out[static VALUE_LABELS_HOST_HASHES]);
+/* The labels under which a partner's URL at this name or address may be stored. Seldom wrong, for finding such a URL costs much. */
+unsigned value_labels_of_host(struct value_labels *held, struct observable host);
 /* Returns the labels under which the value may be stored, as bits of enum tlp; only TLP:GREEN and above. */
 unsigned value_labels_lookup(struct value_labels *held, struct observable observable);
 

@@ -2,10 +2,12 @@
 
 #include "node/control/items_body.h"
 #include "node/engine/blocking/neverblock.h"
+#include "node/engine/ledger/text_index.h"
 #include "node/engine/memory/list_facts.h"
 #include "node/engine/objects/holders.h"
 #include "node/engine/objects/value_labels.h"
 #include "node/engine/objects/versions.h"
+#include "node/engine/objects/walk.h"
 #include "node/engine/policy/groups.h"
 #include "node/engine/policy/suspended.h"
 #include "node/engine/publish/notified_hosts.h"
@@ -18,7 +20,10 @@
 #include "node/formats/affected/finding_part.h"
 #include "node/formats/stix/about.h"
 #include "node/formats/strictest.h"
+#include "node/formats/values/item_keys.h"
+#include "node/formats/values/observable.h"
 #include "node/formats/values/search_key.h"
+#include "node/formats/values/url_form.h"
 
 #include <stdio.h>
 #include <string.h>
@@ -172,6 +177,51 @@ static void host_note(struct tally *tally, const struct notified_host *host) {
         object_note(tally, &view, false);
 }
 
+/* --- partners' URLs at a host --- */
+
+struct hosted {
+    struct text_index_scan scan;
+    struct observable name; /* the host as text, under which the index has its URLs */
+    unsigned labels;
+};
+
+static uint64_t hosted_where(void *hosted, struct text_index_stretch *stretch) {
+    return inside_where((struct key_index){text_index_places, stretch}, ((const struct hosted *)hosted)->name);
+}
+
+static uint64_t hosted_skip(void *context, uint64_t cursor) {
+    struct hosted *hosted = context;
+    const uint64_t end = store_cursor_end(hosted->scan.engine->store);
+    return text_index_skip(&hosted->scan, labelmap_skip(&hosted->scan.engine->labels, cursor, end, hosted->labels), end);
+}
+
+static bool has_url_at(const struct item *item, struct observable host) {
+    struct url_comparable url;
+    for (const struct observable *each = item->observables; each < item->observables + item->observable_count; each++)
+        if (each->kind == OBSERVABLE_URL && url_comparable(&url, each->value) && url.site.kind == host.kind &&
+            bytes_equal(url.site.value, host.value))
+            return true;
+    return false;
+}
+
+static enum err urls_note(struct tally *tally, struct observable host, unsigned labels) {
+    struct engine *engine = tally->ask->engine;
+    struct buf text = {0};
+    observable_text(&text, host);
+    struct hosted hosted = {
+        {.engine = engine, .where = hosted_where, .wanted = &hosted}, {OBSERVABLE_DOMAIN, bytes_of_buf(&text)}, labels};
+    struct walk walk = {.engine = engine, .depth = WALK_OBJECTS, .skip = hosted_skip, .context = &hosted};
+    struct object_view view;
+    while (!text.failed && !tally->freed && tally->restricting_count < HOLDING_MAX && walk_next(&walk, &view))
+        if ((labels >> view.item.tlp & 1) && has_url_at(&view.item, host) && !holder_of(engine, &view).own)
+            object_note(tally, &view, false);
+    const enum err err = walk_end(&walk), written = buf_result(&text);
+    buf_free(&text);
+    return err != OK ? err : written;
+}
+
+/* --- findings, and what older nodes hold --- */
+
 /* A victim that this agency has notified stays one, whatever a partner's findings say. */
 static void received_note(struct tally *tally, const struct notified_host *host, bool notified) {
     const uint64_t cursors[] = {host->cursor, host->earlier};
@@ -207,6 +257,8 @@ static void restriction_note(void *context, const struct restriction *restrictio
     if (restricting) tally->foreign_first = 0;
     if (restricting && tally->restricting_count < HOLDING_MAX) tally->restricting[tally->restricting_count++] = holder;
 }
+
+/* --- the result --- */
 
 /* Could the own object go where it has gone only with a source of its own? */
 static bool needed_source(const struct tally *tally, uint64_t cursor) {
@@ -260,12 +312,15 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     const struct notified_host *host = findings ? hashtable_find(&hosts->table, key) : NULL;
     const struct notified_host *received = findings ? hashtable_find(&hosts->table, key ^ NOTIFIED_HOST_RECEIVED) : NULL;
     const unsigned labels = holding_known(engine) ? value_labels_lookup(value_labels_of(engine), value) : ~0u;
-    const bool held = ((labels & ask->valued) != 0 || received || older) && !is_everybodys(engine, value);
+    const bool site = value.kind == OBSERVABLE_DOMAIN || value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
+    const unsigned hosting = site ? value_labels_of_host(value_labels_of(engine), value) & ask->valued : 0;
+    const bool held = ((labels & ask->valued) != 0 || hosting != 0 || received || older) && !is_everybodys(engine, value);
     if (!held && !host) return OK;
     struct tally tally = {.ask = ask, .out = out, .foreign_first = UINT64_MAX, .own_first = UINT64_MAX};
     if (host) host_note(&tally, host);
     if (held && received) received_note(&tally, received, host != NULL);
-    const enum err err = held && older ? restrictions_each(engine, value, restriction_note, &tally) : OK;
+    enum err err = held && older ? restrictions_each(engine, value, restriction_note, &tally) : OK;
+    if (err == OK && held && hosting != 0) err = urls_note(&tally, value, hosting);
     if (err != OK) return err;
     if ((held && (labels & ask->valued)) || tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)
         value_note(&tally, value, false);
