@@ -316,7 +316,7 @@ MUTANTS = [
      "if (records->begun && !alone && telling.page_count > 0 &&",
      "if (!engine &&"),
     ("world/siblings/test_agency_state", "a new node learns no groups",
-     "    case COMMON_GROUP: return group_copy_take(engine, batch, row.value);\n", ""),
+     "    case COMMON_GROUP: return bonds_group_take(engine, batch, row.value, origin);\n", ""),
     ("world/siblings/test_agency_state", "a new node learns no requests", "    case COMMON_INQUIRY: return dialogue_copy_take(",
      "    case 99: return dialogue_copy_take("),
     ("world/siblings/test_direct_payloads", "a sibling keeps no copy that it cannot read",
