@@ -135,13 +135,23 @@ static void a_url_restricts_a_host_that_is_not_shared(void **state) {
 
 /* --- a node that lacks the objects --- */
 
+static const char *version_file(struct world *world, int month) {
+    char text[600];
+    snprintf(text, sizeof text,
+             "{\"type\":\"indicator\",\"spec_version\":\"2.1\",\"id\":\"indicator--7c3e9a10-44b2-4d6e-9f01-000000000002\","
+             "\"created\":\"2026-01-01T00:00:00.000Z\",\"modified\":\"2026-0%d-01T00:00:00.000Z\",\"pattern_type\":\"stix\","
+             "\"valid_from\":\"2026-01-01T00:00:00Z\",\"pattern\":\"[domain-name:value = 'ours.example.net']\"}",
+             month);
+    return world_file(world, "ours.json", text);
+}
+
 static void a_later_node_knows_older_restrictions(void **state) {
     struct world *world = *state = world_open(3, 11);
     world_must(world, B, "publish %s --tlp amber --to a", world_file(world, "list", SECRET "\nknown.example.net\n"));
     world_run(world, SETTLE);
     world_publish(world, B, "ended.example.net", "amber", "a");
     world_publish(world, C, "known.example.net", "green", "a");
-    world_publish(world, A, "ours.example.net", "red", "b");
+    world_must(world, A, "publish %s --tlp red --to b", version_file(world, 1));
     world_run(world, MINUTE);
     const size_t later = police_sibling(world, A);
     world_run(world, MINUTE);
@@ -150,6 +160,7 @@ static void a_later_node_knows_older_restrictions(void **state) {
     world_stop(world, A);
     assert_false(world_finds(world, later, "ours.example.net"));
     world_refused(world, later, "another of your nodes", "publish --value ours.example.net --tlp amber --to b");
+    world_must(world, later, "publish %s --tlp amber --to b", version_file(world, 2)); /* its author may lower an object's label */
     world_refused(world, later, "derived.held", "publish --value " SECRET " --tlp amber --to c");
     world_refused(world, later, "derived.held", "request send --to c --kind context --text 'Who runs www." SECRET "?'");
     world_must(world, later, "request send --to b --kind context --about " SECRET);

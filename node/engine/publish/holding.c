@@ -319,7 +319,8 @@ enum err holding_of_value(struct holding *out, const struct holding_ask *ask, st
     struct tally tally = {.ask = ask, .out = out, .foreign_first = UINT64_MAX, .own_first = UINT64_MAX};
     if (host) host_note(&tally, host);
     if (held && received) received_note(&tally, received, host != NULL);
-    enum err err = held && older ? restrictions_each(engine, value, restriction_note, &tally) : OK;
+    const struct bytes itself = ask->question->flags & CONTROL_ITEM_GENERATED ? bytes_of(NULL, 0) : ask->question->item->id;
+    enum err err = held && older ? restrictions_each(engine, value, itself, restriction_note, &tally) : OK;
     if (err == OK && held && hosting != 0) err = urls_note(&tally, value, hosting);
     if (err != OK) return err;
     if ((held && (labels & ask->valued)) || tally.restricting_count > 0 || tally.own_stricter.tlp != TLP_NONE)

@@ -12,8 +12,9 @@
 #include <string.h>
 #include <sys/param.h>
 
-#define KEY_BYTES (END_HASH_BYTES + 8)
-#define LIFTED_MS (150 * DAY_MS) /* for so long a node that was away cannot bring a lifted restriction back */
+#define OBJECT_BYTES 4
+#define KEY_BYTES    (END_HASH_BYTES + OBJECT_BYTES + 4)
+#define LIFTED_MS    (150 * DAY_MS) /* for so long a node that was away cannot bring a lifted restriction back */
 
 SCHEMA(restriction, UINT(at_ms), UINT(arrived_ms), RECORD(secrecy, secrecy), FIXED(author), FIXED(via));
 
@@ -35,7 +36,8 @@ static struct bytes key_of(uint8_t out[static KEY_BYTES], const struct engine *e
     uint8_t object[END_HASH_BYTES];
     value_hash(out, engine, key, place->value);
     ends_hash(engine, key, (struct object_name){place->author, place->item->id}, object);
-    put_be64(out + END_HASH_BYTES, get_be64(object) ^ place->item->modified_ms);
+    memcpy(out + END_HASH_BYTES, object, OBJECT_BYTES);
+    put_be32(out + END_HASH_BYTES + OBJECT_BYTES, (uint32_t)place->item->modified_ms);
     return bytes_of(out, KEY_BYTES);
 }
 
@@ -89,24 +91,29 @@ struct visiting {
     struct engine *engine;
     restriction_visit *visit;
     void *context;
+    const uint8_t *besides; /* the hash of an object; may be null */
 };
 
 static bool fact_visit(void *context, const struct memory_fact *fact) {
     const struct visiting *visiting = context;
     struct restriction restriction;
     struct page_head first;
+    if (fact->key.size != KEY_BYTES) return true;
+    if (visiting->besides && memcmp(fact->key.data + END_HASH_BYTES, visiting->besides, OBJECT_BYTES) == 0) return true;
     if (!restriction_read(&restriction, fact->value) || restriction.secrecy.tlp == TLP_NONE) return true;
     if (store_page_head(visiting->engine->store, 1, &first) != OK || restriction.arrived_ms < first.added_us / 1000)
         visiting->visit(visiting->context, &restriction);
     return true;
 }
 
-enum err restrictions_each(struct engine *engine, struct observable value, restriction_visit *visit, void *context) {
-    struct visiting visiting = {engine, visit, context};
-    uint8_t hash[END_HASH_BYTES];
+enum err restrictions_each(struct engine *engine, struct observable value, struct bytes besides, restriction_visit *visit,
+                           void *context) {
+    uint8_t hash[END_HASH_BYTES], object[END_HASH_BYTES];
+    struct visiting visiting = {engine, visit, context, besides.size > 0 ? object : NULL};
     enum err err = OK;
     for (size_t key = 0; err == OK && key < end_table_of(engine)->key_count; key++) {
         value_hash(hash, engine, key, value);
+        if (besides.size > 0) ends_hash(engine, key, (struct object_name){engine->agency_id, besides}, object);
         err = memory_each(engine, FACT_RESTRICTED, bytes_of(hash, sizeof hash), fact_visit, &visiting);
     }
     return err;

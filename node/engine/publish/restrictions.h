@@ -25,8 +25,10 @@ void restrictions_withdrawn(struct engine *engine, struct store_batch *batch, co
 
 /* Could a restriction be of an object that this node lacks? */
 bool restrictions_apply(const struct engine *engine);
-/* Visits those of the value whose objects are older than this node's store. */
+/* Visits those of the value whose objects are older than this node's store, but not those of the own object with the id
+   `besides`, which may be empty. */
 typedef void restriction_visit(void *context, const struct restriction *restriction);
-enum err restrictions_each(struct engine *engine, struct observable value, restriction_visit *visit, void *context) MUST_USE;
+enum err restrictions_each(struct engine *engine, struct observable value, struct bytes besides, restriction_visit *visit,
+                           void *context) MUST_USE;
 
 #endif
