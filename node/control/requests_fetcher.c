@@ -15,10 +15,10 @@ SCHEMA(fetcher_remarks, RECORD_ROWS(list, count, fetcher_remark));
 SCHEMA(ask_fetch_add, WORD("add"), STR(name), STR(to, 0, FETCHER_TEXT_BYTES - 1), RECORD(wish, fetcher_wish), BOOL(replace));
 SCHEMA(ask_fetch_now, WORD("now"), STR(name), BOOL(certain));
 SCHEMA(fetcher_job, UINT(log_level), CHARS(dir), CHARS(name), CHARS(to), FIXED(ticket), FIXED(key), RECORD(wish, fetcher_wish),
-       RECORD(seen, fetcher_seen), BOOL(certain), BOOL(afresh));
+       RECORD(seen, fetcher_seen), BOOL(certain), BOOL(afresh), BOOL(keeps));
 SCHEMA(ask_fetch_done, WORD("done"), CHARS(error), UINT(wait_ms), RECORD(seen, fetcher_seen), BOOL(read), BOOL(published),
        UINT(objects), UINT(refused), CHARS(refusal), UINT(ended), BOOL(same), BOOL(resumes), RECORD(downloading, fetcher_remarks),
-       RECORD(reading, fetcher_remarks));
+       RECORD(reading, fetcher_remarks), BIN(layout));
 
 void fetcher_remarks_add(struct fetcher_remarks *remarks, unsigned kind, uint64_t count, struct bytes text) {
     struct fetcher_remark remark = {.kind = kind, .count = count};

@@ -1,3 +1,4 @@
+#define _GNU_SOURCE /* memmem */
 #include "node/formats/intake.h"
 
 #include "node/base/budget.h"
@@ -129,14 +130,25 @@ static enum intake_format surveyed_format(const struct intake_options *options) 
     return options->survey && options->sheet == 0 ? options->survey->format : INTAKE_AUTO;
 }
 
+static bool sinks(const struct intake_options *options) { return options->columns && options->columns->sink; }
+
+static bool is_json(struct bytes start) {
+    return start.size > 0 && (start.data[0] == '{' || (start.data[0] == '[' && !(start.size > 1 && isalpha(start.data[1]))));
+}
+
+/* Does the text go on behind its first object? */
+static bool is_several(struct bytes start) {
+    const size_t size = start.data[0] == '{' ? jsonrows_object_size(start) : 0;
+    return start.data[0] == '[' || (size > 0 && foreign_start(bytes_of(start.data + size, start.size - size)).size > 0);
+}
+
 /* Is this table a list somewhere in JSON, rather than flat rows or CSV? */
 static bool is_jsonlists(const struct intake_options *options, struct bytes head) {
     bool more;
     const struct bytes start = foreign_start(head);
-    if (options->sheet > 0 || start.size == 0) return false;
+    if ((options->sheet > 0 && !sinks(options)) || !is_json(start)) return false;
     /* The rows of a platform's API may have ids of STIX. */
-    if (keyed(options) && (start.data[0] == '{' || (start.data[0] == '[' && !(start.size > 1 && isalpha(start.data[1])))))
-        return true;
+    if (keyed(options) || sinks(options)) return keyed(options) || !is_several(start);
     return jsonlists_possible(start) && !jsonrows_likely(head, &more);
 }
 
@@ -145,6 +157,11 @@ static const char *objection(const struct intake *intake, struct bytes head) {
     const struct intake_options *options = &intake->options;
     const char *surveyed = options->survey && options->survey->refusal[0] ? options->survey->refusal : NULL;
     bool more;
+    if (sinks(options) && is_json(foreign_start(head)))
+        return memmem(head.data, head.size, "\"bundle--", strlen("\"bundle--"))
+                   ? ADVISED("this is a STIX bundle, and no table", "; `comity publish` takes STIX")
+                   : NULL;
+    if (sinks(options)) return sheets_likely(head) ? NULL : foreign_file(head);
     if (options->format != INTAKE_AUTO || columned(options)) return NULL;
     if (!text_format(intake->format)) return NULL;
     if (surveyed_format(options) != INTAKE_AUTO) return surveyed;
@@ -212,7 +229,8 @@ static bool reader_new(struct intake *intake, struct bytes head, uint64_t offset
         return intake->list != NULL;
     case INTAKE_CSV:
         if (is_jsonlists(&intake->options, head)) return intake->lists = true;
-        if (jsonrows_likely(head, &more)) return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
+        if (sinks(&intake->options) ? is_json(foreign_start(head)) : jsonrows_likely(head, &more))
+            return (intake->rows = jsonrows_new(&intake->options, offset_first)) != NULL;
         if (markdown_likely(head)) return (intake->markdown = markdown_new(&intake->options, offset_first)) != NULL;
         return (intake->csv = csv_new(&intake->options, offset_first)) != NULL;
     case INTAKE_MISP: return (intake->misp = misp_new(&intake->options, offset_first)) != NULL;

@@ -5,6 +5,7 @@
 #include "node/formats/office/workbook.h"
 #include "node/formats/table/column.h"
 #include "node/formats/table/repeats.h"
+#include "node/formats/table/row_sink.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/values/prose.h"
@@ -114,8 +115,10 @@ static void sheet_begin(struct sheets *sheets, uint64_t number, const char *path
         snprintf(sheets->aside, sizeof sheets->aside, "%.*s", SHOWN_BYTES, name);
         return;
     }
-    if (member) outer_label_path(&outer, bytes_of_text(path));
-    if (!outer_label_apply(&outer, options, &sheets->marks, reason)) {
+    struct row_reader *sink = options->columns ? options->columns->sink : NULL;
+    if (member || sink) outer_label_path(&outer, bytes_of_text(path));
+    if (sink) textlabel_merge(&sink->label, &outer.label);
+    if (!sink && !outer_label_apply(&outer, options, &sheets->marks, reason)) {
         options->refuse(options->context, &(struct intake_place){.line = 1, .sheet = options->sheet}, NULL, reason);
         return;
     }

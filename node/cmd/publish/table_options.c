@@ -58,8 +58,11 @@ static const char *delimiter_text(char delimiter, char out[static 4]) {
 }
 
 static const char *by_text(const struct table *table, const struct table_column *column) {
-    static const char *const texts[] = {
-        [TABLE_BY_NAME] = "name", [TABLE_BY_CELLS] = "cells", [TABLE_BY_OPERATOR] = "--column", [TABLE_BY_LAYOUT] = "layout"};
+    static const char *const texts[] = {[TABLE_BY_NAME] = "name",
+                                        [TABLE_BY_CELLS] = "cells",
+                                        [TABLE_BY_OPERATOR] = "--column",
+                                        [TABLE_BY_LAYOUT] = "layout",
+                                        [TABLE_BY_FORMAT] = "format"};
     if (column->by == TABLE_BY_NAME && table->names_line == 0) return texts[TABLE_BY_CELLS];
     return texts[column->by];
 }
@@ -71,6 +74,7 @@ void table_options_text(struct buf *out, const struct table *table) {
         buf_put_format(out, "line %" PRIu64 " names them.\n", table->names_line);
     else
         buf_put_text(out, "no header line.\n");
+    if (table->fit.known) buf_put_format(out, "Format: %s\n", table->fit.source);
     if (table->layout) {
         log_escape(name, sizeof name, bytes_of_text(table->layout->name));
         buf_put_format(out, "Layout: %s\n", name);

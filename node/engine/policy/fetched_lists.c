@@ -17,7 +17,8 @@
 SCHEMA_WITH(fetched_list, 19, NULL, CHARS(name), RECORD(wish, fetcher_wish), BIN(agencies), BIN(group, 0, HASH_BYTES), FIXED(key),
             RECORD(seen, fetcher_seen), UINT(tried_ms), UINT(checked_ms), UINT(changed_ms), UINT(published_ms), UINT(pause_ms),
             UINT(runs), UINT(failures), BOOL(certain), CHARS(error), BOOL(error_quotes), UINT(objects), UINT(refused),
-            CHARS(refusal), UINT(ended), RECORD(downloading, fetcher_remarks), RECORD(reading, fetcher_remarks));
+            CHARS(refusal), UINT(ended), RECORD(downloading, fetcher_remarks), RECORD(reading, fetcher_remarks),
+            UINT(columns, 0, FETCHED_SETTLED));
 
 enum err fetched_lists_load(struct engine *engine) {
     struct records *rows = &fetched_lists_of(engine)->rows;

@@ -1,5 +1,5 @@
 /* finding_intelmq: a finding as an event of IntelMQ: one flat JSON object in a line, as its parser `json` reads it with
-   `splitlines`. Cells that its harmonization has no field for go under "extra.". Pure. */
+   `splitlines`. known_formats.txt says which cells have a field there; the others go under "extra.". Pure. */
 #ifndef NODE_FINDING_INTELMQ_H
 #define NODE_FINDING_INTELMQ_H
 

@@ -238,6 +238,7 @@ enum scheme_name scheme_name_of(struct bytes name) {
     const char *words = past(text, "x"), *last = word_last(text);
     bool own = words != NULL; /* the name begins with the word "x", so it names a custom property, such as x_acme_classification */
     if (!own) words = text;
+    if (strcmp(last, "version") == 0) return SCHEME_NAME_NONE; /* "tlp_version" */
     if (fold_find(text, "tlp") || fold_find(text, "traffic light protocol") || tlp_words(text)) return SCHEME_NAME_TLP;
     if (strncmp(text, "tlpmarking", 10) == 0 || strcmp(text, "tlplevel") == 0) return SCHEME_NAME_TLP;
     if (fold_find(text, "pap")) return SCHEME_NAME_PAP;

@@ -19,6 +19,7 @@
 #define PHRASE_BYTES 160  /* a longer line is a paragraph: the levels that it names are its subject, not its label */
 #define README_BYTES 4096 /* of a read-me's beginning, in which a sentence may give its label */
 #define NAME_BYTES   512
+#define MARKING_ID   "marking-definition--"
 #define TAG_BYTES    64
 #define TAG_WORDS    6 /* "Traffic Light Protocol (TLP): AMBER+STRICT" */
 
@@ -220,9 +221,35 @@ static uint8_t name_byte(struct bytes name, size_t *at) {
     return ' ';
 }
 
+/* People also translate and shorten the colour in a name: "TLP-Rot", "TLP_A". `words` begin behind "tlp ". */
+static void colour_name_read(struct textlabel *label, const char *words) {
+    static const char *const colours[] = {[TLP_GREEN] = "g grün gruen grun vert verde groen zielony",
+                                          [TLP_AMBER] = "a gelb bernstein orange ambre ámbar ambar âmbar ambra oranje geel yellow",
+                                          [TLP_AMBER_STRICT] = "as",
+                                          [TLP_RED] = "r rot rouge rojo roja rosso vermelho rood czerwony"};
+    char word[16];
+    const size_t size = strcspn(words, " ");
+    text_cut_copy(word, sizeof word, bytes_of(words, size));
+    for (enum tlp tlp = TLP_GREEN; size > 0 && tlp <= TLP_RED; tlp++) {
+        if (!fold_find(colours[tlp], word)) continue;
+        const bool strict =
+            tlp == TLP_AMBER && (strncmp(words + size, " strict", 7) == 0 || fold_find(words, "s") == words + size + 1);
+        label->tlp = tlp_stricter(label->tlp, strict ? TLP_AMBER_STRICT : tlp);
+        label->colours |= 1u << tlp;
+    }
+}
+
+/* A colour in capitals at the beginning, set off from other words: "AMBER_iocs.csv". "RED-TEAM" and "RED_HAT" are names. */
+static void front_colour_read(struct textlabel *label, struct bytes name, const char *words) {
+    const bool amber = bytes_begins(name, "AMBER"), red = bytes_begins(name, "RED");
+    const size_t size = strlen(amber ? "AMBER" : "RED");
+    if (!(amber || red) || name.size <= size || !strchr("_-+ ", name.data[size]) || strlen(words) <= size) return;
+    if (red && (fold_find(words, "red team") || fold_find(words, "red hat") || fold_find(words, "red flags"))) return;
+    label->tlp = tlp_stricter(label->tlp, red ? TLP_RED : fold_find(words, "amber strict") ? TLP_AMBER_STRICT : TLP_AMBER);
+}
+
 bool textlabel_name(struct textlabel *label, struct bytes name) {
     struct textlabel said = {0};
-    struct marks levels = {0};
     uint8_t parted[2 * NAME_BYTES];
     char words[2 * sizeof parted];
     size_t size = 0;
@@ -237,9 +264,12 @@ bool textlabel_name(struct textlabel *label, struct bytes name) {
         for (const char *word = words; word; word = strchr(word + 1, ' ')) {
             const struct bytes rest = blanks_off(bytes_of_text(word));
             if (bytes_begins(rest, "tlp") || bytes_begins(rest, "pap ")) (void)tag_read(&said, rest);
+            if (bytes_begins(rest, "tlp ")) colour_name_read(&said, (const char *)rest.data + strlen("tlp "));
         }
+        struct marks levels = {0};
+        if (words[0] && levelwords_within(name, words, &levels) == SCHEME_GOOD) unknown_markings_merge(&said.marks, &levels);
     }
-    if (words[0] && levelwords_within(name, words, &levels) == SCHEME_GOOD) unknown_markings_merge(&said.marks, &levels);
+    front_colour_read(&said, name, words);
     if (textlabel_legend(&said)) return false;
     textlabel_merge(label, &said);
     return textlabel_said(&said);
@@ -252,7 +282,7 @@ bool textlabel_possible(struct bytes text) {
         const uint8_t first = text.data[at] | 0x20;
         const struct bytes rest = bytes_of(text.data + at, text.size - at);
         if ((first == 't' && (bytes_begins_any_case(rest, "tlp") || bytes_begins_any_case(rest, "traffic light"))) ||
-            (first == 'p' && bytes_begins_any_case(rest, "pap")))
+            (first == 'p' && bytes_begins_any_case(rest, "pap")) || (first == 'm' && bytes_begins(rest, MARKING_ID)))
             return true;
     }
     return false;
@@ -272,6 +302,8 @@ static void part_read(struct textlabel *label, enum scheme_name scheme, struct b
     const struct bytes marking = markline_of(part);
     const bool strict = scheme == SCHEME_NAME_TLP || scheme == SCHEME_NAME_PAP || scheme == SCHEME_NAME_LEVEL;
     enum tlp tlp = TLP_NONE;
+    /* The id of a TLP label is one wherever it stands. */
+    if (bytes_begins(part, MARKING_ID) && tlp_of_marking(part) != TLP_NONE) scheme = SCHEME_NAME_TLP;
     if (marking.size == 0 && (scheme == SCHEME_NAME_NONE || (!strict && prose_valued(part)))) return;
     if (bytes_same_any_case(part, "tlp") || bytes_same_any_case(part, "pap")) return; /* the type beside a marking */
     const enum scheme_said said =

@@ -23,7 +23,8 @@ bool textlabel_banner(struct textlabel *label, struct bytes text);
 
 /* The same for a read-me. Its sentences count only near its beginning, and a legend of all colours does not. */
 bool textlabel_readme(struct textlabel *label, struct bytes text);
-/* The same for the name of one file or folder, in which only a complete marking counts: "iocs_TLP-RED.csv". */
+/* The same for the name of one file or folder, in which a marking also counts as people write it there: "iocs_TLP-RED.csv",
+   "TLP-Rot", "TLP_A", "AMBER_iocs.csv". */
 bool textlabel_name(struct textlabel *label, struct bytes name);
 /* The same for a cell or a JSON value, which may be a list. `scheme` is what its place, called `name`, says about it. In any place
    a value counts that is wholly a marking, such as "TLP:RED"; the domain "tlp.red" is none. Returns textlabel_said. */

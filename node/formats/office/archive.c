@@ -302,9 +302,10 @@ static enum err other_pass(struct archive *archive, const struct member *member,
     if (wish->others++ == 0 || member->sort > SORT_README)
         snprintf(wish->reason, sizeof wish->reason, "other files of the archive, such as %s; --member chooses",
                  excerpt(shown, 120, bytes_of_text(member->name)));
+    /* The list beside a report is its annex. Another list's label is only that list's. */
+    if (member->sort <= SORT_README) outer_label_path(&wish->label, bytes_of_text(base_of(member->name)));
     if (!named && !may_be_readme(member)) return OK;
     const enum err err = paper_read(archive, member, &text, &readable);
-    if (named) outer_label_path(&wish->label, bytes_of_text(base_of(member->name)));
     if (named && !readable && !wish->unread[0]) memcpy(wish->unread, member->name, sizeof wish->unread);
     if ((named || (readable && has_banner(bytes_of_buf(&text)) && !lists_values(bytes_of_buf(&text)))) &&
         textlabel_readme(&label, bytes_of_buf(&text)))

@@ -7,7 +7,6 @@
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/zone_words.h"
-#include "node/formats/values/reading.h"
 
 #include <stdio.h>
 
@@ -20,8 +19,7 @@ static const char FLAW_KEYS[] =
 
 /* --- options --- */
 
-/* Splits NAME=WORD, and returns what affected_word does. */
-static size_t choice_read(const char *choice, struct bytes *name) {
+size_t cells_choice_read(const char *choice, struct bytes *name) {
     const char *sign = strrchr(choice, '=');
     *name = bytes_of(choice, sign ? (size_t)(sign - choice) : 0);
     return name->size == 0 ? AFFECTED_NO_WORD : affected_word(bytes_of_text(sign + 1));
@@ -35,7 +33,7 @@ bool cells_options_check(struct cells_reader *reader) {
         snprintf(reason, FINDINGS_REASON_BYTES, "--zone %s: write " ZONE_WORDS_FORMS,
                  excerpt(shown, SHOWN_BYTES, bytes_of_text(options->zone)));
     for (size_t i = 0; i < options->column_count && !reason[0]; i++)
-        if (choice_read(options->columns[i], &name) == AFFECTED_NO_WORD)
+        if (cells_choice_read(options->columns[i], &name) == AFFECTED_NO_WORD)
             snprintf(reason, FINDINGS_REASON_BYTES, "--column %s: write NAME=WORD, where WORD is " AFFECTED_WORDS,
                      excerpt(shown, SHOWN_BYTES, bytes_of_text(options->columns[i])));
     return !reason[0];
@@ -66,7 +64,7 @@ static bool column_add(struct cells_plan *plan, struct bytes name, const char *k
     struct cells_column *column = &plan->columns[plan->count];
     char other[2 * AFFECTED_KEY_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES)];
     const enum scheme_name scheme = scheme_name_of(name);
-    *column = column_of(name, key, name.size > 0 && (plan->fit.travels[plan->count] || plan->fit.known));
+    *column = column_of(name, key, name.size > 0 && plan->fit.travels[plan->count]);
     column->may_be_asked = !plan->fit.known && strcmp(key, "host") == 0;
     if (scheme == SCHEME_NAME_TLP || scheme == SCHEME_NAME_PAP) column->scheme = scheme;
     (void)excerpt(shown, SHOWN_BYTES, name.size > 0 ? name : bytes_of_text("column"));
@@ -95,37 +93,57 @@ static size_t column_named(const struct cells_plan *plan, struct bytes name) {
     return fields_number(&number, name, plan->count) && number > 0 ? (size_t)number - 1 : plan->count;
 }
 
-/* Returns whether the operator has named the column of addresses. */
-static bool choices_apply(struct cells_plan *plan, const struct findings_options *options, bool whole) {
+/* The first column that is chosen for a part takes the place of the usual ones. */
+static void part_choose(struct cells_plan *plan, size_t field, size_t word, unsigned *chosen) {
     struct affected_fields *parts = plan->fit.parts;
     char shown[EXCERPT_BYTES(SHOWN_BYTES)];
-    bool addressed = false;
+    for (size_t other = 0; other < AFFECTED_PARTS; other++) field_remove(&parts[other], field);
+    if (word >= AFFECTED_PARTS) return;
+    if (credentials_named(plan->columns[field].name))
+        snprintf(plan->fault, sizeof plan->fault, "--column %s: a column of passwords is never sent",
+                 excerpt(shown, SHOWN_BYTES, plan->columns[field].name));
+    if (!(*chosen >> word & 1)) parts[word].count = 0;
+    if (parts[word].count < AFFECTED_FIELDS) parts[word].list[parts[word].count++] = field;
+    *chosen |= 1u << word;
+}
+
+/* A saved layout names every column, so it changes only what differs from the default, and a marking counts even in "none". */
+static void layout_apply_word(struct cells_column *column, size_t word) {
+    if (column->use == CELLS_SECRET || column->use == CELLS_DROPPED) {
+        column->listed = word == AFFECTED_SEND;
+    } else if (word == AFFECTED_NONE) {
+        column->use = CELLS_OFFERED;
+    } else if (word == AFFECTED_SEND && column->use == CELLS_OFFERED) {
+        column->use = CELLS_KEPT;
+        column->side = CELLS_OF_BOTH;
+    }
+}
+
+/* --column overrules the layout. Returns whether either has named the column of addresses. */
+static bool choices_apply(struct cells_plan *plan, const struct cells_reader *reader, bool whole) {
+    const struct findings_options *options = reader->options;
+    char shown[EXCERPT_BYTES(SHOWN_BYTES)];
+    unsigned by_layout = 0, by_option = 0;
+    for (size_t i = 0; i < plan->count; i++) {
+        if (reader->words[i] == AFFECTED_NO_WORD) continue;
+        part_choose(plan, i, reader->words[i], &by_layout);
+        layout_apply_word(&plan->columns[i], reader->words[i]);
+    }
     for (size_t i = 0; i < options->column_count; i++) {
         struct bytes name;
-        const size_t part = choice_read(options->columns[i], &name), field = column_named(plan, name);
+        const size_t word = cells_choice_read(options->columns[i], &name), field = column_named(plan, name);
         if (field == plan->count && whole)
             snprintf(plan->fault, sizeof plan->fault, "--column %s: the table has no such column",
                      excerpt(shown, SHOWN_BYTES, name));
         if (field == plan->count) continue;
-        for (size_t other = 0; other < AFFECTED_PARTS; other++) field_remove(&parts[other], field);
         struct cells_column *column = &plan->columns[field];
+        part_choose(plan, field, word, &by_option);
         column->side = CELLS_OF_BOTH;
         column->listed = true;
         column->may_be_asked = false;
-        if (part == AFFECTED_NONE) {
-            column->use = CELLS_DROPPED;
-        } else if (!credentials_named(column->name)) {
-            column->use = CELLS_KEPT;
-            if (part < AFFECTED_PARTS) parts[part] = (struct affected_fields){{field}, 1};
-        } else if (part == AFFECTED_SEND) {
-            column->use = CELLS_SECRET;
-        } else {
-            snprintf(plan->fault, sizeof plan->fault, "--column %s: a column of passwords is never sent",
-                     excerpt(shown, SHOWN_BYTES, name));
-        }
-        addressed |= part == AFFECTED_ADDRESS;
+        column->use = word == AFFECTED_NONE ? CELLS_DROPPED : credentials_named(column->name) ? CELLS_SECRET : CELLS_KEPT;
     }
-    return addressed;
+    return (by_layout | by_option) >> AFFECTED_ADDRESS & 1;
 }
 
 static bool side_of(const char *key, const char *brief, const char *full) {
@@ -149,51 +167,6 @@ static void sides_settle(struct cells_plan *plan, const struct affected_header *
                 ADVISED("either of the columns \"%s\" and \"%s\" could be the affected host", ": name it with --column NAME=ip"),
                 host, key);
     }
-}
-
-const char *cells_no_host(void) {
-    return ADVISED("no column is known to name the affected host or account",
-                   ": say --column NAME=ip, NAME=hostname or NAME=account. Without a header, NAME is the column's number");
-}
-
-static bool is_address(struct cells_reader *reader, struct bytes cell, bool or_mail) {
-    struct reading reading;
-    const char *reason;
-    arena_reset(&reader->arena);
-    if (cell.size == 0 || reading_value(&reading, OBSERVABLE_TEXT, READING_SEARCH, cell, &reader->arena, &reason) != OK)
-        return false;
-    const enum observable_kind kind = reading.value.kind;
-    return kind == OBSERVABLE_IPV4 || kind == OBSERVABLE_IPV6 || (or_mail && kind == OBSERVABLE_EMAIL);
-}
-
-static bool is_like_value(struct bytes cell) {
-    if (cell.size == 0 || memchr(cell.data, ' ', cell.size) || memchr(cell.data, '"', cell.size)) return false;
-    return memchr(cell.data, '.', cell.size) || memchr(cell.data, ':', cell.size) || memchr(cell.data, '@', cell.size);
-}
-
-/* A row that is taken for the header would be lost, and its cells would go to other members as the names of their columns. */
-enum cells_line cells_line_of(struct cells_reader *reader, const struct bytes *cells, size_t count) {
-    struct affected_fit fit;
-    bool values = false, unclear = false;
-    reader->header.count = 0;
-    for (size_t i = 0; i < count; i++) {
-        affected_header_add(&reader->header, cells[i]);
-        values |= is_address(reader, cells[i], true);
-    }
-    affected_fit(&fit, &reader->header, reader->file);
-    for (size_t i = 0; i < reader->options->column_count; i++) {
-        struct bytes name;
-        uint64_t number;
-        const size_t part = choice_read(reader->options->columns[i], &name);
-        if (part < AFFECTED_ADDRESS || part > AFFECTED_ACCOUNT || !fields_number(&number, name, count) || number == 0) continue;
-        const size_t known = fit.parts[part].count;
-        field_remove(&fit.parts[part], (size_t)number - 1);
-        if (fit.parts[part].count < known) continue; /* the cell is a usual name for such a column */
-        if (is_like_value(cells[number - 1])) return CELLS_ROW;
-        unclear = true;
-    }
-    if (count == 1 && is_address(reader, cells[0], false)) return CELLS_ROW;
-    return unclear ? CELLS_UNCLEAR : values ? CELLS_TITLE : CELLS_NAMES;
 }
 
 /* What is left of a column that has a part of the finding goes with that part. */
@@ -221,12 +194,14 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
         if (!column_add(plan, names[i], header->keys[i])) return ERR_MEMORY;
     if (whole && count == 1 && names[0].size == 0) /* a plain list */
         plan->fit.parts[AFFECTED_ADDRESS] = (struct affected_fields){{0}, 1};
-    sides_settle(plan, header, choices_apply(plan, reader->options, whole));
+    sides_settle(plan, header, choices_apply(plan, reader, whole));
     parts_keep(plan);
     if (plan->fault[0]) return OK;
     if (parts[AFFECTED_ADDRESS].count + parts[AFFECTED_SITE].count + parts[AFFECTED_NAME].count + parts[AFFECTED_ACCOUNT].count ==
         0)
-        snprintf(plan->fault, sizeof plan->fault, "%s", cells_no_host());
+        snprintf(plan->fault, sizeof plan->fault, "%s",
+                 ADVISED("no column is known to name the affected host or account",
+                         ": say --column NAME=ip, NAME=hostname or NAME=account. Without a header, NAME is the column's number"));
     else if (parts[AFFECTED_SEEN].count == 0 && reader->options->seen_ms == 0)
         snprintf(plan->fault, sizeof plan->fault, "%s",
                  ADVISED("no column is known to say when the host was seen",

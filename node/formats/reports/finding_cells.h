@@ -40,22 +40,15 @@ struct cells_reader {
     const char *file;
     struct zone zone; /* the user's */
     struct arena arena;
+    size_t words[CSV_COLUMNS_MAX]; /* for cells_plan_make: what a layout says of each column (layout_words) */
     struct affected_header header;
     struct finding_column columns[FINDING_COLUMNS_MAX];
 };
 
 /* False: summary->reason says which option is wrong. */
 bool cells_options_check(struct cells_reader *reader) MUST_USE;
-/* What a line is that stands before a table's header is found. */
-enum cells_line {
-    CELLS_NAMES,   /* it may be the header */
-    CELLS_TITLE,   /* it has an address among its cells, so it is no header */
-    CELLS_UNCLEAR, /* --column gives the host's column by its number, and the cell there may be a name or a value */
-    CELLS_ROW      /* the first row of a table without a header */
-};
-enum cells_line cells_line_of(struct cells_reader *reader, const struct bytes *cells, size_t count);
-/* The fault of a table in which no column names the host. */
-const char *cells_no_host(void);
+/* Splits NAME=WORD, and returns what affected_word says of WORD. */
+size_t cells_choice_read(const char *choice, struct bytes *name);
 /* `plan` is zeroed or an earlier one. With `whole`, these are all columns of the file, so --column must name one of them. */
 enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, const struct bytes *names, size_t count,
                          bool whole) MUST_USE;

@@ -1,6 +1,6 @@
-/* findings_file: reads a report about affected hosts as a stream of findings: CSV as programs and spreadsheets save it, the text
-   of a workbook, or JSON objects in lines or in an array. table/affected_layouts.h says which column is what. Memory does not grow
-   with the file. Pure.
+/* findings_file: reads a report about affected hosts as a stream of findings. node/formats/row_reader.h gives its rows, and the
+   operator, a layout or table/affected_layouts.h says which column is what. Memory grows with the file only if it is one JSON
+   object. Pure.
 
    A time without a zone is never guessed: its row is skipped, unless the source writes UTC or the operator names the zone. Only
    known or chosen columns reach a finding (finding_cells.h). */
@@ -10,7 +10,7 @@
 #include "node/formats/affected/finding.h"
 #include "node/formats/intake.h"
 #include "node/formats/markings/textlabel.h"
-#include "node/formats/table/affected_layouts.h"
+#include "node/formats/table/layouts.h"
 #include "node/formats/text/date.h"
 
 #define FINDINGS_REASON_BYTES 320
@@ -24,6 +24,8 @@ struct findings_options {
     enum date_order dates;           /* --dates */
     const char *const *columns;      /* each --column NAME=WORD, with one of FINDINGS_COLUMN_WORDS */
     size_t column_count;
+    const struct column_choices *choices; /* --rows and the layouts; may be null */
+    struct buf *layout;                   /* gets the file of a layout that reads the first table so; may be null */
 
     void *context;
     finding_visit *visit;
@@ -32,7 +34,8 @@ struct findings_options {
 };
 
 struct findings_summary {
-    const char *source;         /* of the first row: "Shadowserver", "IntelMQ", "n6", "Comity" or "a table"; null: there was none */
+    const char *source;         /* of the first row: a known format or "a table"; null: there was none */
+    const struct table_layout *layout; /* by which the first table was read; null: none */
     uint64_t findings, skipped; /* a row gives a finding for each of its addresses, and one for its account */
     uint64_t undetermined;      /* findings of which nothing says what is wrong; --type would */
     struct textlabel label;     /* the strictest that the file's rows, titles and comments give: it covers all findings */

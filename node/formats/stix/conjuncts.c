@@ -1,5 +1,8 @@
 #include "node/formats/stix/conjuncts.h"
 
+#include "node/base/texts.h"
+#include "node/formats/text/fold.h"
+
 static unsigned kinds_of_type(struct bytes type) {
     static const char *const types[OBSERVABLE_KIND_COUNT] = {[OBSERVABLE_IPV4] = "ipv4-addr",
                                                              [OBSERVABLE_IPV6] = "ipv6-addr",
@@ -10,7 +13,15 @@ static unsigned kinds_of_type(struct bytes type) {
     return 0;
 }
 
-/* Does the comparison only describe a file? A name with a folder in it says where the file must be. */
+/* "x_misp_fullpath" */
+static bool names_place(struct bytes property) {
+    char words[64];
+    (void)fold(words, sizeof words, property, true);
+    return strstr(words, "path") || strstr(words, "directory") || strstr(words, "folder");
+}
+
+/* Does the comparison only describe a file? A custom property does, unless it says where the file must be, as a name with a folder
+   in it does too. */
 static bool describes(const struct pattern_comparison *comparison) {
     static const char *const details[] = {"name",  "name_enc", "mime_type", "magic_number_hex", "ctime",      "mtime",
                                           "atime", "created",  "modified",  "accessed",         "extensions", NULL};
@@ -21,6 +32,7 @@ static bool describes(const struct pattern_comparison *comparison) {
     if (bytes_equal_text(property, "name") && value.size > 0 &&
         (memchr(value.data, '/', value.size) || memchr(value.data, '\\', value.size)))
         return false;
+    if (bytes_begins(property, "x_") && !names_place(property)) return true;
     for (const char *const *detail = details; *detail; detail++)
         if (bytes_equal_text(property, *detail)) return true;
     return false;

@@ -1,16 +1,15 @@
-/* affected_layouts: the built-in layouts of reports about affected hosts: Shadowserver's, IntelMQ's, n6's and Comity's own. They
-   say which column has the host, and what is wrong with it. `notify` reads by them (reports/findings_file.h), and `publish` knows
-   by them what not to block (victims.h). Pure.
+/* affected_layouts: what a table is as a report about hosts: its known format (known_formats.txt), which column has the host, what
+   is wrong with it, and who is hostile. `notify` reads by that (reports/findings_file.h), and `publish` knows by it what to block
+   (victims.h). Pure.
 
-   An operator's layout (layouts.h) names a whole header. These name a few columns, because Shadowserver alone has 170 headers. */
+   An operator's layout (layouts.h) names a whole header. A format names a few columns, because Shadowserver alone has 170. */
 #ifndef NODE_AFFECTED_LAYOUTS_H
 #define NODE_AFFECTED_LAYOUTS_H
 
 #include "node/formats/affected/finding.h"
-#include "node/formats/text/csvrow.h"
+#include "node/formats/affected/known.h"
 
-#define AFFECTED_KEY_BYTES 64
-#define AFFECTED_FIELDS    4 /* the most columns that one part is looked for in */
+#define AFFECTED_FIELDS 4 /* the most columns that one part is looked for in */
 
 enum affected_part {
     AFFECTED_SEEN,
@@ -34,30 +33,24 @@ enum { AFFECTED_NONE = AFFECTED_PARTS, AFFECTED_SEND, AFFECTED_NO_WORD };
 size_t affected_word(struct bytes word);
 const char *affected_word_text(size_t word);
 
-/* Which rows are about victims, so that `publish` leaves them out. */
-enum affected_rows {
-    AFFECTED_IF_SAID,        /* those that say so: a table of no known source */
-    AFFECTED_ALL,            /* all */
-    AFFECTED_UNLESS_HOSTILE, /* those with a known type that is not one of attackers, as c2-server is */
-    AFFECTED_BESIDE_URL      /* none, but only the column "url" is hostile: the host may serve others too */
+/* What a type says. */
+struct affected_said {
+    const struct finding_type *type; /* null: the word is not known, or says nothing of that */
+    struct bytes hostile;            /* the kinds to block, as known_formats.txt writes them; empty: none */
+    bool open;                       /* it leaves that to the row's other types */
+    bool contacted;                  /* the row's name is the one that the victim has contacted, and not its own */
 };
-
-/* A table's names as they are compared: "Source IP" and "source.ip" are "source_ip". */
-struct affected_header {
-    char keys[CSV_COLUMNS_MAX][AFFECTED_KEY_BYTES];
-    size_t count;
-};
-void affected_header_add(struct affected_header *header, struct bytes name);
 
 /* How one table is read. */
 struct affected_fit {
-    const char *source; /* "Shadowserver"; "a table" if no source's layout fits */
-    enum affected_rows rows;
-    bool utc;                        /* the source writes UTC without saying so */
+    const struct known *format;      /* for a table of no known format, the usual names */
+    const char *source;              /* "Shadowserver", or "a table" */
     bool known;                      /* the format is a known one */
-    bool travels[CSV_COLUMNS_MAX];   /* it lists this column as one that goes along with a finding */
-    bool n6;                         /* its types are n6's categories */
+    bool utc;                        /* the source writes UTC without saying so */
+    bool n6;                         /* its tables list addresses, AS numbers and countries in parallel */
     const struct finding_type *type; /* of the whole report; null: its rows say it, or nothing does */
+    struct bytes hostile;            /* likewise */
+    bool travels[CSV_COLUMNS_MAX];   /* the format lists this column as one that goes along with a finding */
     struct affected_fields {
         size_t list[AFFECTED_FIELDS], count; /* the first that has a value counts */
     } parts[AFFECTED_PARTS];
@@ -65,13 +58,21 @@ struct affected_fit {
 
 /* `file` tells reports with one header apart; it may be null. */
 void affected_fit(struct affected_fit *out, const struct affected_header *header, const char *file);
+/* The known format alone; null: none fits. */
+const struct known *affected_format(const struct affected_header *header, const char *file);
+/* The part that the format gives to a column of this name; AFFECTED_PARTS: none. A null format means the usual names. */
+enum affected_part affected_part_of(const struct known *format, struct bytes name);
 
-/* What a cell in the column of types says. */
-struct affected_said {
-    const struct finding_type *type; /* null: the word is not known */
-    bool hostile;                    /* the row's host attacks others, and may be blocked */
-    bool contacted;                  /* the row's name is the one that the victim has contacted, and not its own */
-};
+/* Of a cell in a column of types. If it has several, all must be known and none a victim's for anything to be hostile. */
 struct affected_said affected_said(const struct affected_fit *fit, struct bytes cell);
+/* A cell in the format's field of markings, as others write it: "TLP:AMBER" for n6's "need-to-know". Any other cell stays. */
+struct bytes affected_label(const struct affected_fit *fit, struct bytes cell);
+
+/* Gives each column that the format names for `publish` with its kind, those of one kind in their order. The walk begins as zeros. */
+struct affected_walk {
+    const struct known_line *line;
+    struct bytes word, rest;
+};
+bool affected_next(const struct affected_fit *fit, const struct affected_header *header, struct affected_walk *walk, size_t *field);
 
 #endif

@@ -40,6 +40,13 @@ struct column {
     enum person_field field; /* for COLUMN_PERSON */
 };
 
+/* Such a column may hold a row back or narrow it, but adds nothing to what is published. So it counts even if a layout or a known
+   format does not name it. */
+static inline bool column_restricts(enum column_use use) {
+    return use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_TO_IDS || use == COLUMN_ACTION ||
+           use == COLUMN_VALID_UNTIL;
+}
+
 /* Finds a column's meaning from its name, in any case and spelling. */
 struct column column_of_name(struct bytes name);
 /* The same for a nested member of JSON, by the last keys of its path: "threat.indicator.url.full". Markings and statuses need no
@@ -64,6 +71,7 @@ struct column_choice {
 };
 struct table_layout;
 struct layouts;
+struct row_reader;
 #define COLUMN_CHOICES_MAX 64
 struct column_choices {
     struct column_choice list[COLUMN_CHOICES_MAX];
@@ -73,6 +81,8 @@ struct column_choices {
     const char *file;                  /* the input's name, which chooses among layouts that fit; null: it has none */
     const struct layouts *layouts;     /* those that may fit (layouts.h); null: none */
     const struct table_layout *layout; /* the one that the operator has named; null: the header decides */
+    struct row_reader *sink;           /* gets the rows (row_sink.h); null: they become indicators */
+    struct buf *kept; /* for a list that was fetched before: gets the layout of a table that would be asked about (events.h) */
 };
 
 /* Earlier releases gave JSON these further columns, so options may still name them. "none" for the first disregards nested

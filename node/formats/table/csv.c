@@ -5,12 +5,14 @@
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/values/address.h"
 #include "node/formats/table/csvleft.h"
 #include "node/formats/table/csvsource.h"
 #include "node/formats/table/layouts.h"
 #include "node/formats/values/stixid.h"
 #include "node/formats/table/tablerows.h"
 #include "node/formats/table/persontable.h"
+#include "node/formats/table/row_sink.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/victims.h"
 #include "node/formats/text/advice.h"
@@ -43,6 +45,10 @@ struct csv {
     struct intake_place place;      /* of the row being read */
     struct arena names;
     struct generate generate;
+    struct buf mended; /* the row, if it had to be changed */
+    struct row_reader *sink;
+    struct table_row sunk;
+    struct bytes sunk_names[CSV_COLUMNS_MAX];
     enum err error; /* sticky */
 };
 
@@ -50,6 +56,7 @@ struct csv *csv_new(const struct intake_options *options, uint64_t offset_first)
     struct csv *csv = calloc(1, sizeof *csv);
     if (csv == NULL) return NULL;
     csv->options = options;
+    csv->sink = options->columns ? options->columns->sink : NULL;
     buf_init(&csv->window, 0);
     csv->place = (struct intake_place){.byte_offset = offset_first, .line = 1, .sheet = options->sheet};
     generate_init(&csv->generate, options);
@@ -71,6 +78,7 @@ void csv_next_table(struct csv *csv, struct intake_place place, bool named) {
 void csv_comment(struct csv *csv, struct bytes line) {
     const enum prose_heading section = prose_heading_within(line, &csv->depth);
     const enum tlsprint print = prose_fingerprint_title(line);
+    if (csv->sink) (void)textlabel_read(&csv->sink->label, line);
     generate_comment(&csv->generate, line);
     if (section != PROSE_NO_HEADING || line.data[0] == '#') csv->section = section;
     if (section != PROSE_NO_HEADING || line.data[0] == '#' || print != TLSPRINT_NONE) csv->print = print;
@@ -79,6 +87,7 @@ void csv_comment(struct csv *csv, struct bytes line) {
 void csv_free(struct csv *csv) {
     if (csv == NULL) return;
     buf_free(&csv->window);
+    buf_free(&csv->mended);
     csvleft_free(&csv->left);
     csvrow_free(&csv->row);
     csvsource_free(&csv->source);
@@ -121,13 +130,13 @@ static bool row_sound(struct csv *csv) {
         refuse(csv, fault_text(row->fault));
         return false;
     }
-    if (fields != csv->table.count) {
+    if (fields != csv->table.count && !(csv->sink && csv->sink->plain)) {
         snprintf(reason, sizeof reason, "the row has %zu fields and the header %zu; quote fields that hold the delimiter", fields,
                  csv->table.count);
         refuse(csv, reason);
         return false;
     }
-    if (pack_utf8_valid(row->text)) return true;
+    if (csv->sink || pack_utf8_valid(row->text)) return true;
     for (size_t i = 0; i < csv->table.count; i++) {
         if (!csvsource_reads(&csv->source, i) || pack_utf8_valid(row->fields[i])) continue;
         survey_undecoded(csv->options, &csv->place);
@@ -188,7 +197,7 @@ static void row_refuse(struct csv *csv, struct generate_source *source) {
     }
 }
 
-static enum err values_take(struct csv *csv, struct generate_source *source) {
+static enum err values_take(struct csv *csv, struct generate_source *source, bool again) {
     struct csvsource_values *values = &csv->values;
     struct intake_place place = csv->place;
     size_t taken = 0, refused = 0;
@@ -196,6 +205,10 @@ static enum err values_take(struct csv *csv, struct generate_source *source) {
     struct bytes id = from < 0 ? bytes_of(NULL, 0) : csvrow_field(&csv->row, (size_t)from);
     if (stixid_type(id).size > 0) place.from = id;
     for (size_t i = 0; i < csv->source.value_count; i++) {
+        if (again && !csv->table.columns[csv->source.values[i].field].nested) {
+            taken++;
+            continue;
+        }
         enum csvsource_said said = csvsource_values(&csv->source, &csv->row, i, values);
         if (said == CSVSOURCE_REFUSED) {
             const enum err err = refused_take(csv, &csv->source.values[i], source);
@@ -330,10 +343,45 @@ static void heading_take(struct csv *csv, const struct csv_row *beside) {
     if (textlabel_said(&label)) generate_heading(&csv->generate, &label);
 }
 
+/* A row with one or two cells may be a footer. One whose only cell is a text without any value is a remark. */
+static enum err row_sink(struct csv *csv) {
+    const struct csvrow *row = &csv->row;
+    if (csvrow_blank(row)) return OK;
+    const struct bytes alone = csv->table.count > 1 ? cell_alone(row) : bytes_of(NULL, 0);
+    const bool remark = alone.size > 0 && memchr(alone.data, ' ', alone.size) && !prose_valued(alone) && !csv->sink->plain;
+    if (remark || (row->field_count <= 2 && row->field_count != csv->table.count))
+        (void)textlabel_read(&csv->sink->label, row->text);
+    csv->place.index += !remark;
+    if (remark || !row_sound(csv)) return OK;
+    struct table_row sunk = csv->sunk;
+    sunk.place = csv->place;
+    sunk.count = fields_said(row, csv->table.count) > csv->table.count ? fields_said(row, csv->table.count) : csv->table.count;
+    csv->sunk.first = false;
+    return row_sink_csv(csv->sink, &sunk, row);
+}
+
+/* Some of Shadowserver's reports write a quote inside a field as \". Such a line is read again, with these quotes doubled. */
+static enum err backslashes_undo(struct csv *csv) {
+    struct buf *line = &csv->mended;
+    buf_clear(line);
+    buf_put(line, csv->row.text);
+    if (line->failed) return ERR_MEMORY;
+    for (size_t i = 0; i + 1 < line->size; i++) {
+        if (line->data[i] != '\\') continue;
+        if (line->data[i + 1] == '"') line->data[i] = '"';
+        i++;
+    }
+    if (memcmp(line->data, csv->row.text.data, line->size) != 0) (void)csvrow_read(&csv->row, bytes_of_buf(line), true);
+    return OK;
+}
+
 static enum err row_take(struct csv *csv, const struct csv_row *beside) {
     struct generate_source source = {.confidence = GENERATE_NO_CONFIDENCE};
     enum err err = OK;
     csv->holds = false;
+    if (csv->row.fault == CSVROW_BEHIND_QUOTE && (csv->sink || csv->table.fit.known) && backslashes_undo(csv) != OK)
+        return ERR_MEMORY;
+    if (csv->sink) return row_sink(csv);
     if (beside->heading) heading_take(csv, beside);
     if (csvrow_blank(&csv->row)) {
         csv->holds = !beside->objection;
@@ -351,7 +399,7 @@ static enum err row_take(struct csv *csv, const struct csv_row *beside) {
     if (!csv->garbled && row_old(csv)) return OK;
     csv->holds = !csv->garbled && row_read(csv, beside, &source);
     if (csv->holds)
-        err = values_take(csv, &source);
+        err = values_take(csv, &source, beside->again);
     else if (!csv->garbled)
         row_refuse(csv, &source);
     for (size_t i = 0; csv->holds && i < csv->table.count; i++) csvleft_cell(&csv->left, i, csvrow_field(&csv->row, i));
@@ -393,7 +441,12 @@ static void comment_check(struct csv *csv, struct bytes line) {
 
 /* A title or a comment may classify what follows it. */
 static void line_classify(struct csv *csv, struct bytes line) {
+    if (csv->sink && csv->place.line == csv->table.names_line) csv->sunk.undecoded = !pack_utf8_valid(line);
     if (csv->place.line == csv->table.names_line) return;
+    if (csv->sink) {
+        (void)textlabel_read(&csv->sink->label, line);
+        return;
+    }
     survey_line(csv->options->survey, &csv->place);
     generate_comment(&csv->generate, blanks_off(line));
     comment_check(csv, line);
@@ -440,6 +493,14 @@ static size_t rows_read(struct csv *csv, struct bytes text, bool last) {
     return at;
 }
 
+static bool has_address(struct csv *csv, struct bytes line) {
+    uint8_t address[ADDRESS_IPV6_BYTES];
+    (void)csvrow_read(&csv->row, line, true);
+    for (size_t i = 0; i < csv->row.field_count; i++)
+        if (address_ipv4(address, csvrow_field(&csv->row, i)) || address_ipv6(address, csvrow_field(&csv->row, i))) return true;
+    return false;
+}
+
 /* Processes the lines above the first row of values. */
 static size_t head_pass(struct csv *csv, struct bytes text) {
     size_t at = 0;
@@ -447,7 +508,9 @@ static size_t head_pass(struct csv *csv, struct bytes text) {
         size_t size = line_size(bytes_of(text.data + at, text.size - at));
         const struct bytes line = bytes_of(text.data + at, size);
         line_classify(csv, line);
-        if (csv->place.line < csv->table.names_line && !tablerows_comment(line, csv->table.delimiter) && prose_valued(line))
+        const bool title = csv->place.line < csv->table.names_line && !tablerows_comment(line, csv->table.delimiter);
+        csv->sunk.titles += title && blanks_off(line).size > 0;
+        if (title && prose_valued(line) && (!csv->sink || has_address(csv, line)))
             leave_out(csv, "lines with values above the names of the columns");
         pass(csv, size, 1);
         at += size;
@@ -476,12 +539,23 @@ static void title_apply(struct csv *csv, struct bytes text) {
         hashes->column.kinds = KINDS_PRINT(csv->print);
 }
 
+static void sink_begin(struct csv *csv) {
+    csvrow_init(&csv->row, csv->table.delimiter);
+    csv->sunk = (struct table_row){.names = csv->sunk_names, .whole = true, .first = true, .file = csv->options->columns->file};
+    for (size_t i = 0; i < CSV_COLUMNS_MAX; i++) {
+        const struct bytes name = csv->sunk_names[i] = csv->table.columns[i].name;
+        if (name.size > 0 && textlabel_possible(name)) (void)textlabel_read(&csv->sink->label, name);
+    }
+}
+
 /* Finds out how the table is read, and says so. `head`: the place of its header, if the sample does not say that. */
 static enum err table_begin(struct csv *csv, struct table_sample sample, struct intake_place head) {
     const struct intake_options *options = csv->options;
     csv->learned = true;
     sample.own_records = options->own_records;
     const bool learned = table_learn(&csv->table, sample, options->columns, &csv->names);
+    if (csv->sink) sink_begin(csv);
+    if (csv->sink) return learned ? OK : ERR_MEMORY;
     if (!sample.json) head.line = csv->table.names_line ? csv->table.names_line : csv->table.first_line;
     if (!learned || !persontable_settle(&csv->table, options, &head)) {
         /* Its rows are not read, but it may be the cover sheet of other tables. */
@@ -508,6 +582,7 @@ static enum err table_begin(struct csv *csv, struct table_sample sample, struct 
         options->note(options->context, &head, text);
     }
     if (!csvleft_begin(&csv->left, options, &csv->table, &head)) return ERR_MEMORY;
+    if (csv->table.kept && options->columns->kept->size == 0) layout_print(options->columns->kept, &csv->table, options->columns);
     if (options->layout) options->layout(options->context, &csv->table);
     return OK;
 }

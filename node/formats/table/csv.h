@@ -30,6 +30,7 @@ struct csv_row {
     const struct textlabel *outer, *label; /* of all rows; of this one */
     struct bytes labelled_at;              /* the member that has given `label` */
     const char *objection;                 /* why the row is no indicator */
+    bool again;                            /* an earlier row had the same plain members, and has given their values */
     bool heading;                          /* it is no row, so its markings cover what follows, or as a footer all; needs `label` */
 };
 

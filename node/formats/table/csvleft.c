@@ -65,7 +65,7 @@ static void columns_note(const struct csvleft *left, const struct intake_place *
     }
     if (count > 0) options->note(options->context, place, text);
     victims_note(left, place);
-    until_note(left, place);
+    if (!table->fit.known) until_note(left, place);
     if (!dated && options->since_ms > 0) options->note(options->context, place, INTAKE_UNDATED);
 }
 

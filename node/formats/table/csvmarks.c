@@ -16,7 +16,7 @@ void csvmarks_column(struct csvmarks *marks, size_t field, struct bytes heading,
     bool text = bytes_equal_text(heading, "meta.desc");
     bool conditions = fold(folded, sizeof folded, heading, true) && strcmp(folded, "conditions of use") == 0;
     if (name == SCHEME_NAME_NONE) name = otherwise;
-    marks->columns[marks->count++] = (struct csvmarks_column){field, name, text, conditions, arena_copy(headings, heading)};
+    marks->columns[marks->count++] = (struct csvmarks_column){field, name, text, conditions, NULL, arena_copy(headings, heading)};
 }
 
 /* Records that a cell holds an unknown marking. A tag is recorded as it is; any other value together with its column's name. */
@@ -47,6 +47,7 @@ void csvmarks_read(struct csvmarks *marks, const struct csvrow *row, struct aren
         struct bytes list = textlabel_legible(&room, csvrow_field(row, column->field)), part;
         if (room.data) list = arena_copy(arena, list);
         buf_free(&room);
+        if (column->fit) list = affected_label(column->fit, list);
         if (unreadable(list)) {
             unknown_add(column, list, arena, source);
             continue;

@@ -12,9 +12,10 @@ struct csvmarks {
     struct csvmarks_column {
         size_t field;
         enum scheme_name name;
-        bool text;            /* the column holds prose, which may name a classification level among other words */
-        bool conditions;      /* the column holds conditions of use, as conditions.h writes them */
-        struct bytes heading; /* the column's name; valid as long as the arena given to csvmarks_column */
+        bool text;                      /* the column holds prose, which may name a classification level among other words */
+        bool conditions;                /* the column holds conditions of use, as conditions.h writes them */
+        const struct affected_fit *fit; /* the known format whose words the column has; null: none */
+        struct bytes heading;           /* the column's name; valid as long as the arena given to csvmarks_column */
     } columns[CSV_COLUMNS_MAX];
     size_t count;
     struct marks marks;      /* the current row's marks */

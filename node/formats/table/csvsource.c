@@ -52,7 +52,8 @@ static void url_part_add(struct csvsource *reader, size_t field) {
 
 void csvsource_init(struct csvsource *reader, const struct intake_options *options, const struct table *table,
                     struct arena *names) {
-    *reader = (struct csvsource){.options = options, .table = table, .tlp = -1, .scheme = -1, .port = -1, .query = -1};
+    *reader = (struct csvsource){
+        .options = options, .table = table, .tlp = -1, .scheme = -1, .port = -1, .query = -1, .hostile = KINDS_ANY};
     for (size_t i = 0; i < COLUMN_USE_COUNT; i++) reader->fields[i] = -1;
     for (size_t i = 0; i < table->count; i++) {
         const struct table_column *column = &table->columns[i];
@@ -63,6 +64,8 @@ void csvsource_init(struct csvsource *reader, const struct intake_options *optio
         if (column->column.use == COLUMN_MARKING) {
             csvmarks_column(&reader->marks, i, column->name, column->by == TABLE_BY_CELLS ? SCHEME_NAME_TAGS : SCHEME_NAME_LEVEL,
                             names);
+            if (column->by == TABLE_BY_FORMAT) reader->marks.columns[reader->marks.count - 1].fit = &table->fit;
+            if (column->by == TABLE_BY_FORMAT) continue;
             if (fold(folded, sizeof folded, column->name, false) && strcmp(folded, "tlp") == 0) reader->tlp = (int)i;
         }
         if (column->column.use != COLUMN_VALUE) continue;
@@ -216,7 +219,7 @@ static void remark_read(struct bytes text, struct generate_source *source) {
 
 /* A victim's row is refused, unless something else of it is to be published. */
 static bool victim_read(struct csvsource *reader, const struct csvrow *row) {
-    const size_t field = victims_row(reader->table, row);
+    const size_t field = victims_row(reader->table, row, &reader->hostile);
     reader->victim = field < reader->table->count;
     reader->spared = reader->victim && reader->fields[COLUMN_PERSON] >= 0;
     for (size_t i = 0; reader->victim && i < reader->value_count; i++)
@@ -241,6 +244,7 @@ bool csvsource_row(struct csvsource *reader, const struct csvrow *row, const cha
     reader->held = NULL;
     reader->disowned = false;
     reader->victim = reader->spared = false;
+    reader->hostile = KINDS_ANY;
     if (!to_ids_read(reader, cell_of(reader, row, COLUMN_TO_IDS), source)) return false;
     if (!source->told && !victim_read(reader, row)) return false; /* nobody blocks an observation */
     if (objection) snprintf(reader->reason, sizeof reader->reason, "%s", objection);
@@ -476,6 +480,7 @@ enum csvsource_said csvsource_values(struct csvsource *reader, const struct csvr
     out->count = 0;
     reader->garbled = reader->retracted = reader->other_kind = false;
     if (tablecells_empty(cell) || (reader->spared && !victims_meant(reader->table, column->field))) return CSVSOURCE_NOTHING;
+    if (victims_spares(reader->table, row, column->field, reader->hostile)) return CSVSOURCE_NOTHING;
     if (column->typed && type.size > 0) {
         const uint8_t *bar = memchr(cell.data, '|', cell.size);
         if (bar && memchr(type.data, '|', type.size)) return parts_read(reader, column->field, type, cell, out);
@@ -515,6 +520,7 @@ bool csvsource_context(struct csvsource *reader, const struct csvrow *row, size_
     const bool address = value.kind == OBSERVABLE_IPV4 || value.kind == OBSERVABLE_IPV6;
     if (!address && value.kind != OBSERVABLE_DOMAIN) return false;
     if (reader->table->columns[reader->values[index].field].by == TABLE_BY_OPERATOR) return false;
+    if (reader->table->fit.known && !(reader->hostile & KINDS_OF(OBSERVABLE_URL))) return false;
     for (size_t i = 0; i < reader->value_count; i++) {
         const struct csvsource_column *column = &reader->values[i];
         struct reading url, host;

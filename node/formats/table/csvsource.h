@@ -43,6 +43,7 @@ struct csvsource {
     bool disowned;    /* the row that was refused last calls its values wrong (csvstatus_disowns) */
     bool retracted;   /* the row or cell that was refused last says that it is no indicator, or no longer one */
     bool victim;      /* the row is about a victim */
+    unsigned hostile; /* the kinds of its values that a known format blocks */
     bool spared;      /* ... and gives only the values that the operator means (victims_meant) */
     bool other_kind;  /* the cell that was refused last is sound, but of a kind that is not published */
     const char *held; /* if a column that only seems to cancel rows has refused the last one: `held_reason` */

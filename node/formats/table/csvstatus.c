@@ -17,7 +17,8 @@ void csvstatus_column(struct csvstatus *statuses, const struct table_column *col
     char name[64];
     (void)fold(name, sizeof name, column->name, true);
     if (use == COLUMN_STATUS) reading = rowstatus_of_name(name);
-    if (use == COLUMN_MARKING || (use == COLUMN_STATUS && reading == ROWSTATUS_NONE)) reading = ROWSTATUS_WORDS;
+    if ((use == COLUMN_MARKING && column->by != TABLE_BY_FORMAT) || (use == COLUMN_STATUS && reading == ROWSTATUS_NONE))
+        reading = ROWSTATUS_WORDS;
     if (use == COLUMN_REMOVED) reading = ROWSTATUS_AGAINST;
     if (unknown && column->some_dates && !rowstatus_other_dates(name)) reading = ROWSTATUS_DATED;
     if (unknown && reading == ROWSTATUS_NONE &&

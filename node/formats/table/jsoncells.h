@@ -1,5 +1,6 @@
 /* jsoncells: one JSON object as the cells of a row. A cell is a value with the dotted path of the keys above it, and arrays add
-   nothing to a path: {"url": "u", "address": [{"ip": "a"}, {"ip": "b"}]} has the cells url, address.ip and address.ip. Pure. */
+   nothing to a path: {"url": "u", "address": [{"ip": "a"}, {"ip": "b"}]} has the cells url, address.ip and address.ip. An
+   object in an array is a record, and jsoncells_split makes a row of each. Pure. */
 #ifndef NODE_JSONCELLS_H
 #define NODE_JSONCELLS_H
 
@@ -30,6 +31,8 @@ struct jsoncells {
         size_t key_at, end; /* of the current key in `path` */
         enum scheme_name scheme;
         struct jsoncells_pair pair;
+        size_t arrays;    /* that are open under the current key */
+        size_t record_at; /* of the last record under it in `packed` */
     } levels[JSON_DEPTH_MAX + 2];
     uint8_t path[JSONCELLS_PATH_BYTES];
 };
@@ -40,6 +43,22 @@ void jsoncells_clear(struct jsoncells *cells); /* before each object */
 
 /* Takes the next cell off packed ones; its texts are views into them. */
 bool jsoncells_next(struct bytes *packed, struct jsoncell *out);
+
+/* Appends a cell to packed ones. */
+void jsoncells_put(struct buf *packed, struct bytes name, struct bytes value);
+/* The known format of an object with these cells; null: it has none. */
+const struct known *jsoncells_format(struct bytes packed);
+
+/* Gives `row` the cells once for each record that has a cell which `bears`, with the cells around that record, and the path of its
+   list. Without such a record there is one row, and `list` is empty. The other records are left out, unless `asides`. ERR_LIMIT:
+   the rows would be many times larger than the object. */
+struct jsoncells_split {
+    void *context;
+    bool (*bears)(void *context, const struct jsoncell *cell);
+    enum err (*row)(void *context, struct bytes cells, struct bytes list);
+    bool asides;
+};
+enum err jsoncells_split(struct bytes packed, const struct jsoncells_split *split) MUST_USE;
 
 /* What a key says of the values below it, if the key above it says `above`. */
 enum scheme_name jsoncells_scheme(struct bytes key, enum scheme_name above);

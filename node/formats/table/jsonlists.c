@@ -2,6 +2,7 @@
 #include "node/formats/table/jsonlists.h"
 
 #include "node/formats/markings/outer_label.h"
+#include "node/formats/table/affected_layouts.h"
 #include "node/formats/table/jsoncells.h"
 #include "node/formats/table/jsonrows.h"
 #include "node/formats/table/tablecells.h"
@@ -14,10 +15,12 @@
 #include <stdio.h>
 #include <stdlib.h>
 
-#define PATH_BYTES  160
-#define LISTS_MAX   64 /* the last one stands for all further ones */
-#define SAMPLE      200
-#define SHOWN_BYTES 60
+#define PATH_BYTES   160
+#define LISTS_MAX    64 /* the last one stands for all further ones */
+#define AROUND_BYTES 4096
+#define NOTED_MAX    8000 /* members in which a known format has to show */
+#define SAMPLE       200
+#define SHOWN_BYTES  60
 
 /* All arrays with one path. The first stands for what is in no array. */
 struct list {
@@ -25,14 +28,17 @@ struct list {
     size_t around;         /* the list in whose entries it stands */
     /* Of its first entries, `valued` ones have a value under a key that names one, and `holding` ones anywhere. */
     uint64_t entries, valued, holding;
-    uint64_t outside;         /* indicators in its entries, if these are neither rows nor counted as left out */
-    char example[PATH_BYTES]; /* the path of the first of them */
+    bool objects;                   /* its entries are */
+    struct affected_header *header; /* of its first entry, as far as known formats need it; null: it has no such name */
+    uint64_t outside;               /* indicators in its entries, if these are neither rows nor counted as left out */
+    char example[PATH_BYTES];       /* the path of the first of them */
     bool taken, counted;
 };
 
 struct level {
     bool array, valued, holding;
     size_t list, path_size;
+    size_t entry;            /* in `arounds`: of the object that it is, or is a member of */
     enum scheme_name scheme; /* what the keys above it say */
     /* In the walk for labels: */
     struct outer_label found; /* below it */
@@ -45,14 +51,17 @@ struct finder {
     const struct intake_options *options;
     struct bytes text;
     struct list lists[LISTS_MAX];
-    size_t count, depth;
+    size_t count, depth, noted;
     struct level levels[JSON_DEPTH_MAX + 3];
     char path[PATH_BYTES];
     struct column column;    /* of the last key */
     enum scheme_name scheme; /* likewise, or of one above it */
     bool harmless, paged;    /* the text is a warning list of MISP's; it says that there are further pages */
     bool failure;            /* it has a key "error" */
-    bool named_only;         /* no key of the rows names a value */
+    struct row_reader *sink;
+    /* For a sink: the plain members of each object outside the rows that is the text itself or an array's entry. */
+    struct buf *arounds, around;
+    size_t entries, around_count, around_capacity;
     struct tablecells *kinds;
     size_t row_depth; /* in the later walks; 0: no row is under way */
     struct jsonrows *rows;
@@ -94,8 +103,10 @@ static size_t list_find(struct finder *finder, size_t around) {
 }
 
 static void level_open(struct finder *finder, bool object) {
-    const size_t around = finder->levels[finder->depth].list;
+    const struct level *above = &finder->levels[finder->depth];
+    const size_t around = above->list, entry = object && (above->array || finder->depth == 0) ? ++finder->entries : above->entry;
     finder->levels[++finder->depth] = (struct level){.array = !object,
+                                                     .entry = entry,
                                                      .list = object ? around : list_find(finder, around),
                                                      .path_size = strlen(finder->path),
                                                      .scheme = finder->scheme};
@@ -137,6 +148,7 @@ static enum err walk(struct finder *finder, const struct jsonwalk_events *events
     struct bytes rest = foreign_start(finder->text), value = value_next(&rest);
     const bool several = rest.size > 0;
     if (!walker) return ERR_MEMORY;
+    finder->entries = 0;
     if (several) events->open(finder, false);
     enum err err = jsonwalk_run(walker, value, finder, &fault);
     while (err == OK && rest.size > 0) err = jsonwalk_run(walker, value = value_next(&rest), finder, &fault);
@@ -165,14 +177,29 @@ static void finding_close(void *context, bool object) {
     struct list *list = &finder->lists[level->list];
     level->holding |= closed->holding;
     if (!object || (!level->array && finder->depth > 0) || list->entries++ >= SAMPLE) return;
+    list->objects = true;
     list->valued += closed->valued;
     list->holding += closed->holding;
+}
+
+/* Notes the current member in the first entry of each list that it stands in. */
+static void format_note(struct finder *finder) {
+    for (struct list *list = &finder->lists[finder->levels[finder->depth].list]; list->entries == 0;
+         list = &finder->lists[list->around]) {
+        const size_t front = strlen(list->path) + (list->path[0] != 0);
+        if (list == &finder->lists[LISTS_MAX - 1] || front >= strlen(finder->path) || ++finder->noted > NOTED_MAX) return;
+        if (!list->header) list->header = calloc(1, sizeof *list->header);
+        if (!list->header) finder->err = ERR_MEMORY;
+        if (list->header) known_header_add(list->header, bytes_of_text(finder->path + front));
+        if (list == finder->lists) return;
+    }
 }
 
 static void finding_key(void *context, struct bytes key) {
     struct finder *finder = context;
     const bool sampled = finder->lists[finder->levels[finder->depth].list].entries < SAMPLE;
     key_note(finder, key);
+    format_note(finder);
     finder->column = sampled ? column_of_name(key) : (struct column){0};
     finder->harmless |= finder->depth == 1 && bytes_equal_text(key, "matching_attributes");
     finder->failure |= finder->depth == 1 && (bytes_equal_text(key, "error") || bytes_equal_text(key, "errors"));
@@ -239,6 +266,25 @@ static bool within_taken(const struct finder *finder, size_t at) {
 
 static const char *key_of(const struct list *list) { return list->path[0] ? list->path : JSONLISTS_TOP; }
 
+/* Takes the outermost list of a known format. */
+static bool format_choose(struct finder *finder) {
+    for (struct list *list = finder->lists; list < finder->lists + finder->count; list++)
+        if (list->header && affected_format(list->header, NULL) && !spares(list->path)) return list->taken = true;
+    return false;
+}
+
+/* The rows of a sink are the only list of objects with values, or else the text's own objects, whose lists row_sink.h splits. */
+static void sink_choose(struct finder *finder) {
+    struct list *only = NULL;
+    size_t count = 0;
+    for (struct list *list = finder->lists + 1; list < finder->lists + finder->count; list++) {
+        if (list->around != 0 || (list->path[0] && !(list->objects && mostly(list, list->valued)))) continue;
+        only = list;
+        count++;
+    }
+    (count == 1 && finder->lists[0].valued == 0 ? only : finder->lists)->taken = true;
+}
+
 /* Marks the lists to take, and counts the other lists of values as left out. Returns the first of those that is not spared;
    null: there is none. */
 static const struct list *lists_choose(struct finder *finder, struct bytes wanted, bool *any) {
@@ -253,7 +299,7 @@ static const struct list *lists_choose(struct finder *finder, struct bytes wante
         list->taken =
             wanted.size > 0 ? bytes_equal_text(wanted, key_of(list)) : values && announces(list->path) && !finder->harmless;
         *any |= list->taken;
-        if (list->taken || !values) continue;
+        if (list->taken || !values || finder->sink) continue;
         const bool spared = spares(list->path);
         if (!other && !spared) other = list;
         snprintf(reason, sizeof reason, "entries under the key \"%s\", which %s",
@@ -271,7 +317,6 @@ static bool fallback_choose(struct finder *finder) {
     const struct column_choices *choices = finder->options->columns;
     struct list *top = &finder->lists[0];
     bool answer = finder->failure;
-    finder->named_only = true;
     for (size_t at = 1; at < finder->count && at < LISTS_MAX - 1; at++) {
         struct list *list = &finder->lists[at];
         if (list->counted) return false;
@@ -361,6 +406,19 @@ static void outer_key(void *context, struct bytes key) {
     if (textlabel_possible(key)) outer_read(finder, SCHEME_NAME_NONE, key);
 }
 
+static void around_note(struct finder *finder, struct bytes value) {
+    const struct level *level = &finder->levels[finder->depth];
+    const char *dot = strrchr(finder->path, '.');
+    while (finder->err == OK && finder->around_count <= level->entry) {
+        struct buf *arounds = array_room(finder->arounds, finder->around_count, &finder->around_capacity, sizeof *arounds);
+        if (!arounds) finder->err = ERR_MEMORY;
+        if (arounds) (finder->arounds = arounds)[finder->around_count++] = (struct buf){0};
+    }
+    if (finder->err != OK || level->array || finder->arounds[level->entry].size + value.size > AROUND_BYTES) return;
+    jsoncells_put(&finder->arounds[level->entry], bytes_of_text(dot ? dot + 1 : finder->path), value);
+    if (finder->arounds[level->entry].failed) finder->err = ERR_MEMORY;
+}
+
 static void outer_string(void *context, struct bytes value) {
     struct finder *finder = context;
     size_t at = finder->levels[finder->depth].list;
@@ -370,8 +428,9 @@ static void outer_string(void *context, struct bytes value) {
     struct jsoncells_pair *pair = &finder->levels[finder->depth].pair;
     const struct bytes marking = jsoncells_pair_text(pair, value);
     outer_read(finder, pair->scheme, marking);
+    if (finder->sink) around_note(finder, value);
     while (at > 0 && !finder->lists[at].counted) at = finder->lists[at].around;
-    const size_t count = at > 0 || says_more(finder) ? 0 : indicators_of(finder, value);
+    const size_t count = at > 0 || finder->sink || says_more(finder) ? 0 : indicators_of(finder, value);
     if (count > 0 && list->outside == 0) memcpy(list->example, finder->path, PATH_BYTES);
     list->outside += count;
 }
@@ -400,8 +459,14 @@ static void outside_tell(const struct finder *finder) {
 
 static void row_end(struct finder *finder) {
     finder->place.index++;
-    if (finder->cells.packed.failed) finder->err = ERR_MEMORY;
-    if (finder->err == OK) finder->err = jsonrows_row(finder->rows, bytes_of_buf(&finder->cells.packed), &finder->place);
+    buf_clear(&finder->around);
+    for (const struct level *level = finder->levels + finder->depth; level > finder->levels; level--)
+        if (level->entry != level[-1].entry && level->entry < finder->around_count)
+            buf_put(&finder->around, bytes_of_buf(&finder->arounds[level->entry]));
+    if (finder->cells.packed.failed || finder->around.failed) finder->err = ERR_MEMORY;
+    if (finder->err == OK)
+        finder->err =
+            jsonrows_row(finder->rows, bytes_of_buf(&finder->cells.packed), bytes_of_buf(&finder->around), &finder->place);
     jsoncells_clear(&finder->cells);
 }
 
@@ -464,7 +529,7 @@ static enum err rows_read(struct finder *finder) {
     outside_tell(finder);
     finder->rows = jsonrows_new(finder->options, 0);
     if (!finder->rows) return ERR_MEMORY;
-    jsonrows_within(finder->rows, &finder->levels[0].found.label, finder->named_only);
+    jsonrows_within(finder->rows, &finder->levels[0].found.label);
     err = walk(finder, &rowing);
     if (err == OK) err = finder->err != OK ? finder->err : jsonrows_finish(finder->rows);
     jsonrows_free(finder->rows);
@@ -478,14 +543,25 @@ enum err jsonlists_read(const struct intake_options *options, struct bytes text)
     bool any = false;
     if (!finder) return ERR_MEMORY;
     finder->options = options;
+    finder->sink = options->columns ? options->columns->sink : NULL;
     finder->text = text;
     finder->count = finder->place.line = 1;
     finder->kinds = tablecells_new();
     enum err err = finder->kinds ? walk(finder, &events) : ERR_MEMORY;
-    const struct list *other = err == OK ? lists_choose(finder, wanted, &any) : NULL;
+    if (err == OK) err = finder->err;
+    any = err == OK && wanted.size == 0 && format_choose(finder);
+    if (err == OK && !any && wanted.size == 0 && finder->sink) {
+        sink_choose(finder);
+        any = true;
+    }
+    const struct list *other = err == OK && !any ? lists_choose(finder, wanted, &any) : NULL;
     if (err == OK && !any && wanted.size == 0 && !finder->harmless) any = fallback_choose(finder);
     if (err == OK) err = any ? rows_read(finder) : none_refuse(finder, other);
     tablecells_free(finder->kinds);
+    for (size_t i = 0; i < finder->count; i++) free(finder->lists[i].header);
+    for (size_t i = 0; i < finder->around_count; i++) buf_free(&finder->arounds[i]);
+    free(finder->arounds);
+    buf_free(&finder->around);
     buf_free(&finder->cells.packed);
     free(finder);
     return err;

@@ -2,6 +2,7 @@
 
 #include "node/formats/table/csv.h"
 #include "node/formats/table/jsoncells.h"
+#include "node/formats/table/row_sink.h"
 #include "node/formats/table/rowstatus.h"
 #include "node/formats/table/survey.h"
 #include "node/formats/table/tablecells.h"
@@ -33,10 +34,13 @@ struct jsonrows {
     struct csv *csv;
     struct tablecells *kinds;
     const struct textlabel *outer; /* covers all rows; null: none does */
-    bool named_only;
-    struct buf sample; /* the first rows, until the columns are chosen */
-    bool begun;        /* they are chosen */
-    enum err error;    /* of the table; sticky */
+    struct row_reader *sink;
+    struct row_sink_json sinking;
+    struct intake_place place; /* of the object that is being split */
+    bool held;                 /* one of its rows was taken */
+    struct buf sample;         /* the first rows, until the columns are chosen */
+    bool begun;                /* they are chosen */
+    enum err error;            /* of the table; sticky */
     /* The first `count` names are the columns, and from `nested_from` on they are nested. A survey adds those that come late. */
     struct bytes names[CSV_COLUMNS_MAX];
     size_t count, nested_from, known, last;
@@ -190,11 +194,14 @@ static void cell_take(struct jsonrows *rows, const struct jsoncell *cell, struct
     beside->late |= !column && matters(cell);
 }
 
-static enum err row_take(struct jsonrows *rows, struct bytes cells, const struct intake_place *place) {
+static enum err record_take(void *context, struct bytes cells, struct bytes list) {
+    struct jsonrows *rows = context;
+    const struct intake_place *place = &rows->place;
     const struct intake_options *options = rows->options;
     struct beside beside = {0};
     struct jsoncell cell;
     char objection[INTAKE_REASON_BYTES], shown[EXCERPT_BYTES(SHOWN_BYTES)];
+    (void)list;
     for (struct bytes rest = cells; jsoncells_next(&rest, &cell);) cell_take(rows, &cell, &beside);
     buf_clear(&rows->line);
     line_put(rows);
@@ -216,15 +223,44 @@ static enum err row_take(struct jsonrows *rows, struct bytes cells, const struct
                                 .label = &beside.label,
                                 .labelled_at = beside.labelled_at,
                                 .objection = beside.objected_at.size > 0 ? objection : NULL,
-                                .heading = !beside.valued};
+                                .again = rows->held,
+                                .heading = !beside.valued && !csv_table(rows->csv)->fit.known};
     bool holds;
     const enum err err = csv_row_take(rows->csv, &row, &holds);
+    rows->held |= holds;
     while (holds && jsoncells_next(&cells, &cell)) {
         const size_t at = name_find(rows, cell.path);
         if (at >= rows->count ? !column_disregarded(options->columns, cell.path) : csv_table(rows->csv)->columns[at].nested)
             csv_left(rows->csv, at < rows->count ? at : CSV_COLUMNS_MAX, cell.value);
     }
     return err;
+}
+
+static bool bears(void *context, const struct jsoncell *cell) {
+    struct jsonrows *rows = context;
+    const size_t at = name_find(rows, cell->path);
+    return at < rows->count && csv_table(rows->csv)->columns[at].column.use == COLUMN_VALUE;
+}
+
+static enum err limit_refuse(const struct jsonrows *rows, const struct intake_place *place, enum err err) {
+    if (err != ERR_LIMIT) return err;
+    rows->options->refuse(rows->options->context, place, NULL,
+                          ADVISED("the object has too much around its list of records", ": name that list with --rows"));
+    return OK;
+}
+
+static enum err row_take(struct jsonrows *rows, struct bytes cells, const struct intake_place *place) {
+    const struct jsoncells_split split = {.context = rows, .bears = bears, .row = record_take, .asides = true};
+    rows->place = *place;
+    rows->held = false;
+    return limit_refuse(rows, place, jsoncells_split(cells, &split));
+}
+
+static enum err row_sink(struct jsonrows *rows, struct bytes cells, struct bytes around, const struct intake_place *place) {
+    struct table_row row = {.first = !rows->begun, .file = rows->options->columns->file, .place = *place};
+    row.place.sheet = rows->options->sheet;
+    rows->begun = true;
+    return limit_refuse(rows, place, row_sink_json(rows->sink, &rows->sinking, &row, cells, around));
 }
 
 /* Learns the table from the sample, and reads the sample's rows. */
@@ -244,14 +280,15 @@ static void begin(struct jsonrows *rows) {
     buf_put_u8(&rows->line, '\n');
     sample_put(rows, late);
     sample_put(rows, sample);
-    const struct table_sample learned = {bytes_of_buf(&rows->line), true, true, rows->nested_from, rows->named_only, true, false};
+    const struct table_sample learned = {bytes_of_buf(&rows->line), true, true, rows->nested_from, true, false};
     (void)waiting_next(&(struct bytes){sample.data, sample.size}, &cells, &place);
     if (rows->error == OK) rows->error = csv_learn(rows->csv, learned, place);
     while (rows->error == OK && waiting_next(&sample, &cells, &place)) rows->error = row_take(rows, cells, &place);
     buf_free(&rows->sample);
 }
 
-enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, const struct intake_place *place) {
+enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, struct bytes around, const struct intake_place *place) {
+    if (rows->sink) return row_sink(rows, cells, around, place);
     if (rows->begun) late_note(rows, cells, place);
     if (rows->begun && rows->error == OK) rows->error = row_take(rows, cells, place);
     if (!rows->begun) waiting_put(&rows->sample, cells, place);
@@ -274,7 +311,7 @@ static enum err on_value(void *context, struct bytes text, const struct intake_p
     }
     const enum err err = jsonwalk_run(rows->walk, text, &rows->cells, &fault);
     if (err == ERR_MEMORY || rows->cells.packed.failed) return ERR_MEMORY;
-    if (err == OK) return jsonrows_row(rows, bytes_of_buf(&rows->cells.packed), place);
+    if (err == OK) return jsonrows_row(rows, bytes_of_buf(&rows->cells.packed), bytes_of(NULL, 0), place);
     rows->options->refuse(rows->options->context, place, NULL, fault.reason);
     return OK;
 }
@@ -298,6 +335,8 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     if (!rows) return NULL;
     const struct json_handlers handlers = {.context = rows, .value = on_value, .shell = on_shell, .refuse = on_refuse};
     rows->options = options;
+    rows->sink = options->columns ? options->columns->sink : NULL;
+    rows->sinking.keyed = rows->sink && options->columns->rows.size > 0;
     rows->json = json_new(&handlers, OBJECT_BYTES_MAX, offset_first);
     rows->walk = jsonwalk_new(&jsoncells_events);
     rows->csv = csv_new(options, 0);
@@ -307,9 +346,9 @@ struct jsonrows *jsonrows_new(const struct intake_options *options, uint64_t off
     return NULL;
 }
 
-void jsonrows_within(struct jsonrows *rows, const struct textlabel *label, bool named_only) {
+void jsonrows_within(struct jsonrows *rows, const struct textlabel *label) {
     rows->outer = label;
-    rows->named_only = named_only;
+    if (rows->sink) textlabel_merge(&rows->sink->label, label);
 }
 
 void jsonrows_free(struct jsonrows *rows) {
@@ -321,6 +360,7 @@ void jsonrows_free(struct jsonrows *rows) {
     arena_free(&rows->arena);
     buf_free(&rows->cells.packed);
     buf_free(&rows->sample);
+    buf_free(&rows->sinking.listed);
     buf_free(&rows->line);
     for (size_t i = 0; i < CSV_COLUMNS_MAX; i++) buf_free(&rows->fields[i]);
     free(rows);
@@ -330,6 +370,7 @@ enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk) { return json_
 
 enum err jsonrows_finish(struct jsonrows *rows) {
     const enum err err = json_finish(rows->json);
+    if (rows->sink) return err;
     if (!rows->begun) begin(rows);
     if (rows->error == OK) rows->error = csv_finish(rows->csv);
     return err != OK ? err : rows->error;
@@ -402,6 +443,17 @@ static void look_scalar(void *context, enum jsonwalk_scalar scalar, struct bytes
     (void)number;
 }
 
+static bool of_known_format(struct bytes object) {
+    struct jsonwalk *walk = jsonwalk_new(&jsoncells_events);
+    struct jsoncells cells = {0};
+    struct jsonwalk_fault fault;
+    const bool known = walk && jsonwalk_run(walk, object, &cells, &fault) == OK && !cells.packed.failed &&
+                       jsoncells_format(bytes_of_buf(&cells.packed));
+    jsonwalk_free(walk);
+    buf_free(&cells.packed);
+    return known;
+}
+
 static bool begins(struct bytes text, size_t at, const char *with) { return memcmp(text.data + at, with, strlen(with)) == 0; }
 
 bool jsonrows_likely(struct bytes head, bool *more) {
@@ -424,6 +476,7 @@ bool jsonrows_likely(struct bytes head, bool *more) {
     struct look look = {0};
     const bool sound = walk && jsonwalk_run(walk, bytes_of(head.data + at, size), &look, &fault) == OK;
     jsonwalk_free(walk);
+    if (sound && !look.others && of_known_format(bytes_of(head.data + at, size))) return true;
     /* A single object, such as {"domains": [...], "whitelist": [...]}, may have lists in it rather than be a row. */
     size_t behind = at + size;
     while (behind < head.size && head.data[behind] <= ' ') behind++;

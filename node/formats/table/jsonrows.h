@@ -1,6 +1,7 @@
 /* jsonrows: the reader of JSON objects that are the rows of a table, one per line or in an array ({"cidr": "192.0.2.0/24", "rir":
    "..."}). The paths of their cells (jsoncells.h) are the names of the columns, and csv.h reads the table. A marking or a status
-   in a nested member counts for its row, whether or not that member is a column. Pure. */
+   in a nested member counts for its row, whether or not that member is a column. Each record in a nested list of values is a
+   row of its own. Pure. */
 #ifndef NODE_JSONROWS_H
 #define NODE_JSONROWS_H
 
@@ -15,10 +16,10 @@ void jsonrows_free(struct jsonrows *rows);
 enum err jsonrows_feed(struct jsonrows *rows, struct bytes chunk) MUST_USE;
 enum err jsonrows_finish(struct jsonrows *rows) MUST_USE;
 
-/* For rows that are found inside a larger text. First: the `label` that stands outside them, which is borrowed; with
-   `named_only`, the look of its cells does not make a column one of values. Then, in place of jsonrows_feed: each row's cells. */
-void jsonrows_within(struct jsonrows *rows, const struct textlabel *label, bool named_only);
-enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, const struct intake_place *place) MUST_USE;
+/* For rows that are found inside a larger text. First: the `label` that stands outside them, which is borrowed. Then, in place of
+   jsonrows_feed: each row's cells, and those of the objects `around` it. */
+void jsonrows_within(struct jsonrows *rows, const struct textlabel *label);
+enum err jsonrows_row(struct jsonrows *rows, struct bytes cells, struct bytes around, const struct intake_place *place) MUST_USE;
 
 /* True if the input begins with a JSON object that is evidently a row, and neither STIX nor MISP. Sets *more if the first object
    is incomplete. */

@@ -15,6 +15,7 @@
 #include <stdlib.h>
 
 #define KEY_BYTES   160
+#define VICTIMS     "victims"
 #define ALWAYS      " always"
 #define DAY_FIRST   "day-first"
 #define MONTH_FIRST "month-first"
@@ -49,8 +50,9 @@ void layout_choose(struct column_choices *choices, const struct table_layout *la
 struct draft {
     struct layouts *layouts;
     struct table_layout layout;
-    char files[256], rows[KEY_BYTES], dates[16];
-    bool failed; /* memory ran out */
+    char files[256], rows[KEY_BYTES], dates[16], about[16];
+    bool of_victims, of_attackers; /* a column has a word that only such a layout knows */
+    bool failed;                   /* memory ran out */
 };
 
 static const char *kept(struct draft *draft, const char *text) {
@@ -68,7 +70,12 @@ static bool column_read(struct yaml_tree *tree, const struct yaml_node *node, st
         return yaml_tree_refuse_key(tree, node, "name this column by its number");
     for (size_t i = 0; i < layout->count && layout->columns[i].key; i++)
         if (strcmp(layout->columns[i].key, key) == 0) return yaml_tree_refuse_key(tree, node, "this column is named twice");
-    if (!column_of_word(bytes_of(node->text, strlen(node->text) - (column.always ? strlen(ALWAYS) : 0)), &column.column))
+    const struct bytes word = bytes_of(node->text, strlen(node->text) - (column.always ? strlen(ALWAYS) : 0));
+    const bool kind = column_of_word(word, &column.column);
+    column.word = affected_word(word);
+    draft->of_victims |= !kind;
+    draft->of_attackers |= column.word == AFFECTED_NO_WORD;
+    if (!kind && column.word == AFFECTED_NO_WORD)
         return yaml_tree_refuse(tree, node, "this is no kind of column; write one such as value, ip, url, description or none");
     column.key = kept(draft, key);
     layout->columns[layout->count++] = column;
@@ -89,6 +96,7 @@ static bool columns_read(struct yaml_tree *tree, const struct yaml_node *map, vo
 static YAML_TABLE(layout_table, draft, "key of a layout", NULL,
                   {
                       VERSION_1,
+                      TEXT("about", about, .words = {"attackers", VICTIMS}),
                       TEXT("files", files, .such = "vendor-*.csv"),
                       TEXT("rows", rows, .such = "data.items"),
                       TEXT("dates", dates, .words = {DAY_FIRST, MONTH_FIRST}),
@@ -106,7 +114,12 @@ bool layouts_add(struct layouts *layouts, const char *name, const char *path, st
     layout->files = draft.files[0] ? kept(&draft, draft.files) : NULL;
     layout->rows = bytes_of_text(kept(&draft, draft.rows));
     if (draft.dates[0]) layout->dates = strcmp(draft.dates, DAY_FIRST) == 0 ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
-    if (list && !draft.failed && layout->count > 0) {
+    layout->victims = strcmp(draft.about, VICTIMS) == 0;
+    if (list && (layout->victims ? draft.of_attackers : draft.of_victims))
+        snprintf(message, sizeof message, "%.100s: %s", path,
+                 layout->victims ? "the kinds of a layout about victims are " AFFECTED_WORDS
+                                 : "a column has a kind that needs the line \"about: victims\"");
+    if (list && !message[0] && !draft.failed && layout->count > 0) {
         list[layouts->count++] = *layout;
         return true;
     }
@@ -157,11 +170,6 @@ static void header_add(struct header *header, struct bytes name) {
     header->count++;
 }
 
-static void header_of_table(struct header *header, const struct table *table) {
-    header->count = 0;
-    for (size_t i = 0; i < table->count; i++) header_add(header, table->columns[i].name);
-}
-
 static bool numbered(const char *key) { return strspn(key, "0123456789") == strlen(key); }
 
 /* The index of the column with this key; header->count if there is none. */
@@ -178,18 +186,19 @@ static bool width_fits(const struct table_layout *layout, size_t width) {
 }
 
 /* How many columns the two share, if those are all that one of them has; otherwise 0. Numbers alone say nothing about a table, so
-   such a layout is used only by its name. */
+   such a layout is used only by its name. Without any of the layout's columns of values, the table is another source's. */
 static size_t shared_count(const struct table_layout *layout, const struct header *header) {
     size_t shared = 0;
-    bool named = false;
+    bool named = false, values = layout->victims;
     for (size_t i = 0; i < layout->count && width_fits(layout, header->count); i++) {
         const char *key = layout->columns[i].key;
         const size_t at = header_find(header, key);
         if (at == header->count || (numbered(key) && header->keys[at][0])) continue;
         shared++;
         named |= !numbered(key);
+        values |= layout->columns[i].column.use == COLUMN_VALUE || layout->columns[i].column.use == COLUMN_PERSON;
     }
-    return named && (shared == layout->count || shared == header->count) ? shared : 0;
+    return named && values && (shared == layout->count || shared == header->count) ? shared : 0;
 }
 
 bool layout_fits_row(const struct column_choices *choices, const struct csvrow *row) {
@@ -214,14 +223,16 @@ static size_t rank_of(const struct table_layout *layout, const struct header *he
     return rank + (fnmatch(layout->files, base, FNM_CASEFOLD) == 0 ? 2 : 0);
 }
 
-static bool best_find(struct table *table, const struct header *header, const struct column_choices *choices) {
+/* Finds the layout about victims, or about attackers, that fits best. */
+static bool best_find(const struct table_layout **best, bool victims, const struct header *header,
+                      const struct column_choices *choices, char reason[static TABLE_REASON_BYTES]) {
     const struct layouts *layouts = choices->layouts;
     const struct table_layout *rival = NULL;
     size_t most = 0, rivals = 0;
     for (size_t i = 0; layouts && i < layouts->count; i++) {
-        const size_t rank = rank_of(&layouts->list[i], header, choices->file);
+        const size_t rank = layouts->list[i].victims == victims ? rank_of(&layouts->list[i], header, choices->file) : 0;
         if (rank > most) {
-            table->layout = &layouts->list[i];
+            *best = &layouts->list[i];
             rivals = 0;
             most = rank;
         } else if (rank == most && rank > 0 && rivals++ == 0) {
@@ -229,54 +240,75 @@ static bool best_find(struct table *table, const struct header *header, const st
         }
     }
     if (layouts && layouts->fault[0])
-        snprintf(table->reason, sizeof table->reason, "no table is read while a layout is broken: %.210s", layouts->fault);
+        snprintf(reason, TABLE_REASON_BYTES, "no table is read while a layout is broken: %.210s", layouts->fault);
     else if (rivals > 0)
-        snprintf(table->reason, sizeof table->reason,
+        snprintf(reason, TABLE_REASON_BYTES,
                  ADVISED("the layouts \"%.40s\" and \"%.40s\"%s fit this header, and the file's name does not decide",
                          ": name one with --layout, or give each a pattern under \"files\""),
-                 table->layout->name, rival->name, rivals > 1 ? " and others" : "");
+                 (*best)->name, rival->name, rivals > 1 ? " and others" : "");
     else
         return true;
-    table->layout = NULL;
+    *best = NULL;
+    return false;
+}
+
+static bool lacks(char reason[static TABLE_REASON_BYTES], const struct table_layout *layout, const struct layout_column *said) {
+    snprintf(reason, TABLE_REASON_BYTES,
+             "the table has no column \"%.80s\", which the layout \"%s\" reads: correct the layout, or use another", said->key,
+             layout->name);
     return false;
 }
 
 /* --- applying --- */
 
-/* A column that the layout does not know may hold a row back or narrow it, but adds nothing to what is published. */
-static bool restricts(enum column_use use) {
-    return use == COLUMN_MARKING || use == COLUMN_STATUS || use == COLUMN_TO_IDS || use == COLUMN_ACTION ||
-           use == COLUMN_VALID_UNTIL;
-}
-
 bool layout_apply(struct table *table, const struct column_choices *choices) {
     struct header header;
     if (!choices || (!choices->layout && !choices->layouts)) return true;
-    header_of_table(&header, table);
+    for (header.count = 0; header.count < table->count;) header_add(&header, table->columns[header.count].name);
     table->layout = choices->layout;
-    if (!table->layout && !best_find(table, &header, choices)) return false;
+    if (!table->layout && !best_find(&table->layout, false, &header, choices, table->reason)) return false;
+    /* A layout about victims counts if it is closer. */
+    const struct table_layout *rival = NULL;
+    if (!choices->layout && !table->own_records && !best_find(&rival, true, &header, choices, table->reason)) return false;
+    if (rival && (!table->layout || rank_of(rival, &header, choices->file) > rank_of(table->layout, &header, choices->file)))
+        table->layout = rival;
     const struct table_layout *layout = table->layout;
     if (!layout) return true;
     for (struct table_column *column = table->columns; column < table->columns + table->count; column++) {
-        if (restricts(column->column.use) && !column->nested) continue;
+        if (column_restricts(column->column.use) && !column->nested) continue;
         column->column = (struct column){.use = COLUMN_LEFT_OUT};
         column->by = TABLE_BY_LAYOUT;
     }
-    for (const struct layout_column *said = layout->columns; said < layout->columns + layout->count; said++) {
+    for (const struct layout_column *said = layout->columns; !layout->victims && said < layout->columns + layout->count; said++) {
         const size_t at = header_find(&header, said->key);
         /* JSON omits the members that no row has today. */
         if (at == header.count && (table->json || !choices->layout || said->column.use == COLUMN_LEFT_OUT)) continue;
-        if (at == header.count) {
-            snprintf(table->reason, sizeof table->reason,
-                     "the table has no column \"%.80s\", which the layout \"%s\" reads: correct the layout, or use another",
-                     said->key, layout->name);
-            return false;
-        }
+        if (at == header.count) return lacks(table->reason, layout, said);
         const enum scheme_name scheme = table->columns[at].nested ? SCHEME_NAME_NONE : scheme_name_of(table->columns[at].name);
         if ((scheme == SCHEME_NAME_TLP || scheme == SCHEME_NAME_PAP) && said->column.use == COLUMN_LEFT_OUT && !said->always)
             continue;
         table->columns[at].column = said->column;
         table->columns[at].by = said->always ? TABLE_BY_OPERATOR : TABLE_BY_LAYOUT;
+    }
+    return true;
+}
+
+bool layout_words(const struct column_choices *choices, const struct bytes *names, size_t count, bool whole,
+                  const struct table_layout **layout, size_t *words, char reason[static TABLE_REASON_BYTES]) {
+    struct header header;
+    *layout = choices ? choices->layout : NULL;
+    for (size_t i = 0; i < count; i++) words[i] = AFFECTED_NO_WORD;
+    if (!choices || (!choices->layout && !(choices->layouts && (choices->layouts->count > 0 || choices->layouts->fault[0]))))
+        return true;
+    for (header.count = 0; header.count < count;) header_add(&header, names[header.count]);
+    if (!*layout && !best_find(layout, true, &header, choices, reason)) return false;
+    for (size_t i = 0; *layout && (*layout)->victims && i < count; i++) words[i] = AFFECTED_NONE;
+    for (size_t i = 0; *layout && i < (*layout)->count; i++) {
+        const struct layout_column *said = &(*layout)->columns[i];
+        const size_t at = header_find(&header, said->key);
+        if (!(*layout)->victims && said->column.use != COLUMN_VALUE) continue;
+        if (at < count) words[at] = said->word;
+        if (at == count && whole && choices->layout && said->word < AFFECTED_PARTS) return lacks(reason, *layout, said);
     }
     return true;
 }
@@ -298,25 +330,40 @@ static bool printable(struct bytes name) {
     return name.size < KEY_BYTES && pack_utf8_valid(name);
 }
 
-void layout_print(struct buf *out, const struct table *table, const struct column_choices *choices) {
-    const struct table_layout *earlier = table->layout;
+static void head_print(struct buf *out, const struct column_choices *choices, const struct table_layout *earlier, bool victims) {
     const enum date_order dates = choices->dates != DATE_ORDER_UNKNOWN ? choices->dates
                                   : earlier                            ? earlier->dates
                                                                        : DATE_ORDER_UNKNOWN;
-    struct header header;
-    header_of_table(&header, table);
-    buf_put_text(out, "version: 1\n");
+    buf_put_text(out, victims ? "version: 1\nabout: " VICTIMS "\n" : "version: 1\n");
     if (earlier && earlier->files) text_put(out, "files: ", bytes_of_text(earlier->files), "\n");
     if (choices->rows.size > 0) text_put(out, "rows: ", choices->rows, "\n");
     if (dates != DATE_ORDER_UNKNOWN) buf_put_format(out, "dates: %s\n", dates == DATE_DAY_FIRST ? DAY_FIRST : MONTH_FIRST);
     buf_put_text(out, "columns:\n");
-    for (size_t i = 0; i < table->count; i++) {
-        const struct table_column *column = &table->columns[i];
-        char word[COLUMN_WORD_BYTES];
-        if (header.keys[i][0])
-            text_put(out, "  ", printable(column->name) ? column->name : bytes_of_text(header.keys[i]), ": ");
-        else
-            buf_put_format(out, "  %zu: ", i + 1);
-        buf_put_format(out, "%s%s\n", column_word(word, column->meant), column->by == TABLE_BY_OPERATOR ? ALWAYS : "");
-    }
+}
+
+static void column_print(struct buf *out, struct header *header, struct bytes name, const char *word, bool always) {
+    const char *key = header->keys[header->count];
+    header_add(header, name);
+    if (key[0])
+        text_put(out, "  ", printable(name) ? name : bytes_of_text(key), ": ");
+    else
+        buf_put_format(out, "  %zu: ", header->count);
+    buf_put_format(out, "%s%s\n", word, always ? ALWAYS : "");
+}
+
+void layout_words_print(struct buf *out, const struct column_choices *choices, const struct table_layout *earlier,
+                        const struct bytes *names, const size_t *words, size_t count) {
+    struct header header;
+    header.count = 0;
+    head_print(out, choices, earlier, true);
+    for (size_t i = 0; i < count; i++) column_print(out, &header, names[i], affected_word_text(words[i]), false);
+}
+
+void layout_print(struct buf *out, const struct table *table, const struct column_choices *choices) {
+    struct header header;
+    char word[COLUMN_WORD_BYTES];
+    header.count = 0;
+    head_print(out, choices, table->layout, false);
+    for (const struct table_column *column = table->columns; column < table->columns + table->count; column++)
+        column_print(out, &header, column->name, column_word(word, column->meant), column->by == TABLE_BY_OPERATOR);
 }

@@ -23,6 +23,7 @@
 struct layout_column {
     const char *key; /* its name as it is compared, or its number if it has no name of its own */
     struct column column;
+    size_t word; /* as affected_word gives it, for `notify` */
     bool always; /* it counts as the operator's choice, so that no check of single rows overrules it */
 };
 
@@ -31,6 +32,7 @@ struct table_layout {
     const char *files; /* a pattern of fnmatch(3), which decides among layouts with one header; null: there is none */
     struct bytes rows; /* as in struct column_choices */
     enum date_order dates;
+    bool victims; /* "about: victims": it is for `notify`, and `publish` blocks nothing of such a table */
     struct layout_column *columns;
     size_t count; /* at least 1 */
 };
@@ -65,6 +67,14 @@ bool layout_fits_row(const struct column_choices *choices, const struct csvrow *
 /* Gives the columns their meanings from the layout that is named, or that fits best; sets table->layout. False: several fit alike,
    or the table lacks a column of the named one; table->reason says so. */
 bool layout_apply(struct table *table, const struct column_choices *choices) MUST_USE;
+
+/* The same for `notify`: sets *layout, and gives each column its word, or AFFECTED_NO_WORD. Only a layout about victims is chosen
+   by its header. `whole` as in struct table_row. */
+bool layout_words(const struct column_choices *choices, const struct bytes *names, size_t count, bool whole,
+                  const struct table_layout **layout, size_t *words, char reason[static TABLE_REASON_BYTES]) MUST_USE;
+/* Writes the file of a layout about victims. */
+void layout_words_print(struct buf *out, const struct column_choices *choices, const struct table_layout *earlier,
+                        const struct bytes *names, const size_t *words, size_t count);
 
 /* Writes the file of a layout by which this table would be read as it is now. */
 void layout_print(struct buf *out, const struct table *table, const struct column_choices *choices);

@@ -13,9 +13,9 @@
 static const char certain[] = "|inactive|not for detection|widerrufen|inaktiv|révoqué|inactif|revocado|inactivo|";
 /* Words that mark a table's row as not being an indicator, but only if they stand in a column such as "status". "Offline" is not
    among them: feeds still want an offline server blocked. */
-static const char likely[] =
-    "|clean|safe|good|fp|trusted|expired|deprecated|deleted|disabled|retired|rejected|not active|allowed|abgelaufen|gelöscht|"
-    "bénin|benigno|";
+static const char likely[] = "|clean|safe|good|fp|trusted|expired|deprecated|deleted|disabled|retired|replaced|rejected|not "
+                             "active|allowed|abgelaufen|gelöscht|"
+                             "bénin|benigno|";
 static const char no[] = "|0|0 0|false|f|no|n|off|nein|falsch|non|faux|falso|não|nee|nie|";
 
 static bool among(const char *list, const char *folded) {

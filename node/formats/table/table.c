@@ -3,6 +3,7 @@
 #include "node/formats/text/fold.h"
 #include "node/formats/values/observable.h"
 #include "node/formats/table/layouts.h"
+#include "node/formats/table/row_sink.h"
 #include "node/formats/table/tablejudge.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/table/tablerows.h"
@@ -12,7 +13,9 @@
 #include <string.h>
 
 #define SAMPLE_ROWS 400
-#define NAMES_ROWS  40 /* the most rows (titles, prose, the header) that may precede a table's first row of values */
+#define HEAD_LINES  200 /* the same with comments */
+#define NOTES_MAX   3   /* the most remarks with a value, such as a contact, above the header */
+#define NAMES_ROWS  40  /* the most rows (titles, prose, the header) that may precede a table's first row of values */
 
 /* --- the delimiter --- */
 
@@ -95,8 +98,10 @@ static bool names_row(const struct csvrow *row, const struct tablerows *walk, st
         struct column column = column_of_name(cell);
         /* count the cell if it is a known column name; a status word such as "active" does not count, because it is as often data
            as a column name */
-        *known += column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS;
-        *values = *values || column.use == COLUMN_VALUE || column.use == COLUMN_PERSON;
+        const bool sinks = cells->sink && cells->sink->knows(cells->sink->context, cell);
+        if (cells->sink && cells->sink->plain) column.use = COLUMN_LEFT_OUT;
+        *known += sinks || (column.use != COLUMN_LEFT_OUT && column.use != COLUMN_STATUS);
+        *values = *values || sinks || column.use == COLUMN_VALUE || column.use == COLUMN_PERSON;
     }
     return !domains || (walk && names_despite_domains(walk, cells));
 }
@@ -140,13 +145,20 @@ static struct split split_find(struct bytes text, bool last, struct tablecells *
 
 /* --- the header row --- */
 
-static void names_take(struct table *table, const struct csvrow *row, uint64_t line, struct arena *arena) {
+static void names_copy(struct table *table, const struct csvrow *row, uint64_t line, struct arena *arena) {
     table->names_line = line;
     table->count = row->field_count;
     for (size_t i = 0; i < row->field_count; i++) {
         struct bytes name = csvrow_field(row, i);
         table->columns[i].name = name.size > 0 ? arena_copy(arena, name) : name;
     }
+}
+
+/* The current row is the header. */
+static void names_take(struct table *table, const struct tablerows *walk, struct arena *arena) {
+    names_copy(table, &walk->row, walk->line, arena);
+    table->first_at = walk->next;
+    table->first_line = walk->line + walk->row.lines;
 }
 
 /* Takes the column names from the comment line before the rows, if it has them, as in "# id,url". True if it does. */
@@ -160,7 +172,7 @@ static bool names_in_comment(struct table *table, const struct tablerows *walk, 
     (void)csvrow_read(&row, walk->names, true);
     tablerows_legible(&row);
     if (row.fault == CSVROW_GOOD && row.field_count == fields && names_row(&row, NULL, cells, &known, &values) && known > 0) {
-        names_take(table, &row, walk->names_line, arena);
+        names_copy(table, &row, walk->names_line, arena);
         taken = true;
     }
     csvrow_free(&row);
@@ -179,6 +191,26 @@ static size_t names_perhaps(const struct csvrow *row) {
     return filled;
 }
 
+/* Below a remark such as "Contact,cert@cert.example", finds a header that leaves no doubt. `walk` stands at the remark. */
+static bool names_below_remarks(struct table *table, const struct tablerows *from, size_t fields, struct tablecells *cells,
+                                struct arena *arena) {
+    struct tablerows walk;
+    bool found = false;
+    tablerows_begin(&walk, from->text, from->last, from->row.delimiter);
+    tablerows_from(&walk, from->at, from->line);
+    for (size_t notes = 0; !found && notes <= NOTES_MAX && tablerows_next(&walk) && walk.row.fault == CSVROW_GOOD; notes++) {
+        size_t filled = 0;
+        unsigned known;
+        bool values = false;
+        for (size_t i = 0; i < walk.row.field_count; i++) filled += csvrow_field(&walk.row, i).size > 0;
+        found = walk.row.field_count >= fields && names_row(&walk.row, NULL, cells, &known, &values) && known > 1 && values;
+        if (found) names_take(table, &walk, arena);
+        if (filled > 2) break;
+    }
+    tablerows_end(&walk);
+    return found;
+}
+
 /* Finds the header above the first values: the row with the most known names, or else the one that names the most columns. Titles
    and prose may surround it. */
 static void names_find(struct table *table, struct tablerows *walk, size_t fields, struct tablecells *cells, struct arena *arena) {
@@ -194,17 +226,17 @@ static void names_find(struct table *table, struct tablerows *walk, size_t field
         if (known <= most && (most > 0 || names_perhaps(row) <= named)) continue;
         most = known;
         named = names_perhaps(row);
-        names_take(table, row, walk->line, arena);
-        table->first_at = walk->next;
-        table->first_line = walk->line + row->lines;
+        names_take(table, walk, arena);
     }
     if (most > 0) return;
     bool commented = names_in_comment(table, walk, fields, cells, arena);
+    if (!commented && data && fields > 1 && names_below_remarks(table, walk, fields, cells, arena)) return;
     /* no comment names the columns, so keep the header row found earlier, although none of its names is a known one */
-    if (!commented && table->names_line > 0 && data) return;
+    if (!commented && table->names_line > 0 && data && !(cells->sink && cells->sink->plain)) return;
     table->first_at = walk->start;
     table->first_line = walk->start_line;
     if (!commented) {
+        memset(table->columns, 0, table->count * sizeof *table->columns);
         table->names_line = 0;
         table->count = fields;
     }
@@ -218,16 +250,38 @@ static bool fail(struct table *table, uint64_t line, const char *reason) {
     return false;
 }
 
-/* Starts `walk`, and moves it to a header that a layout fits. False: there is none, and `walk` has ended. */
+/* Is the row the header of a known format? *data: it has a number, so the header would be above it. */
+static bool format_fits_row(const struct tablerows *walk, const char *file, bool *data) {
+    struct affected_header header;
+    const struct csvrow *row = &walk->row;
+    header.count = 0;
+    for (size_t i = 0; row->fault == CSVROW_GOOD && row->field_count > 2 && i < row->field_count; i++) {
+        const struct bytes name = csvrow_field(row, i);
+        if (name.size > 0 && name.data[0] >= '0' && name.data[0] <= '9') {
+            *data = !walk->comment;
+            return false;
+        }
+        affected_header_add(&header, name);
+    }
+    return header.count > 0 && affected_format(&header, file);
+}
+
+/* Starts `walk`, and moves it to a header that a layout or a known format fits. False: there is none, and `walk` has ended. */
 static bool header_fitted(struct tablerows *walk, struct bytes text, bool last, const struct column_choices *choices) {
     char delimiters[] = ",;\t|";
-    if (!choices || (!choices->layout && !(choices->layouts && choices->layouts->count > 0))) return false;
     const size_t skipped = separator_line(text, delimiters);
     for (size_t i = 0; i < (skipped > 0 ? 1 : sizeof delimiters - 1); i++) {
+        bool data = false;
         tablerows_begin(walk, text, last, delimiters[i]);
         tablerows_from(walk, skipped, skipped > 0 ? 2 : 1);
-        for (size_t rows = 0; rows < NAMES_ROWS && tablerows_next(walk); rows++)
-            if (layout_fits_row(choices, &walk->row)) return true;
+        walk->comments = true;
+        for (size_t rows = 0; rows < NAMES_ROWS && tablerows_next(walk); rows += !walk->comment) {
+            if ((choices && !walk->comment && layout_fits_row(choices, &walk->row)) ||
+                (!data && walk->line <= HEAD_LINES && format_fits_row(walk, choices ? choices->file : NULL, &data))) {
+                walk->comments = false;
+                return true;
+            }
+        }
         tablerows_end(walk);
     }
     return false;
@@ -247,7 +301,7 @@ static void form_find(struct table *table, struct tablerows *walk, struct table_
         if (sample.named) tablerows_begin(walk, sample.text, sample.last, ',');
         table->delimiter = walk->row.delimiter;
         if ((!sample.named || tablerows_next(walk)) && walk->row.fault == CSVROW_GOOD)
-            names_take(table, &walk->row, walk->line, arena);
+            names_copy(table, &walk->row, walk->line, arena);
         table->first_at = walk->next;
         table->first_line = walk->line + walk->row.lines;
         return;
@@ -269,6 +323,7 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
     if (sample.text.size == 0) sample.text = bytes_of_text(""); /* no offset may be added to a null pointer */
     table->json = sample.json;
     table->own_records = sample.own_records;
+    cells->sink = choices ? choices->sink : NULL;
     form_find(table, &walk, sample, cells, choices, arena);
     tablerows_from(&walk, table->first_at, table->first_line);
     for (size_t i = 0; i < table->count; i++) {
@@ -276,9 +331,9 @@ bool table_learn(struct table *table, struct table_sample sample, const struct c
         column->nested = sample.json && i >= sample.nested_from;
         column->column = column->nested ? column_of_path(column->name) : column_of_name(column->name);
     }
-    for (size_t i = 0; i < SAMPLE_ROWS && tablerows_next(&walk); i++) tablecells_add(cells, table, &walk.row);
+    for (size_t i = 0; !cells->sink && i < SAMPLE_ROWS && tablerows_next(&walk); i++) tablecells_add(cells, table, &walk.row);
     tablerows_end(&walk);
-    bool good = tablejudge_columns(cells, table, choices, sample.named_only);
+    const bool good = cells->sink || tablejudge_columns(cells, table, choices);
     tablecells_free(cells);
     return good;
 }
@@ -363,7 +418,7 @@ static void option_add(char out[static TABLE_OPTION_BYTES], const struct table *
         snprintf(out + used, TABLE_OPTION_BYTES - used, "%s--column \"%s=%s\"", used > 0 ? " " : "", name, word);
 }
 
-const char *table_option(char out[static TABLE_OPTION_BYTES], const struct table *table, size_t index, unsigned kinds) {
+const char *table_option_alone(char out[static TABLE_OPTION_BYTES], const struct table *table, size_t index, unsigned kinds) {
     const enum tlsprint print = tlsprint_named(table->columns[index].name);
     char word[COLUMN_WORD_BYTES];
     if (kinds & KINDS_ADDRESS) kinds |= KINDS_ADDRESS;
@@ -371,6 +426,12 @@ const char *table_option(char out[static TABLE_OPTION_BYTES], const struct table
     if (kinds == KINDS_HASH && print != TLSPRINT_NONE && print != TLSPRINT_OTHER) kinds = KINDS_PRINT(print);
     out[0] = 0;
     option_add(out, table, index, column_word(word, (struct column){.use = COLUMN_VALUE, .kinds = kinds ? kinds : KINDS_ANY}));
+    return out;
+}
+
+const char *table_option(char out[static TABLE_OPTION_BYTES], const struct table *table, size_t index, unsigned kinds) {
+    char word[COLUMN_WORD_BYTES];
+    (void)table_option_alone(out, table, index, kinds);
     /* Cells choose a column only while nothing else does. */
     for (size_t i = 0; i < table->count; i++)
         if (table->columns[i].column.use == COLUMN_VALUE && table->columns[i].by == TABLE_BY_CELLS)

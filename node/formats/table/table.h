@@ -11,14 +11,15 @@
 #define TABLE_SAMPLE_BYTES (64 * 1024)
 #define TABLE_REASON_BYTES 256
 
-/* What determined a column's meaning: its name, its cells, the operator's choice, or a layout. */
-enum table_by { TABLE_BY_NAME, TABLE_BY_CELLS, TABLE_BY_OPERATOR, TABLE_BY_LAYOUT };
+/* What determined a column's meaning: its name, its cells, the operator's choice, a layout, or a known format. */
+enum table_by { TABLE_BY_NAME, TABLE_BY_CELLS, TABLE_BY_OPERATOR, TABLE_BY_LAYOUT, TABLE_BY_FORMAT };
 
 struct table_column {
     struct bytes name; /* the column's name in the header; empty: it has none. Valid as long as the arena */
     struct column column;
     struct column meant; /* what a layout would say: the same, before a title or the want of --personal has changed it */
     enum table_by by;
+    unsigned rank;       /* among the columns of a known format: of two with the same kinds, the first filled one counts */
     unsigned kinds;      /* of the values among its sampled cells */
     bool labelled;       /* it is nested and has markings, which count without a column */
     bool nested, holder; /* a member of JSON inside another; a member that only has such members */
@@ -49,6 +50,7 @@ struct table {
     struct affected_fit fit;           /* what it is as a report about affected hosts */
     bool own_records;                  /* it stays with this agency, so it may have victims */
     bool victims;                      /* it has nothing else, so no row is published */
+    bool kept;                         /* it is read by a guess, as it was before (events.h) */
     bool json;                         /* the rows are JSON objects */
     bool refused;                      /* it cannot be read, and its columns are shown only to be corrected */
     bool unclear;                      /* an ambiguous table: the operator must say how to read it */
@@ -63,7 +65,6 @@ struct table_sample {
     bool named; /* the delimiter is known to be a comma, and the first row to be the header */
     /* Of JSON rows: */
     size_t nested_from; /* the first nested column; all after it are nested too */
-    bool named_only;    /* as in tablejudge_columns */
     bool json;
     bool own_records; /* as in struct intake_options */
 };
@@ -79,7 +80,7 @@ bool table_likely(struct bytes text, bool last);
 /* True if a header that names a column of values is followed by rows of the same width. */
 bool table_named(struct bytes text, bool last);
 
-/* True if the text has a header that a layout fits. `choices` may be null. */
+/* True if the text has a header that a layout or a known format fits. `choices` may be null. */
 bool table_fitted(struct bytes text, bool last, const struct column_choices *choices);
 
 /* A column's name for a message, or its number. Returns `out`. */
@@ -88,5 +89,7 @@ const char *table_column_name(char out[static TABLE_NAME_BYTES], const struct ta
 /* The options that take a column with values of these kinds, besides those that are taken now. Returns `out`. */
 #define TABLE_OPTION_BYTES 160
 const char *table_option(char out[static TABLE_OPTION_BYTES], const struct table *table, size_t index, unsigned kinds);
+/* The option for this column alone. */
+const char *table_option_alone(char out[static TABLE_OPTION_BYTES], const struct table *table, size_t index, unsigned kinds);
 
 #endif

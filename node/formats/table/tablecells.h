@@ -35,6 +35,7 @@ struct tablecells_column {
 
 struct tablecells {
     struct arena arena;
+    const struct row_reader *sink; /* whose names count as known ones too; may be null */
     unsigned rows;
     struct tablecells_column columns[CSV_COLUMNS_MAX];
     struct reading readings[READING_NETWORKS_MAX]; /* scratch space for the values parsed from one cell */

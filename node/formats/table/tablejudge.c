@@ -3,6 +3,7 @@
 #include "node/formats/markings/scheme.h"
 #include "node/formats/table/column_names.h"
 #include "node/formats/table/csvseen.h"
+#include "node/formats/table/events.h"
 #include "node/formats/table/layouts.h"
 #include "node/formats/table/victims.h"
 #include "node/formats/text/advice.h"
@@ -80,7 +81,7 @@ static bool choices_apply(struct judging *judging, const struct column_choices *
 
 /* A nested member that is left out by its name is not looked at again. */
 static bool settled(const struct table_column *column) {
-    return column->by == TABLE_BY_OPERATOR || column->by == TABLE_BY_LAYOUT || column->victims ||
+    return column->by == TABLE_BY_OPERATOR || column->by == TABLE_BY_LAYOUT || column->by == TABLE_BY_FORMAT || column->victims ||
            (column->nested && column->column.use == COLUMN_LEFT_OUT);
 }
 
@@ -200,33 +201,6 @@ static bool generics_settle(struct judging *judging) {
             return fail_two(table, first, i, "the values");
     }
     return true;
-}
-
-/* Of a connection's two sides, only the operator knows which is the attacker's. Naming one leaves the other out. */
-static bool sides_settle(struct table *table) {
-    static const char *const sides[2][3] = {{"src", "source", NULL}, {"dst", "dest", NULL}};
-    size_t open[2] = {SIZE_MAX, SIZE_MAX};
-    bool named[2] = {false, false};
-    char names[2][TABLE_NAME_BYTES];
-    for (size_t i = 0; i < 2 * table->count; i++) {
-        const struct table_column *column = &table->columns[i / 2];
-        named[i % 2] |= column->column.use == COLUMN_VALUE && settled(column) && begins(column->name, sides[i % 2]);
-    }
-    for (size_t i = 0; i < 2 * table->count; i++) {
-        struct table_column *column = &table->columns[i / 2];
-        if (!free_to_judge(column, COLUMN_VALUE) || !begins(column->name, sides[i % 2])) continue;
-        if (named[1 - i % 2])
-            leave_out(column, "it is the other side of the connection");
-        else
-            open[i % 2] = i / 2;
-    }
-    if (open[0] == SIZE_MAX || open[1] == SIZE_MAX) return true;
-    table->unclear = true;
-    snprintf(table->reason, sizeof table->reason,
-             ADVISED("the columns \"%.32s\" and \"%.32s\" could both hold the values, and one side is not the attacker's",
-                     ": name the attacker's with --column NAME=value. For victims, see `comity notify`"),
-             table_column_name(names[0], table, open[0]), table_column_name(names[1], table, open[1]));
-    return false;
 }
 
 /* Decides whether the columns whose names suggest indicator values really hold such values. If only one word of a column's name
@@ -424,7 +398,7 @@ static void dates_settle(struct judging *judging, const struct column_choices *c
     bool dated = false;
     for (size_t i = 0; i < table->count; i++)
         dated = dated || (!table->columns[i].nested && cells->rows > 0 && cells->columns[i].dates >= cells->rows);
-    for (size_t i = 0; dated && i < table->count; i++)
+    for (size_t i = 0; dated && !table->fit.known && i < table->count; i++)
         table->columns[i].some_dates =
             cells->columns[i].dates == cells->columns[i].filled && cells->columns[i].filled < cells->rows;
     if (table->layout) table->dates = table->layout->dates;
@@ -498,27 +472,29 @@ static bool fail_none(struct judging *judging) {
     return false;
 }
 
-static bool all_settle(struct judging *judging, const struct column_choices *choices, bool named_only) {
+static bool all_settle(struct judging *judging, const struct column_choices *choices) {
     if (!layout_apply(judging->table, choices) || !choices_apply(judging, choices)) return false;
     if (!judging->table->own_records) victims_settle(judging->table, judging->cells, choices ? choices->file : NULL);
     if (!nested_settle(judging)) return false;
     types_settle(judging);
     persons_settle(judging);
-    if (!generics_settle(judging) || !sides_settle(judging->table)) return false;
+    if (!generics_settle(judging)) return false;
     named_settle(judging);
-    if (!named_only) cells_settle(judging);
+    /* JSON names its members, so the look of one counts only if the operator has said that these are the rows. */
+    if (!judging->table->json || (choices && choices->rows.size > 0)) cells_settle(judging);
     paths_settle(judging);
+    if (!events_settle(judging->table, judging->cells, choices && choices->kept)) return false;
     labels_settle(judging);
     if (!singles_settle(judging)) return false;
     dates_settle(judging, choices);
     return !delimiter_unclear(judging, choices);
 }
 
-bool tablejudge_columns(struct tablecells *cells, struct table *table, const struct column_choices *choices, bool named_only) {
+bool tablejudge_columns(struct tablecells *cells, struct table *table, const struct column_choices *choices) {
     struct judging judging = {cells, table};
     bool values = false;
     table->fault_line = table->names_line ? table->names_line : table->first_line;
-    const bool settles = all_settle(&judging, choices, named_only);
+    const bool settles = all_settle(&judging, choices);
     for (size_t i = 0; i < table->count; i++) {
         struct table_column *column = &table->columns[i];
         const struct tablecells_column *seen = &cells->columns[i];
@@ -538,7 +514,7 @@ bool tablejudge_columns(struct tablecells *cells, struct table *table, const str
         column->emails = seen->kinds[OBSERVABLE_EMAIL] * 2 > seen->filled;
         table->texts = table->texts || (column->column.use != COLUMN_VALUE && seen->numbers < seen->filled);
     }
-    table->victims &= !values;
+    table->victims = (table->victims || table->fit.known) && !values;
     csvseen_settle(table, cells);
     return settles && (values || table->victims || fail_none(&judging));
 }
@@ -546,7 +522,7 @@ bool tablejudge_columns(struct tablecells *cells, struct table *table, const str
 bool tablejudge_evident(const struct table *table) {
     for (size_t i = 0; i < table->count; i++)
         if ((table->columns[i].column.use == COLUMN_VALUE || table->columns[i].column.use == COLUMN_PERSON) &&
-            table->columns[i].by == TABLE_BY_NAME)
+            (table->columns[i].by == TABLE_BY_NAME || table->columns[i].by == TABLE_BY_FORMAT))
             return true;
     return table->victims || table->texts || table->delimiter != '\t';
 }

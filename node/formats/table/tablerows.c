@@ -11,6 +11,7 @@ void tablerows_begin(struct tablerows *rows, struct bytes text, bool last, char 
     csvrow_init(&rows->row, delimiter);
     rows->text = text;
     rows->last = last;
+    rows->comments = rows->comment = false;
     rows->names = bytes_of(NULL, 0);
     rows->names_line = 0;
     tablerows_from(rows, 0, 1);
@@ -36,7 +37,7 @@ static bool marking_row(struct bytes text, char delimiter) {
 bool tablerows_comment(struct bytes text, char delimiter) {
     if (text.size == 0) return false;
     if (marking_row(text, delimiter)) return true;
-    return text.data[0] == '#' || (delimiter == ';' && text.size > 1 && text.data[0] == ';' && text.data[1] == ' ');
+    return text.data[0] == '#' || (text.size > 1 && text.data[0] == ';' && text.data[1] == ' ');
 }
 
 /* Strips the comment sign from a header such as "# id,url" or "#fields<TAB>indicator". In "#,url" the sign itself is a column
@@ -45,7 +46,8 @@ static struct bytes uncommented(struct bytes text) {
     static const char fields[] = "#fields\t";
     size_t size = sizeof fields - 1;
     if (text.size > size && memcmp(text.data, fields, size) == 0) return bytes_of(text.data + size, text.size - size);
-    while (text.size > 0 && (text.data[0] == '#' || text.data[0] == ' ')) text = bytes_of(text.data + 1, text.size - 1);
+    while (text.size > 0 && (text.data[0] == '#' || text.data[0] == ';' || text.data[0] == ' '))
+        text = bytes_of(text.data + 1, text.size - 1);
     while (text.size > 0 && (text.data[text.size - 1] == '\r' || text.data[text.size - 1] == ' ')) text.size--;
     return text;
 }
@@ -67,7 +69,8 @@ bool tablerows_next(struct tablerows *rows) {
         rows->line += rows->row.lines;
         struct bytes rest = bytes_of(rows->text.data + rows->at, rows->text.size - rows->at);
         if (rest.size == 0) return false;
-        if (tablerows_comment(rest, rows->row.delimiter)) {
+        rows->comment = tablerows_comment(rest, rows->row.delimiter);
+        if (rows->comment) {
             const uint8_t *newline = memchr(rest.data, '\n', rest.size);
             size_t size = newline ? (size_t)(newline - rest.data) : rest.size;
             struct bytes names = uncommented(bytes_of(rest.data, size));
@@ -76,6 +79,7 @@ bool tablerows_next(struct tablerows *rows) {
                 rows->names_line = rows->line;
             }
             rows->next = rows->at + size + (newline != NULL);
+            if (rows->comments && names.size > 0 && csvrow_read(&rows->row, names, true) > 0) return true;
             rows->row.lines = 1;
             continue;
         }

@@ -2,6 +2,7 @@
 
 #include "node/base/fields.h"
 #include "node/formats/stix/roles.h"
+#include "node/formats/table/layouts.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
 #include "node/formats/text/fold.h"
@@ -43,37 +44,47 @@ static void withhold(struct table_column *column) {
     column->victims = column->told = true;
 }
 
-static bool is_destination(const char *key) {
-    return strncmp(key, "dest", 4) == 0 || strncmp(key, "dst", 3) == 0 || strcmp(key, "dip") == 0 || strcmp(key, "adip") == 0;
-}
-
 static bool has_values(const struct tablecells_column *seen) {
     unsigned count = 0;
     for (int kind = 1; kind < OBSERVABLE_TEXT; kind++) count += seen->kinds[kind];
     return count * 2 > seen->filled;
 }
 
-static void column_settle(struct table *table, size_t field, const char *key, const struct tablecells_column *seen) {
-    struct table_column *column = &table->columns[field];
+static bool disregarded(const struct table_column *column) {
+    return column->by == TABLE_BY_OPERATOR && column->column.use == COLUMN_LEFT_OUT;
+}
+
+static void column_settle(struct table *table, struct table_column *column, const struct tablecells_column *seen) {
+    if (has_values(seen) && column->column.use == COLUMN_LEFT_OUT && has_word(VICTIM_WORDS, column->name)) withhold(column);
+    column->tells = !has_values(seen) && !disregarded(column) &&
+                    (table->names_line == 0 || roles_column(column->name) || has_word(TELLING_WORDS, column->name) ||
+                     has_word(VICTIM_WORDS, column->name));
+}
+
+/* The format's markings and types hold under a layout too. */
+static void format_settle(struct table *table, const struct affected_header *header) {
     const struct affected_fields *types = &table->fit.parts[AFFECTED_TYPE];
-    const bool hashes = column->column.kinds != 0 && !(column->column.kinds & ~KINDS_HASH);
-    bool tells = false;
-    switch (table->fit.rows) {
-    case AFFECTED_ALL: withhold(column); break;
-    case AFFECTED_BESIDE_URL:
-        if (strcmp(key, "url") != 0 && !hashes) withhold(column);
-        break;
-    case AFFECTED_UNLESS_HOSTILE:
-        if (is_destination(key)) withhold(column);
-        tells = types->count > 0 && types->list[0] == field;
-        break;
-    case AFFECTED_IF_SAID:
-        if (has_values(seen) && column->column.use == COLUMN_LEFT_OUT && has_word(VICTIM_WORDS, column->name)) withhold(column);
-        tells = !has_values(seen) && (table->names_line == 0 || roles_column(column->name) ||
-                                      has_word(TELLING_WORDS, column->name) || has_word(VICTIM_WORDS, column->name));
-        break;
+    const bool blocks = types->count > 0 || table->fit.hostile.size > 0;
+    struct affected_walk walk = {0};
+    struct column kind;
+    size_t field;
+    for (struct table_column *column = table->columns; column < table->columns + table->count; column++) {
+        if (chosen(column) || (column_restricts(column->column.use) && !column->nested)) continue;
+        column->column = (struct column){.use = COLUMN_LEFT_OUT};
+        column->by = TABLE_BY_FORMAT;
     }
-    if (tells && !(column->by == TABLE_BY_OPERATOR && column->column.use == COLUMN_LEFT_OUT)) column->tells = true;
+    for (unsigned rank = 0; affected_next(&table->fit, header, &walk, &field) && column_of_word(walk.word, &kind); rank++) {
+        struct table_column *column = &table->columns[field];
+        if (column->by == TABLE_BY_OPERATOR || (chosen(column) && kind.use != COLUMN_MARKING)) continue;
+        if (kind.use == COLUMN_VALUE && !blocks) continue;
+        column->column = kind;
+        column->by = TABLE_BY_FORMAT;
+        column->rank = rank;
+    }
+    for (size_t i = 0; i < table->count; i++)
+        if (table->columns[i].by == TABLE_BY_FORMAT && table->columns[i].column.use == COLUMN_LEFT_OUT)
+            table->columns[i].told = true;
+    for (size_t i = 0; i < types->count; i++) table->columns[types->list[i]].tells = !disregarded(&table->columns[types->list[i]]);
 }
 
 void victims_settle(struct table *table, const struct tablecells *cells, const char *file) {
@@ -81,7 +92,11 @@ void victims_settle(struct table *table, const struct tablecells *cells, const c
     header.count = 0;
     for (size_t i = 0; i < table->count; i++) affected_header_add(&header, table->columns[i].name);
     affected_fit(&table->fit, &header, file);
-    for (size_t i = 0; i < table->count; i++) column_settle(table, i, header.keys[i], &cells->columns[i]);
+    if (table->fit.known) format_settle(table, &header);
+    for (size_t i = 0; i < table->count; i++) {
+        if (!table->fit.known) column_settle(table, &table->columns[i], &cells->columns[i]);
+        if (table->layout && table->layout->victims) withhold(&table->columns[i]);
+    }
 }
 
 /* --- rows --- */
@@ -123,25 +138,69 @@ static bool cell_says_victim(struct bytes cell) {
     return says;
 }
 
-size_t victims_row(const struct table *table, const struct csvrow *row) {
+static bool filled_of(const struct table *table, const struct csvrow *row, unsigned kinds) {
+    for (size_t i = 0; i < table->count; i++)
+        if ((table->columns[i].column.kinds & kinds) && !tablecells_empty(csvrow_field(row, i))) return true;
+    return false;
+}
+
+/* Reads "url|domain|ip,hash". */
+static unsigned hostile_kinds(const struct table *table, const struct csvrow *row, struct bytes hostile) {
+    unsigned kinds = 0;
+    while (hostile.size > 0) {
+        struct column column = {0};
+        for (struct bytes words = fields_split(&hostile, ','); words.size > 0 && !filled_of(table, row, column.kinds);)
+            (void)column_of_word(fields_split(&words, '|'), &column);
+        kinds |= column.kinds;
+    }
+    return kinds;
+}
+
+static size_t format_row(const struct table *table, const struct csvrow *row, unsigned *kinds) {
+    const struct affected_fields *types = &table->fit.parts[AFFECTED_TYPE];
+    struct bytes hostile = table->fit.hostile;
+    size_t first = table->count;
+    for (const size_t *field = types->list; field < types->list + types->count; field++) {
+        const struct bytes cell = csvrow_field(row, *field);
+        if (!table->columns[*field].tells) continue;
+        if (first == table->count) first = *field;
+        const struct affected_said said = affected_said(&table->fit, cell);
+        if (cell.size > 0 && !said.open && said.hostile.size == 0) return *field;
+        if (hostile.size == 0) hostile = said.hostile;
+    }
+    if (hostile.size > 0) *kinds = hostile_kinds(table, row, hostile);
+    return hostile.size > 0 ? table->count : first;
+}
+
+size_t victims_row(const struct table *table, const struct csvrow *row, unsigned *hostile) {
+    *hostile = KINDS_ANY;
+    if (table->fit.known) return format_row(table, row, hostile);
     for (size_t i = 0; i < table->count; i++) {
         if (!table->columns[i].tells) continue;
         const struct bytes cell = csvrow_field(row, i);
-        if (table->fit.rows == AFFECTED_IF_SAID) {
-            if (cell_says_victim(cell) || flags_victim(&table->columns[i], cell)) return i;
-            continue;
-        }
-        const struct affected_said said = affected_said(&table->fit, cell);
-        if (said.type && !said.hostile) return i;
+        if (cell_says_victim(cell) || flags_victim(&table->columns[i], cell)) return i;
     }
     return table->count;
+}
+
+bool victims_spares(const struct table *table, const struct csvrow *row, size_t field, unsigned hostile) {
+    const struct table_column *column = &table->columns[field];
+    /* A layout says which columns have values, and the row's type still says which of them to block. */
+    if (!table->fit.known || column->by == TABLE_BY_OPERATOR) return false;
+    if (!(column->column.kinds & hostile)) return true;
+    for (size_t i = 0; column->by == TABLE_BY_FORMAT && i < table->count; i++) {
+        const struct table_column *other = &table->columns[i];
+        if (other->column.kinds == column->column.kinds && (other->by != TABLE_BY_FORMAT || other->rank < column->rank) &&
+            !tablecells_empty(csvrow_field(row, i)))
+            return true;
+    }
+    return false;
 }
 
 /* Where a column's name is unknown, the operator has to name it to publish any row, and so says nothing about victims by that. */
 bool victims_meant(const struct table *table, size_t field) {
     const struct table_column *column = &table->columns[field];
-    return column->by == TABLE_BY_OPERATOR &&
-           (table->fit.rows != AFFECTED_IF_SAID || column_of_name(column->name).use == COLUMN_VALUE);
+    return column->by == TABLE_BY_OPERATOR && (table->fit.known || column_of_name(column->name).use == COLUMN_VALUE);
 }
 
 /* --- what the operator hears --- */
@@ -158,8 +217,9 @@ bool victims_placed(const struct intake_place *place) { return place->sound == s
 
 void victims_reason(char out[static TABLE_REASON_BYTES], const struct table *table, size_t field) {
     char name[TABLE_NAME_BYTES];
-    snprintf(out, TABLE_REASON_BYTES, ADVISED("the column \"%s\" says that this row is about a victim", ": see `comity notify`"),
-             table_column_name(name, table, field));
+    snprintf(out, TABLE_REASON_BYTES, ADVISED("the column \"%s\" %s", ": see `comity notify`"),
+             table_column_name(name, table, field),
+             table->fit.known ? "has no type that is known to be an attacker's" : "says that this row is about a victim");
 }
 
 void victims_leave_out(const struct table *table, const struct intake_options *options, struct intake_place place, bool first) {
@@ -171,7 +231,6 @@ void victims_leave_out(const struct table *table, const struct intake_options *o
     snprintf(reason, sizeof reason,
              ADVISED("this is a report about victims%s%s%s, so none of its rows is published",
                      ": " NOTIFY ". If a column has attackers, --column NAME=value takes it"),
-             table->fit.rows == AFFECTED_ALL ? " (" : "", table->fit.rows == AFFECTED_ALL ? table->fit.source : "",
-             table->fit.rows == AFFECTED_ALL ? ")" : "");
+             table->fit.known ? " (" : "", table->fit.known ? table->fit.source : "", table->fit.known ? ")" : "");
     options->refuse(options->context, &place, NULL, reason);
 }

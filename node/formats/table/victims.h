@@ -1,8 +1,7 @@
 /* victims: what a table says about victims, so that `publish` blocks none of them. Pure.
 
-   A sinkhole's report has the columns src_ip and dst_ip: an infected host, and the sensor. Neither attacks anybody. So the reports
-   that affected_layouts.h knows give only the columns that the operator names. In IntelMQ's and n6's events the type says of each
-   row whether its host is a victim, and in any other table a cell such as "victim" in a column such as "role". */
+   A known format (affected_layouts.h) says for each type of row which of its fields are hostile, and an unknown type has none. In
+   any other table a cell such as "victim" in a column such as "role" says that its row is about a victim. */
 #ifndef NODE_VICTIMS_H
 #define NODE_VICTIMS_H
 
@@ -11,11 +10,14 @@
 
 struct tablecells;
 
-/* Leaves out the columns that have victims. Call it once the operator's choices are applied, and before any other judgement. */
+/* Gives a known format's columns their meanings, and leaves out those that have victims. Call it once the operator's choices are applied, and before any other judgement. */
 void victims_settle(struct table *table, const struct tablecells *cells, const char *file);
 
-/* The column that says that this row is about a victim; table->count: none does. */
-size_t victims_row(const struct table *table, const struct csvrow *row);
+/* The column that says that this row is about a victim; table->count: none does. Then *hostile has the kinds of values that a known
+   format blocks of it. */
+size_t victims_row(const struct table *table, const struct csvrow *row, unsigned *hostile);
+/* Does the row's type spare this cell of a column of values, as it does the host of a phishing page? */
+bool victims_spares(const struct table *table, const struct csvrow *row, size_t field, unsigned hostile);
 /* Is this column of values published even from such a row, because the operator means that? */
 bool victims_meant(const struct table *table, size_t field);
 

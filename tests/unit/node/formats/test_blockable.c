@@ -204,6 +204,8 @@ static void test_conjunctions(void **state) {
         {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = 'a.exe']"), 1},
         {PATTERN("[file:name = 'a.exe' AND file:size = 7 AND file:hashes.MD5 = '" MD5 "']"), 1},
         {PATTERN("[file:name = 'a.exe' AND file:size = 7]"), 0},
+        {PATTERN("[file:x_remark = 'dropper' AND file:mime_type = 'text/plain' AND file:hashes.MD5 = '" MD5 "']"), 1},
+        {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:x_fullpath = '/tmp/a']"), 0},
         {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name != 'a.exe']"), 0},
         {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:name = '/tmp/a.exe']"), 0},
         {PATTERN("[file:hashes.MD5 = '" MD5 "' AND file:parent_directory_ref.path = '/tmp']"), 0},

@@ -220,7 +220,7 @@ static void test_unclear(void **state) {
     static const char two[] = "src_ip,dst_ip\n192.0.2.67,198.51.100.67\n";
     taking_run_text(&taking, two);
     assert_int_equal(taking.error, ERR_SYNTAX);
-    assert_true(taking_refused(&taking, "\"src_ip\" and \"dst_ip\"") && taking_refused(&taking, "--column"));
+    assert_true(taking_refused(&taking, "do not say if \"src_ip\" is hostile") && taking_refused(&taking, "--column"));
     /* a choice that gives this column no kind of value */
     choices.list[choices.count++] = (struct column_choice){.name = bytes_of_text("SRC_IP")};
     taking_run_text(&taking, two);

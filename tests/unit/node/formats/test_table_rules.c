@@ -204,6 +204,12 @@ static void test_names_and_readmes(void **state) {
                  {"tlp/red-team.txt", TLP_NONE},
                  {"tlp-redirects.txt", TLP_NONE},
                  {"atlp-red.txt", TLP_NONE},
+                 {"Liste TLP-Rot.csv", TLP_RED},
+                 {"tlp_ambre_strict.csv", TLP_AMBER_STRICT},
+                 {"week3_TLP_G.csv", TLP_GREEN},
+                 {"AMBER_week3.csv", TLP_AMBER},
+                 {"RED-TEAM.csv", TLP_NONE},
+                 {"amber_week3.csv", TLP_NONE},
                  {"tlp-clear_tlp-green_tlp-amber_tlp-red.txt", TLP_NONE}},
       readmes[] = {{"# TLP:AMBER\rThis week.", TLP_AMBER},
                    {"Keep this file at TLP:RED.", TLP_RED},
@@ -290,9 +296,11 @@ static void test_nested_members_are_columns(void **state) {
     choose("address.ip", "ip");
     assert_rows(first, second, "http://one.example/a GREEN; 45.9.1.1 GREEN; 45.9.1.2 GREEN; http://two.example/a GREEN; ");
     choices.count = 0;
-    /* Without values of their own, rows give those of their one member that names some. */
-    assert_rows("{'feed':{'url':'https://feed.example/'},'source':{'ip':'45.9.1.1','port':80},'victim':{'ip':'45.9.9.9'}}",
-                "{'source':{'fqdn':'two.example'}}", "45.9.1.1 GREEN; two.example GREEN; ");
+    /* Without values of their own, rows give those of a member only if it calls them hostile. */
+    assert_rows("{'feed':{'url':'https://feed.example/'},'c2':{'ip':'45.9.1.1','port':80},'victim':{'ip':'45.9.9.9'}}",
+                "{'c2':{'fqdn':'two.example'}}", "45.9.1.1 GREEN; two.example GREEN; ");
+    assert_rows("{'peer':{'ip':'45.9.1.1'}}", "{'peer':{'fqdn':'two.example'}}", "");
+    assert_true(taking_refused(&taking, "--column \"peer.ip=ip\""));
     assert_rows("{'threat':{'indicator':{'type':'url','url':{'full':'http://one.example/a'},'marking':{'tlp':'AMBER'}}}}",
                 "{'threat':{'indicator':{'type':'ipv4-addr','ip':'45.9.1.1'}}}", "http://one.example/a AMBER; 45.9.1.1 GREEN; ");
     assert_rows("{'type':'domain','value':'one.example'}", "{'type':'ip','value':'45.9.1.1'}",
@@ -349,6 +357,24 @@ static void test_layout_fits_by_header(void **state) {
     assert_string_equal(published("ip,Remark\n45.9.1.1,x\n"), "45.9.1.1 GREEN; ");
     choose("Seen by", "ip");
     assert_string_equal(published(FINDINGS), "45.9.9.9 GREEN; one.example GREEN; ");
+}
+
+/* A list that was fetched before an upgrade gets a layout, and is asked nothing. */
+static void test_layout_answers_who_is_hostile(void **state) {
+    static const char events[] = "time,src_ip,note\n2026-12-01 03:00:00,45.9.1.1,x\n";
+    struct buf kept = {0};
+    (void)state;
+    assert_string_equal(published(events), "");
+    choices.kept = &kept;
+    assert_string_equal(published(events), "45.9.1.1 GREEN; ");
+    choices.kept = NULL;
+    layout_give("victims", "about: victims\ncolumns: {time: seen, src_ip: ip, note: send}\n");
+    assert_string_equal(published(events), "");
+    assert_true(taking_refused(&taking, "a report about victims"));
+    assert_true(layouts_add(&layouts, "kept", "kept", bytes_of_buf(&kept)));
+    assert_string_equal(published(events), "45.9.1.1 GREEN; ");
+    assert_false(layouts_add(&layouts, "mixed", "mixed", bytes_of_text("version: 1\ncolumns: {time: seen}\n")));
+    buf_free(&kept);
 }
 
 static void test_name_or_user_decides_among_layouts(void **state) {
@@ -424,6 +450,7 @@ int main(void) {
         cmocka_unit_test_setup_teardown(test_nested_members_are_columns, setup, teardown),
         cmocka_unit_test_setup_teardown(test_wide_rows, setup, teardown),
         cmocka_unit_test_setup_teardown(test_layout_fits_by_header, setup, teardown),
+        cmocka_unit_test_setup_teardown(test_layout_answers_who_is_hostile, setup, teardown),
         cmocka_unit_test_setup_teardown(test_name_or_user_decides_among_layouts, setup, teardown),
         cmocka_unit_test_setup_teardown(test_saved_layout_reads_the_same, setup, teardown),
         cmocka_unit_test_setup_teardown(test_broken_layout_stops_tables_only, setup, teardown),

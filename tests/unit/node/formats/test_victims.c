@@ -17,7 +17,10 @@
 #define INTELMQ                                                                                                                    \
     "{'source.ip':'45.1.0.1','destination.ip':'45.9.0.9','classification.type':'infected-system'}\n"                               \
     "{'source.ip':'45.6.6.6','destination.ip':'45.1.0.2','classification.type':'brute-force'}\n"
-#define ROLES "ip,role\n45.1.0.1,Victim\n45.6.6.6,attacker\n"
+#define EVENT(type, fields) "{'feed.name':'x','classification.type':'" type "'," fields "}\n"
+#define N6                  "time,id,source,category,ip,fqdn,url\n2026-12-01T03:00:00Z,1,a.b,"
+#define IDEA(rest)          "{'Format':'IDEA0','DetectTime':'2026-12-01T03:00:00Z','Target':[{'IP4':['45.1.0.9']}]," rest "}"
+#define ROLES               "ip,role\n45.1.0.1,Victim\n45.6.6.6,attacker\n"
 
 static struct taking taking;
 static struct column_choices choices;
@@ -71,6 +74,32 @@ static void test_what_is_published(void **state) {
         {"[{'id':'1','time':'2026-12-01T03:00:00Z','source':'a.b','category':'bots','address':[{'ip':'45.1.0.1'}]},"
          "{'id':'2','time':'2026-12-01T03:00:00Z','source':'a.b','category':'cnc','address':[{'ip':'45.6.6.6'}]}]",
          NULL, NULL, "45.6.6.6 ", true},
+        {EVENT("phishing", "'source.ip':'45.1.0.1','source.fqdn':'shop.example','source.url':'http://shop.example/x'"), NULL, NULL,
+         "http://shop.example/x ", false},
+        {EVENT("scanner", "'source.network':'45.6.0.0/24','source.ip':'45.6.6.6','source.fqdn':'dsl.example'")
+             EVENT("blacklist", "'source.network':'45.7.0.0/24'"),
+         NULL, NULL, "45.6.6.6 45.7.0.0/24 ", false},
+        {EVENT("novel", "'source.ip':'45.1.0.1'"), NULL, NULL, "", true},
+        {"{'feed.name':'x','source.ip':'45.1.0.1'}", NULL, NULL, "", true},
+        {N6 "server-exploit,45.6.6.6,shop.example,http://shop.example/x\n", NULL, NULL, "45.6.6.6 ", false},
+        {N6 "exposed,45.1.0.1,,\n", NULL, NULL, "", true},
+        {IDEA("'Category':['Intrusion.Botnet'],'Source':[{'Type':['Botnet'],'IP4':['45.1.0.1']},{'Type':['CC'],'IP4':['45.6.6.6']}"
+              "]"),
+         NULL, NULL, "45.6.6.6 ", true},
+        {IDEA("'Category':['Recon.Scanning','Test'],'Source':[{'IP4':['45.1.0.1']}]"), NULL, NULL, "", true},
+        {"{'ReporterInfo':{'ReporterOrgDomain':'cert.example'},'Report':{'ReportClass':'Activity','ReportType':'PortScan',"
+         "'SourceIp':'45.6.6.6','DestinationIp':'45.1.0.1'}}",
+         NULL, NULL, "45.6.6.6 ", false},
+        {"; ip, asn, country, lastseen, botname\n45.1.0.1,AS1,AT,1793678706,loader\n; EOF\n", NULL, NULL, "", true},
+        {"{'total':1,'matches':[{'ip_str':'45.1.0.1','port':21,'domains':['shop.example']}]}", NULL, NULL, "", true},
+        /* Tables of no known format: */
+        {"timestamp,ip,port\n2026-12-01 03:00:00,45.1.0.1,22\n", NULL, NULL, "", true},
+        {"timestamp,ip,port\n2026-12-01 03:00:00,45.6.6.6,22\n", NULL, "ip=ip", "45.6.6.6 ", false},
+        {"timestamp,ip,port,c2\n2026-12-01 03:00:00,45.1.0.1,22,45.6.6.6\n", NULL, NULL, "45.6.6.6 ", false},
+        {"host,cve\nshop.example,CVE-2026-1\n", NULL, NULL, "", true},
+        {"rrname,rdata\nshop.example,45.1.0.1\n", NULL, NULL, "", true},
+        {"2026-12-01 03:00:00,45.1.0.1,45.6.6.6\n", NULL, NULL, "", true},
+        {"first_seen,dst_ip,dst_port,malware\n2026-12-01,45.6.6.6,443,loader\n", NULL, NULL, "45.6.6.6 ", false},
         {ROLES, NULL, NULL, "45.6.6.6 ", true},
         {ROLES, NULL, "role=none", "45.1.0.1 45.6.6.6 ", false},
         {ROLES, NULL, "ip=ip", "45.1.0.1 45.6.6.6 ", false},
@@ -100,6 +129,22 @@ static void test_a_report_is_refused_once_and_counted(void **state) {
     assert_true(bytes_begins_any_case(bytes_of_buf(&taking.left), "1 rows about victims"));
 }
 
+static void test_a_format_has_its_own_markings(void **state) {
+    static const struct {
+        const char *word;
+        enum tlp tlp;
+    } cases[] = {{"public", TLP_GREEN}, {"need-to-know", TLP_AMBER}, {"internal", TLP_RED}};
+    char text[200];
+    (void)state;
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        snprintf(text, sizeof text,
+                 "[{'time':'2026-12-01T03:00:00Z','source':'a.b','category':'cnc','restriction':'%s','ip':'45.6.6.6'}]",
+                 cases[i].word);
+        assert_string_equal(published(text, NULL, NULL), "45.6.6.6 ");
+        assert_int_equal(taking.items[0].tlp, cases[i].tlp);
+    }
+}
+
 static void test_an_observation_has_its_time(void **state) {
     (void)state;
     assert_string_equal(published("ip,to_ids,role,timestamp\n45.1.0.1,0,victim,2020-05-06 09:08:09+02:00\n", NULL, NULL),
@@ -118,9 +163,9 @@ static void test_an_observation_has_its_time(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_what_is_published),
-                                       cmocka_unit_test(test_a_report_is_refused_once_and_counted),
-                                       cmocka_unit_test(test_an_observation_has_its_time)};
+    const struct CMUnitTest tests[] = {
+        cmocka_unit_test(test_what_is_published), cmocka_unit_test(test_a_report_is_refused_once_and_counted),
+        cmocka_unit_test(test_a_format_has_its_own_markings), cmocka_unit_test(test_an_observation_has_its_time)};
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
     taking_free(&taking);
     return failed;
