@@ -250,7 +250,7 @@ static void input_read(struct web_sharing *share) {
 
 /* --- the steps --- */
 
-static void layouts_load(struct layouts *layouts, struct web *web) {
+void web_layouts_load(struct layouts *layouts, struct web *web) {
     struct buf packed = {0};
     const struct link_question question = {.type = FRAME_ASK_LAYOUTS, .part = link_bytes, .context = &packed};
     enum err err = web_ask(web, NULL, &question, NULL, NULL);
@@ -271,7 +271,7 @@ void web_share_init(struct web_sharing *share, struct web *web) {
         (struct intake_options){.now_ms = clock_wall_ms(), .answers = &share->answers, .columns = &share->choices, .note = on_note};
     memcpy(share->send.options.agency_id, web->settings.agency_id, AGENCY_ID_BYTES);
     web_markings_load(&share->answers, web);
-    layouts_load(&share->layouts, web);
+    web_layouts_load(&share->layouts, web);
 }
 
 void web_share_free(struct web_sharing *share) {

@@ -72,6 +72,9 @@ struct web_sharing {
 };
 
 /* `share` is zeroed. Loads the node's layouts and markings, over connections of their own. */
+/* Gets the node's layouts into zeroed ones. */
+void web_layouts_load(struct layouts *layouts, struct web *web);
+
 void web_share_init(struct web_sharing *share, struct web *web);
 void web_share_free(struct web_sharing *share);
 

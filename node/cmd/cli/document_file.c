@@ -2,6 +2,7 @@
 #include "node/cmd/cli/document_file.h"
 
 #include "node/base/fields.h"
+#include "node/base/texts.h"
 #include "node/cmd/cli/confined.h"
 #include "node/formats/mail/mail.h"
 #include "node/formats/office/paragraphs.h"
@@ -86,6 +87,21 @@ static enum err mail_run(struct conversion *out, struct job *job) {
     return err == ERR_CORRUPT ? package_fail(&job->package, err, "this mail is damaged, or its parts are nested too deeply") : err;
 }
 
+/* Writes the mail's label and a zero byte in front. */
+static enum err attachment_run(struct conversion *out, struct job *job) {
+    const enum err err = mail_run(out, job);
+    struct buf all = {0};
+    if (err == ERR_FORMAT)
+        return package_fail(&job->package, err, "this mail has no table attached, or several: save the one that you mean");
+    textlabel_put(&all, &out->label);
+    buf_put_u8(&all, 0);
+    buf_put(&all, bytes_of_buf(&out->text));
+    buf_free(&out->text);
+    out->text = all;
+    out->left = (struct left_out){0};
+    return err != OK ? err : buf_result(&all);
+}
+
 static enum err page_run(struct conversion *out, struct job *job) {
     char reason[PACKAGE_REASON_BYTES];
     struct buf title = {0};
@@ -100,6 +116,7 @@ static enum err page_run(struct conversion *out, struct job *job) {
 }
 
 static const struct converter mail = {"a mail", "GMime", MAIL_PACKAGE ", and " HTML_PACKAGE " for its HTML", true, mail_run};
+static const struct converter attachment = {"a mail", "GMime", MAIL_PACKAGE, false, attachment_run};
 static const struct converter page = {"a web page", "libxml2", HTML_PACKAGE, true, page_run};
 static const struct converter pdf = {"a PDF", "pdftotext", "poppler-utils", true, pdf_run};
 static const struct converter pdf_links = {"a PDF", "pdfinfo", "poppler-utils", true, pdf_links_run};
@@ -245,6 +262,35 @@ static enum err zip_read(struct job *job) {
     return err == OK ? OK : fail(job, err, package->reason[0] ? package->reason : err_text(err));
 }
 
+/* The mail's labels cover what is attached to it. */
+static enum err attachment_read(struct job *job) {
+    struct archive_wish *wish = job->archive;
+    struct textlabel label = {0};
+    enum err err = convert(job, &attachment);
+    if (err != OK) return err;
+    struct buf all = *job->text;
+    struct bytes content = bytes_of_buf(&all);
+    *job->text = (struct buf){.size_max = all.size_max};
+    (void)textlabel_value(&label, SCHEME_NAME_LEVEL, bytes_of(NULL, 0), fields_split(&content, 0));
+    outer_label_add(&wish->label, &label, "the mail", bytes_of(NULL, 0));
+    const struct bytes name = fields_split(&content, 0);
+    outer_label_path(&wish->label, name);
+    text_cut_copy(wish->name, sizeof wish->name, name);
+    job->converted = false;
+    const int file = bytes_begins(content, "PK") && document_file_begins(content) ? memfd_create("attachment", MFD_CLOEXEC) : -2;
+    if (file == -2) {
+        buf_put(job->text, content);
+        err = job->text->failed ? fail(job, ERR_MEMORY, err_text(ERR_MEMORY)) : OK;
+    } else if (file < 0 || write(file, content.data, content.size) != (ssize_t)content.size) {
+        err = fail(job, ERR_IO, "the attachment cannot be kept until it is read");
+    } else {
+        err = document_file_read(job->text, job->left_out, file, job->purpose, wish, job->encoding, &job->converted, job->reason);
+    }
+    if (file >= 0) close(file);
+    buf_free(&all);
+    return err;
+}
+
 enum err document_file_read(struct buf *text, struct buf *left_out, int file, enum conversion_purpose purpose,
                             struct archive_wish *archive, const char *encoding, bool *converted,
                             char reason[static DOCUMENT_FILE_REASON_BYTES]) {
@@ -260,10 +306,12 @@ enum err document_file_read(struct buf *text, struct buf *left_out, int file, en
     reason[0] = 0;
     if (data == MAP_FAILED) return fail(&job, ERR_IO, strerror(errno));
     job.data = bytes_of(data, (size_t)size);
-    const enum err err = archive && archive_is_tar(job.data) ? members_read(&job)
-                         : !document_file_begins(job.data)   ? convert(&job, foreign_mail(job.data, &(bool){false}) ? &mail : &page)
-                         : job.data.data[0] == '%'           ? convert(&job, &pdf)
-                                                             : zip_read(&job);
+    const bool attached = archive && archive->attached && foreign_mail(job.data, &(bool){false});
+    const enum err err = attached                              ? attachment_read(&job)
+                         : archive && archive_is_tar(job.data) ? members_read(&job)
+                         : !document_file_begins(job.data) ? convert(&job, foreign_mail(job.data, &(bool){false}) ? &mail : &page)
+                         : job.data.data[0] == '%'         ? convert(&job, &pdf)
+                                                           : zip_read(&job);
     *converted = job.converted;
     package_close(&job.package);
     munmap(data, (size_t)size);

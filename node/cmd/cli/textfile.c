@@ -93,7 +93,9 @@ static enum err document_read(struct textfile *file, struct bytes head, rest_rea
     return err;
 }
 
-static bool reads_mail(const struct textfile *file) { return file->purpose != CONVERSION_TABLES && !file->growing; }
+static bool reads_mail(const struct textfile *file) {
+    return (file->purpose != CONVERSION_TABLES || (file->archive && file->archive->attached)) && !file->growing;
+}
 
 /* True if the bytes so far are too few to tell what the input is. */
 static bool undecided(const struct textfile *file) {
@@ -195,7 +197,8 @@ static enum err decoding_begin(struct textfile *file, struct bytes head) {
 /* If the input is a mail or a report's web page, which may come out of any container and in any encoding, or a tar archive, its
    text takes the input's place. `head` and `rest` give the input. */
 static bool wrapping_taken(struct textfile *file, struct bytes head, rest_read *rest) {
-    const bool wrapped = reads_mail(file) ? foreign_mail(head, &(bool){false}) : file->archive && archive_is_tar(head);
+    const bool tar = file->purpose == CONVERSION_TABLES || file->growing ? file->archive && archive_is_tar(head) : false;
+    const bool wrapped = tar || (reads_mail(file) && foreign_mail(head, &(bool){false}));
     const bool page = file->purpose == CONVERSION_REPORT && file->decoding && !file->converted && html_likely(head);
     if (file->unwrapped || file->error != OK || !(wrapped || page)) return false;
     file->unwrapped = true;

@@ -154,11 +154,12 @@ static bool sandbox_enter_publishing(struct fetching *fetching) {
 /* Many servers name one charset for all their files. Text in another encoding is hardly ever valid UTF-8. */
 static bool is_utf8(struct bytes input) { return pack_utf8_valid(input) && !encoding_unmarked_wide(input); }
 
-static void command_run(const struct fetching *fetching) {
+static void command_run(struct fetching *fetching) {
     const struct fetcher_job *job = &fetching->job;
     const bool notifies = job->wish.kind == FETCHER_REPORT;
     char size[48], encoding[sizeof "--encoding=" + ENCODING_NAME_BYTES];
     struct origin_url address;
+    static struct buf kept = {.size_max = LAYOUT_BYTES_MAX};
     static const struct command *const table[] = {&cmd_publish, &cmd_notify, NULL};
     static char words[FETCHER_WORDS_MAX][FETCHER_PATH_BYTES];
     const char *arguments[ARGUMENTS_MAX] = {"comity",
@@ -179,7 +180,7 @@ static void command_run(const struct fetching *fetching) {
     snprintf(size, sizeof size, "--max-size=%llu", (unsigned long long)job->wish.bytes_max);
     if (fetcher_kind_is_file(job->wish.kind)) arguments[count++] = size;
     if (fetcher_kind_is_file(job->wish.kind) && !origin_url_read(&address, job->wish.url))
-        source_downloaded(bytes_of(job->wish.url + address.path_at, address.query_at - address.path_at));
+        source_downloaded(bytes_of(job->wish.url + address.path_at, address.query_at - address.path_at), job->keeps ? &kept : NULL);
     if (!notifies) arguments[count++] = "--quiet";
     if (!notifies && fetching->certain) arguments[count++] = "--recall-missing";
     if (fetching->partial) edition_partial();
@@ -194,6 +195,7 @@ static void command_run(const struct fetching *fetching) {
     if (!named && fetching->encoding[0] && !is_utf8(mapped(fetching->input))) arguments[count++] = encoding;
     command_main(table, count, (char **)(uintptr_t)arguments);
     command_flush();
+    if (!kept.failed) fetching->done.layout = bytes_of_buf(&kept);
 }
 
 static uint64_t number_of(const struct jsontree *tree, uint32_t object, const char *key) {

@@ -123,10 +123,10 @@ static const char *format_of(const struct invocation *invocation, const char *ur
 
 /* What `comity notify` is to be told. */
 static enum outcome report_read(const struct invocation *invocation, struct fetcher_wish *wish, struct buf *words) {
-    static const char *const passed[] = {"column",    "dates",   "member",      "type",     "zone",    "text",
-                                         "valid-for", "purpose", "legal-basis", "personal", "encoding"};
-    static const char *const foreign[] = {"format", "layout",  "rows",         "max-age", "tag",         "org",     "marking",
-                                          "pap",    "made-by", "retain-until", "strict",  "max-objects", "grading", "max-work"};
+    static const char *const passed[] = {"column",  "dates",       "member",   "type",     "zone",   "text", "valid-for",
+                                         "purpose", "legal-basis", "personal", "encoding", "layout", "rows"};
+    static const char *const foreign[] = {"format",  "max-age",      "tag",    "org",         "marking", "pap",
+                                          "made-by", "retain-until", "strict", "max-objects", "grading", "max-work"};
     const char *value;
     struct marks marks;
     wish->kind = FETCHER_REPORT;
@@ -182,10 +182,6 @@ static enum outcome reading_read(const struct invocation *invocation, const stru
     if (words->failed) return command_usage(invocation, "an option is too long");
     enum outcome outcome = budget_options(invocation, &budget);
     if (outcome == OUTCOME_SUCCESS) outcome = marking_options(invocation, &marks);
-    const char *layout = command_value(invocation, "layout");
-    if (outcome == OUTCOME_SUCCESS && layout && !layout_name_good(bytes_of_text(layout)))
-        return command_usage(
-            invocation, "--layout %s: a fetch reads only DIR/" LAYOUTS_FOLDER "; copy the file there, and give its name", layout);
     if (outcome == OUTCOME_SUCCESS) outcome = table_options(invocation, &columns, &layouts);
     layouts_free(&layouts);
     return outcome;
@@ -198,6 +194,10 @@ enum outcome wish_options(const struct invocation *invocation, const char *to, s
     struct origin_url address;
     const char *problem = strlen(url) < sizeof wish->url ? origin_url_read(&address, url) : "it is too long";
     if (problem) return command_usage(invocation, "the address: %s", problem);
+    const char *layout = command_value(invocation, "layout");
+    if (layout && !layout_name_good(bytes_of_text(layout)))
+        return command_usage(
+            invocation, "--layout %s: a fetch reads only DIR/" LAYOUTS_FOLDER "; copy the file there, and give its name", layout);
     *wish = (struct fetcher_wish){.tlp = notifies ? TLP_AMBER : TLP_GREEN,
                                   .every_ms = EVERY_MS_DEFAULT,
                                   .timeout_ms = TIMEOUT_MS_DEFAULT,

@@ -5,6 +5,7 @@
 #include "node/base/fields.h"
 #include "node/cmd/cli/textfile.h"
 #include "node/formats/table/column.h"
+#include "node/formats/text/foreign.h"
 
 #include <errno.h>
 #include <fcntl.h>
@@ -69,10 +70,11 @@ static void seal(const struct source *source, uint64_t at, uint8_t *data, size_t
     crypto_stream_xchacha20_xor_ic(data, data, size, source->nonce, at / CIPHER_BLOCK, source->key);
 }
 
-static bool plain(int fd, off_t first) {
+static bool plain(int fd, off_t first, bool attached) {
     uint8_t head[HEAD_BYTES];
     ssize_t got = pread(fd, head, sizeof head, first);
-    return got >= 0 && textfile_plain(bytes_of(head, (size_t)got));
+    return got >= 0 && textfile_plain(bytes_of(head, (size_t)got)) &&
+           !(attached && foreign_mail(bytes_of(head, (size_t)got), &(bool){false}));
 }
 
 static enum err system_fail(struct source *source) {
@@ -116,11 +118,14 @@ enum err source_open(struct source *source, int fd, struct bytes data, const str
     const char *encoding = command_value(invocation, "encoding");
     uint64_t bytes_max = SOURCE_UNPACKED_MAX;
     *source = (struct source){.fd = fd, .data = data, .archive.member = command_value(invocation, "member")};
+    source->archive.attached = strcmp(invocation->command->name, "notify") == 0; /* reports come by mail */
     if (source_size_option(invocation, &bytes_max) != OUTCOME_SUCCESS) {
         snprintf(source->reason, sizeof source->reason, "it was not read");
         return ERR_RANGE;
     }
-    if (fd < 0 || (!encoding && (source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first))) return OK;
+    if (fd < 0 ||
+        (!encoding && (source->first = lseek(fd, 0, SEEK_CUR)) >= 0 && plain(fd, source->first, source->archive.attached)))
+        return OK;
     source->first = 0;
     source->fd = temporary(invocation->dir);
     if (source->fd < 0) return system_fail(source);
@@ -133,9 +138,11 @@ enum err source_open(struct source *source, int fd, struct bytes data, const str
 }
 
 static char downloaded[PATH_MAX];
+static struct buf *downloaded_kept;
 
-void source_downloaded(struct bytes path) {
+void source_downloaded(struct bytes path, struct buf *kept) {
     size_t size = 0;
+    downloaded_kept = kept;
     for (size_t at = 0; at < path.size && size + 1 < sizeof downloaded; at++) {
         uint8_t byte = path.data[at];
         if (byte == '%' && at + 2 < path.size && hex_decode(&byte, 1, bytes_of(path.data + at + 1, 2))) at += 2;
@@ -148,6 +155,7 @@ bool source_apply(struct source *source, const char *path, struct intake_options
                   struct column_choices *choices) {
     struct archive_wish *archive = &source->archive;
     choices->file = archive->name[0] ? archive->name : downloaded[0] ? downloaded : strcmp(path, "-") != 0 ? path : NULL;
+    choices->kept = downloaded_kept;
     textfile_path_label(&archive->label, path);
     outer_label_path(&archive->label, bytes_of_text(downloaded));
     return archive_apply(archive, options, room, source->reason);

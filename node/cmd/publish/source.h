@@ -36,8 +36,8 @@ enum err source_open(struct source *source, int fd, struct bytes data, const str
    the text, with the results of outer_label_apply; source->reason has the refusal. Tells `choices` the input's name. */
 bool source_apply(struct source *source, const char *path, struct intake_options *options, struct marks *room,
                   struct column_choices *choices) MUST_USE;
-/* From now on the standard input is a download from this path of a URL. */
-void source_downloaded(struct bytes path);
+/* From now on the standard input is a download from this path of a URL. `kept` as in struct column_choices. */
+void source_downloaded(struct bytes path, struct buf *kept);
 /* Reads --max-size into *out, if it is given. */
 enum outcome source_size_option(const struct invocation *invocation, uint64_t *out) MUST_USE;
 void source_close(struct source *source);

@@ -8,9 +8,11 @@
 #include "node/formats/text/input.h"
 
 /* The options that describe a CSV table's columns, as rows for a command's table of options. */
+#define ROWS_ABOUT "the key under which JSON has its list, such as data.items; by default the keys' names decide"
 #define TABLE_OPTIONS                                                                                                              \
     {"column", "NAME=KIND",                                                                                                        \
      "how to read a column of a table, by its name or number: as url, sha256, type, description, none ..."},                       \
+        {"rows", "KEY", ROWS_ABOUT},                                                                                               \
         {"layout", "NAME",                                                                                                         \
          "read a table by this layout of DIR/layouts, or by this file; by default by the one that fits its header"},               \
     {                                                                                                                              \
@@ -18,9 +20,7 @@
     }
 
 #define SELECTION_OPTIONS                                                                                                          \
-    {"rows", "KEY", "the key under which JSON has its list, such as data.items; by default the keys' names decide"}, {             \
-        "max-age", "SPAN", "leave out objects, MISP events and dated rows that are older than this, such as 30d"                   \
-    }
+    { "max-age", "SPAN", "leave out objects, MISP events and dated rows that are older than this, such as 30d" }
 
 /* Sets options->since_ms from --max-age and options->now_ms. */
 enum outcome table_options_age(const struct invocation *invocation, struct intake_options *options) MUST_USE;

@@ -2,15 +2,18 @@
 
 #include "crypto/secret.h"
 #include "crypto/units.h"
+#include "node/base/dir.h"
 #include "node/engine/blocking/neverblock_edition.h"
 #include "node/engine/editions/edition.h"
 #include "node/engine/publish/omitted.h"
 #include "node/engine/runtime/request_answers.h"
 #include "node/engine/runtime/runtime.h"
 
+#include <errno.h>
 #include <sodium.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/stat.h>
 
 #define LOOK_MS        MINUTE_MS /* the wall clock may be set meanwhile */
 #define PUBLISHING_MS  (60 * MINUTE_MS)
@@ -44,6 +47,32 @@ static void account_take(struct fetched_list *list, const struct ask_fetch_done 
     list->ended = done->ended;
     list->refused = done->refused;
     log_escape(list->refusal, sizeof list->refusal, bytes_of_text(done->refusal));
+}
+
+void fetcher_layout_name(char out[static LAYOUT_NAME_BYTES], const char *list) {
+    snprintf(out, LAYOUT_NAME_BYTES, "fetch-%.58s", list);
+    for (char *dot = out; (dot = strchr(dot, '.'));) *dot = '_';
+}
+
+/* Saves the layout by which the list is read as before. A table without a header is read by it only if the list names it, which
+   `words` then holds. */
+static void reading_keep(struct engine *engine, struct fetched_list *list, struct bytes layout, struct buf *words) {
+    char folder[DIR_PATH_MAX], name[LAYOUT_NAME_BYTES], text[sizeof name + sizeof "--layout=" + sizeof LAYOUT_ENDING];
+    struct layouts read = {0};
+    fetcher_layout_name(name, list->name);
+    snprintf(text, sizeof text, "%s" LAYOUT_ENDING, name);
+    enum err err = layouts_add(&read, name, text, layout) ? dir_path(folder, engine->settings.dir, LAYOUTS_FOLDER) : ERR_FORMAT;
+    const bool numbered = err == OK && strcmp(read.list->columns->key, "1") == 0 && list->wish.words.count < FETCHER_WORDS_MAX;
+    layouts_free(&read);
+    if (err == OK && mkdir(folder, 0755) != 0 && errno != EEXIST) err = dir_err_of(errno);
+    if (err == OK) err = dir_create(folder, text, layout, 0644);
+    if (err != OK) log_warn("the layout %s cannot be saved: %s", name, err_text(err));
+    if (err != OK) return;
+    list->columns = FETCHED_KEPT;
+    snprintf(text, sizeof text, "--layout=%s", name);
+    buf_put(words, list->wish.words.values);
+    pack_write_str(words, bytes_of_text(text));
+    if (numbered && !words->failed) list->wish.words = (struct schema_list){list->wish.words.count + 1, bytes_of_buf(words)};
 }
 
 static void result_take(struct engine *engine, struct fetched_list *list, const struct ask_fetch_done *done) {
@@ -89,9 +118,13 @@ static void job_end(struct engine *engine, const struct ask_fetch_done *done) {
     job_forget(engine);
     if (index == SIZE_MAX) return;
     result_take(engine, &list, done);
+    struct buf words = {0};
+    if (list.columns == FETCHED_GUESSED && done->published && done->layout.size == 0) list.columns = FETCHED_SETTLED;
+    if (list.columns == FETCHED_GUESSED && done->published) reading_keep(engine, &list, done->layout, &words);
     if (again) list.pause_ms = 0;
     list.certain &= again;
     const enum err err = fetched_list_keep(engine, index, &list);
+    buf_free(&words);
     if (err != OK) engine_fail(engine, "the state of a fetched list cannot be stored: %s", err_text(err));
 }
 
@@ -129,6 +162,7 @@ enum err fetcher_ask_done(struct engine *engine, struct client *client, const st
                          fetched_list_find(engine, bytes_of_text(fetched_lists_of(engine)->running), &list) != SIZE_MAX &&
                          list.wish.kind == FETCHER_NEVER_BLOCK;
     /* A person who asked while this download was under way means the next one. */
+    if (offered) done.layout = bytes_of(NULL, 0); /* it would not outlast the frame */
     if (offered && neverblock_edition_begin(engine, list.name, list.certain && !fetcher_of(engine)->again, done.error))
         fetcher_of(engine)->judged = &done;
     else
@@ -146,6 +180,7 @@ static void job_begin(struct engine *engine, const struct fetched_list *list) {
     job = (struct fetcher_job){.log_level = engine->settings.log_level, .wish = list->wish, .certain = list->certain};
     const uint64_t age_ms = engine_wall_ms(engine) - list->published_ms, valid_ms = list->wish.valid_for_ms;
     job.seen = list->seen;
+    job.keeps = list->columns == FETCHED_GUESSED && list->published_ms > 0;
     /* Values with an end are renewed by an edition in the second half of their time. */
     job.afresh = list->certain || age_ms >= REPUBLISH_MS || (valid_ms > 0 && age_ms >= valid_ms / 8);
     job.afresh |= omitted_list_outdated(engine, list->name, list->published_ms);

@@ -146,9 +146,22 @@ void fetcher_metrics(struct engine *engine, struct metrics *out) {
     }
 }
 
+static void kept_tell(uint64_t number, const struct matter_visitor *visitor) {
+    struct matter matter = {.source = secrecy_of_agency(), .once = true};
+    char layout[LAYOUT_NAME_BYTES];
+    fetcher_layout_name(layout, list.name);
+    matter_id(&matter, MATTER_PROBLEM, "fetch-layout-%llu", (unsigned long long)number);
+    matter_cause(&matter, "fetch.kept",
+                 "the list %s does not say who is hostile. The layout %s blocks its columns as before: check it", list.name,
+                 layout);
+    matter_command(&matter, "comity fetch show %s", list.name);
+    visitor->visit(visitor->context, &matter);
+}
+
 void fetcher_matters(struct engine *engine, const struct matter_visitor *visitor) {
     for (size_t i = 0; i < fetched_lists_of(engine)->rows.count; i++) {
         if (!fetched_list_at(engine, i, &list)) continue;
+        if (list.columns == FETCHED_KEPT) kept_tell(fetched_lists_of(engine)->rows.rows[i].number, visitor);
         const bool waits = list.wish.kind == FETCHER_NEVER_BLOCK && list.error_quotes;
         if (list.failures < (waits ? 1 : MATTER_FAILURES)) continue;
         struct matter matter = {.source = secrecy_of_agency(), .since_ms = list.checked_ms};
@@ -225,7 +238,7 @@ enum err fetcher_ask_add(struct engine *engine, struct client *client, const str
     uint8_t key[FETCHER_KEY_BYTES];
     memcpy(key, list.key, sizeof key);
     if (!cached) randombytes_buf(key, sizeof key);
-    list = (struct fetched_list){.wish = ask->wish};
+    list = (struct fetched_list){.wish = ask->wish, .columns = FETCHED_SETTLED};
     memcpy(list.name, ask->name.data, ask->name.size);
     memcpy(list.key, key, sizeof key);
     const struct bytes stranger = fetched_list_to_read(engine, ask->to, &ids, &list);

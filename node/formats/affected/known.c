@@ -71,6 +71,8 @@ void affected_header_add(struct affected_header *header, struct bytes name) {
     if (header->count == CSV_COLUMNS_MAX) return;
     char *key = header->keys[header->count++];
     if (bytes_begins(name, wrapper)) name = bytes_of(name.data + strlen(wrapper), name.size - strlen(wrapper));
+    const uint8_t *bracket = name.size > 2 && name.data[name.size - 1] == ')' ? memchr(name.data + 1, '(', name.size - 1) : NULL;
+    if (bracket) name.size = (size_t)(bracket - name.data);
     if (!fold(key, AFFECTED_KEY_BYTES, name, true)) key[0] = 0;
     for (char *space = key; (space = strchr(space, ' '));) *space = '_';
 }

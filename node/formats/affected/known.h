@@ -6,7 +6,7 @@
 
 #define AFFECTED_KEY_BYTES 64
 
-/* A table's names as they are compared: "Source IP" and "source.ip" are "source_ip". */
+/* A table's names as they are compared: "Source IP" and "source.ip" are "source_ip", and "Time (CET)" is "time". */
 struct affected_header {
     char keys[CSV_COLUMNS_MAX][AFFECTED_KEY_BYTES];
     size_t count;

@@ -22,7 +22,7 @@ struct reading {
     struct mail_sides sides;
     const char *base; /* of the part under way, for its relative links; null: it has none */
     size_t depth, enclosures;
-    uint64_t mails; /* begun so far */
+    uint64_t mails, tables; /* begun so far; attached */
     enum err err;
 };
 
@@ -115,6 +115,14 @@ static void hashes_put(struct reading *reading, const char *name, struct bytes c
     buf_put_text(&reading->text, "\n\n");
 }
 
+static bool is_table(const char *name) {
+    static const char *const endings[] = {".csv", ".tsv", ".json", ".jsonl", ".zip", ".xlsx", NULL};
+    const char *dot = name ? strrchr(name, '.') : NULL;
+    for (const char *const *ending = endings; dot && *ending; ending++)
+        if (strcasecmp(dot, *ending) == 0) return true;
+    return false;
+}
+
 static void content_read(struct reading *reading, GMimeObject *object, struct bytes content) {
     const struct gmime *g = reading->g;
     GMimePart *part = (GMimePart *)object;
@@ -122,6 +130,12 @@ static void content_read(struct reading *reading, GMimeObject *object, struct by
     const bool attached = g->g_mime_part_is_attachment(part), text = is_a(reading, part, g->g_mime_text_part_get_type());
     const bool body = text && !attached && !name;
     bool more;
+    if (reading->out->purpose == CONVERSION_TABLES && is_table(name)) {
+        if (reading->tables++ > 0) return;
+        buf_put(&reading->out->text, bytes_of(name, strlen(name) + 1));
+        buf_put(&reading->out->text, content);
+        return;
+    }
     if (!body && foreign_mail(content, &more)) {
         messages_read(reading, content);
         return;
@@ -282,7 +296,9 @@ static void outermost_read(struct reading *reading, GMimeMessage *message) {
     mail_sides_init(&reading->sides);
     buf_clear(&reading->text);
     message_read(reading, message);
-    if (searches(reading))
+    if (out->purpose == CONVERSION_TABLES)
+        (void)textlabel_read(&out->label, bytes_of_buf(&reading->text));
+    else if (searches(reading))
         buf_put(&out->text, bytes_of_buf(&reading->text));
     else
         left_out_add(&out->left, "mentions of the recipients and their servers",
@@ -316,6 +332,7 @@ enum err mail_read(struct conversion *out, struct bytes file) {
     if (file.size == 0) return ERR_CORRUPT;
     messages_read(&reading, file);
     buf_free(&reading.text);
-    conversion_label_put(out);
+    if (out->purpose != CONVERSION_TABLES) conversion_label_put(out);
+    if (out->purpose == CONVERSION_TABLES && reading.err == OK && reading.tables != 1) return ERR_FORMAT;
     return reading.err != OK ? reading.err : buf_result(&out->text);
 }

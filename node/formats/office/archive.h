@@ -12,6 +12,7 @@
 struct archive_wish {
     const char *member; /* a pattern of fnmatch(3) for the files to take, with or without their folders; null: their names decide */
     const char *encoding; /* of the files that are joined; may be null */
+    bool attached;        /* of a mail, take the table that is attached to it */
     /* What was passed over: */
     uint64_t others;
     char reason[PACKAGE_REASON_BYTES];

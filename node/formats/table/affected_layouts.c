@@ -123,7 +123,6 @@ void affected_fit(struct affected_fit *out, const struct affected_header *header
     struct affected_said said = {0};
     char name[WORD_BYTES];
     parts_find(out, format ? format : known_section("hosts"), header);
-    if (!format && out->parts[AFFECTED_ADDRESS].count == 0) parts_find(out, known_section("names"), header);
     if (!format) return;
     travels_find(out, header);
     report_name(name, file);
@@ -138,7 +137,7 @@ enum affected_part affected_part_of(const struct known *format, struct bytes nam
     enum affected_part part = 0;
     header.count = 0;
     affected_header_add(&header, name);
-    parts_find(&fit, format ? format : known_section("names"), &header);
+    parts_find(&fit, format ? format : known_section("hosts"), &header);
     while (part < AFFECTED_PARTS && fit.parts[part].count == 0) part++;
     return part;
 }

@@ -79,6 +79,13 @@ struct column column_of_path(struct bytes path) {
     return (struct column){.use = COLUMN_VALUE, .kinds = column.kinds};
 }
 
+bool column_choice_read(struct column_choice *out, struct bytes text) {
+    size_t at = text.size;
+    while (at > 0 && text.data[at - 1] != '=') at--;
+    out->name = bytes_of(text.data, at > 0 ? at - 1 : 0);
+    return at > 1 && column_of_word(bytes_of(text.data + at, text.size - at), &out->column);
+}
+
 bool column_choice_names(const struct column_choice *choice, struct bytes name, bool nested) {
     char own[160], given[160];
     if (name.size == 0 || !fold_scripts(given, sizeof given, choice->name, false)) return false;

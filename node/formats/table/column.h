@@ -90,6 +90,8 @@ struct column_choices {
 #define COLUMN_NESTED_STATUS "status within"
 #define COLUMNS_FORMER       COLUMN_NESTED_STATUS, "tlp around", "pap around", "marking around"
 
+/* Reads NAME=KIND; the name is a view into it. */
+bool column_choice_read(struct column_choice *out, struct bytes text) MUST_USE;
 /* Does the choice name this column, whatever the case? "none" for a member of JSON also names the columns `nested` in it. */
 bool column_choice_names(const struct column_choice *choice, struct bytes name, bool nested);
 /* Has the operator said "none" for this member of JSON? `choices` may be null. */

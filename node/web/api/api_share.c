@@ -43,6 +43,25 @@ static bool marks_take(struct api_call *call, struct marks *marks) {
     return good || refuse(call, "a purpose and the legal basis have 1 to 64 bytes, and no control characters");
 }
 
+const char *api_dates_word(uint64_t number) { return number == 0 ? "day-first" : number == 1 ? "month-first" : NULL; }
+
+bool api_table_choose(struct api_call *call, struct column_choices *choices) {
+    const struct bytes name = api_text(call, "layout"), dates = api_text(call, "dates");
+    const struct table_layout *layout = layouts_find(choices->layouts, name);
+    choices->rows = api_text(call, "rows");
+    if (dates.size > 0) choices->dates = bytes_equal_text(dates, api_dates_word(0)) ? DATE_DAY_FIRST : DATE_MONTH_FIRST;
+    if (layout) layout_choose(choices, layout);
+    return layout || name.size == 0 || refuse(call, "the node has no layout of this name");
+}
+
+static bool columns_take(struct api_call *call, struct column_choices *choices) {
+    const struct jsontree_node *list = api_given(call, "columns");
+    for (uint32_t each = list ? list->child : 0; each != 0; each = jsontree_at(&call->input, each)->next)
+        if (!column_choice_read(&choices->list[choices->count++], jsontree_at(&call->input, each)->text))
+            return refuse(call, "columns: give NAME=KIND, such as dst_ip=ip");
+    return api_table_choose(call, choices);
+}
+
 static bool terms_take(struct api_call *call, struct calling *calling, struct bytes format) {
     struct web_sharing *share = &calling->share;
     struct publish_send *send = &share->send;
@@ -54,7 +73,7 @@ static bool terms_take(struct api_call *call, struct calling *calling, struct by
         return refuse(call, "the label is unknown");
     send->words = (struct cover_words){api_text(call, "title"), api_text(call, "summary"), api_text(call, "source")};
     if (cover_words_fault(&send->words)) return refuse(call, cover_words_fault(&send->words));
-    if (!marks_take(call, &calling->marks)) return false;
+    if (!marks_take(call, &calling->marks) || !columns_take(call, &share->choices)) return false;
     if (!marks_empty(&calling->marks)) send->options.marks = &calling->marks;
     for (enum intake_format each = INTAKE_AUTO; each <= INTAKE_FORMAT_LAST; each++)
         if (bytes_equal_text(format, intake_format_name(each))) send->options.format = each;

@@ -6,11 +6,11 @@
 const char *console_table_choose(struct column_choices *choices, const struct console_ask *ask) {
     const struct bytes wanted = console_text(ask, "layout");
     for (struct bytes rest = console_text(ask, "columns"); rest.size > 0; choices->count++) {
-        struct bytes word = fields_split(&rest, ',');
         if (choices->count == COLUMN_CHOICES_MAX) return "at most 64 columns can be corrected";
-        choices->list[choices->count].name = fields_split(&word, '=');
-        if (!column_of_word(word, &choices->list[choices->count].column)) return "columns: give NUMBER=KIND, such as 2=domain";
+        if (!column_choice_read(&choices->list[choices->count], fields_split(&rest, ',')))
+            return "columns: give NUMBER=KIND, such as 2=domain";
     }
+    choices->rows = console_text(ask, "rows");
     const struct table_layout *layout = wanted.size > 0 ? layouts_find(choices->layouts, wanted) : NULL;
     if (layout) layout_choose(choices, layout);
     return layout || wanted.size == 0 ? NULL : "the node has no layout of this name";

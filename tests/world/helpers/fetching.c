@@ -43,6 +43,22 @@ void fetching_end(struct world *world, size_t node, const char *error) {
     process_end(&process, error);
 }
 
+void fetching_keep(struct world *world, size_t node, const char *layout) {
+    static struct fetched_list list;
+    static struct ask_fetch_done done = {.read = true, .published = true};
+    struct engine *engine = world->nodes[node].engine;
+    struct asker process;
+    const size_t index = fetched_list_find(engine, bytes_of_text(fetched_lists_of(engine)->running), &list);
+    assert_true(index != SIZE_MAX);
+    list.columns = FETCHED_GUESSED;
+    assert_int_equal(fetched_list_keep(engine, index, &list), OK);
+    fetching_connect(&process, world, node, true);
+    done.layout = bytes_of_text(layout);
+    asker_text(&process, FRAME_ASK_FETCH, ask_fetch_done_schema(), &done);
+    assert_int_equal(process.err, OK);
+    asker_close(&process);
+}
+
 void fetching_serve(struct world *world, size_t node, const char *name, const char *text) {
     static struct fetched_list list;
     const struct engine *engine = world->nodes[node].engine;

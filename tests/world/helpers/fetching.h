@@ -9,6 +9,8 @@ bool fetching_runs(const struct world *world, size_t node);
 void fetching_connect(struct asker *out, struct world *world, size_t node, bool with_ticket);
 /* Ends the job under way with this error; "": it worked. */
 void fetching_end(struct world *world, size_t node, const char *error);
+/* Ends the job under way as the first one after an upgrade, which has read the list by a guess that this layout keeps. */
+void fetching_keep(struct world *world, size_t node, const char *layout);
 /* Has the list fetched now, from a server that gives this text, and lets the edition arrive. Fails if it is not taken. */
 void fetching_serve(struct world *world, size_t node, const char *name, const char *text);
 

@@ -154,6 +154,11 @@ struct world *story_lists(void) {
     waits(world, A, "fetch.left-out", "b is left out", "suspended");
     step(world, A, "trust resume b");
     fetching_serve(world, A, "feed", "a.example\nb.example\nc.example\n");
+
+    step(world, A, "fetch now feed --no-wait");
+    fetching_keep(world, A, "version: 1\ncolumns: {time: none, src_ip: ip}\n");
+    shows(world, A, "fetch.kept", "feed");
+    fetching_serve(world, A, "feed", "time,src_ip\n1,45.9.1.1\n2,45.9.1.2\n3,45.9.1.3\n");
     return world;
 }
 
