@@ -39,6 +39,9 @@ static const struct command_option options[] = {
     {"type", "TYPE", "what is wrong, for rows that do not say it: infected-system, vulnerable-system ...", "send"},
     {"type", "TYPE", "the rows of this class or type, such as vulnerable or infected-system", CHOOSING},
     {"column", "NAME=KIND", "read a column as " FINDINGS_COLUMN_WORDS, "send"},
+    {"rows", "KEY", "the key under which JSON has its list, such as data.items", "send"},
+    {"layout", "NAME", "read by this layout of DIR/layouts, or by this file; by default by the one that fits the header", "send"},
+    {"save-layout", "NAME", "save how the table is read, as a layout about victims", "send"},
     {"zone", "ZONE", "the zone of times that name none: UTC, +02:00 or Europe/Vienna", "send"},
     {"seen", "TIME", "when the rows without a time were seen", "send"},
     {"dates", "ORDER", "day-first or month-first: what 01/02/2031 means", "send"},
@@ -67,7 +70,7 @@ const struct command cmd_notify = {
     .forms = forms,
     .summary = "tell each member about the affected hosts in its own networks",
     .details =
-        "FILE is a report of Shadowserver, IntelMQ or n6, or a table of infected or vulnerable hosts or accounts. Each member\n"
+        "FILE is a report of Shadowserver, IntelMQ, n6 or others, or any table of affected hosts or accounts. Each member\n"
         "gets only its own rows, each row once, and nothing is blocked. `status` shows who has acted.\n"
         "Your routing table says who gets which hosts, and `routes` shows it. `review` fills it from the members' profiles.\n"
         "`load` replaces its entries from files: lines such as 192.0.2.0/24,NAME or AT,NAME, and RIRs' delegation files.\n"

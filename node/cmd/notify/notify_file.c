@@ -6,6 +6,7 @@
 #include "node/cmd/cli/print.h"
 #include "node/cmd/cli/private_file.h"
 #include "node/cmd/notify/notify_verbs.h"
+#include "node/cmd/publish/layout_options.h"
 #include "node/cmd/publish/marking_options.h"
 #include "node/cmd/publish/source.h"
 #include "node/formats/table/column.h"
@@ -23,6 +24,9 @@ struct sending {
     const char *path;
     struct notify_send send;
     const char *columns[COMMAND_GIVEN_MAX];
+    struct column_choices choices;
+    struct layouts layouts;
+    struct layout_saving saving;
     uint64_t skipped;
     /* The rows that go nowhere. */
     char out_path[DIR_PATH_MAX]; /* "": they are only counted */
@@ -49,7 +53,11 @@ static enum outcome reading_options(struct sending *sending) {
                              type);
     if (seen && !when_past_parse(&options->seen_ms, bytes_of_text(seen), clock_wall_ms()))
         return command_usage(invocation, "--seen %s: give " WHEN_PAST_FORMS, seen);
-    if (!dates) return OUTCOME_SUCCESS;
+    sending->choices.rows = asked_text(command_value(invocation, "rows"));
+    options->choices = &sending->choices;
+    if (command_has(invocation, "save-layout")) options->layout = &sending->saving.text;
+    const enum outcome outcome = layout_options(invocation, &sending->layouts, &sending->choices);
+    if (outcome != OUTCOME_SUCCESS || !dates) return outcome;
     options->dates = strcmp(dates, "day-first") == 0 ? DATE_DAY_FIRST : strcmp(dates, "month-first") == 0 ? DATE_MONTH_FIRST : 0;
     return options->dates ? OUTCOME_SUCCESS : command_usage(invocation, "--dates %s: give day-first or month-first", dates);
 }
@@ -203,17 +211,16 @@ static enum outcome failure_tell(const struct sending *sending, const struct cli
 
 static enum outcome source_send(struct sending *sending, struct source *source) {
     struct notify_send *send = &sending->send;
-    struct column_choices choices = {0};
     struct marks room;
     struct client client;
     struct buf document = {0};
-    if (!source_apply(source, sending->path, &(struct intake_options){0}, &room, &choices))
+    if (!source_apply(source, sending->path, &(struct intake_options){0}, &room, &sending->choices))
         return command_fail(sending->invocation, OUTCOME_REFUSED, "%s: %s", sending->path, source->reason);
     enum outcome outcome = client_open(&client, sending->invocation);
     if (outcome != OUTCOME_SUCCESS) return outcome;
     send->link = &client.link;
     send->label = source->archive.label;
-    send->options.file = choices.file;
+    send->options.file = sending->choices.file;
     send->options.skip = on_skip;
     send->input = source_input(source);
     send->context = sending;
@@ -223,6 +230,9 @@ static enum outcome source_send(struct sending *sending, struct source *source) 
     sending->out.file = NULL;
     if (outcome != OUTCOME_SUCCESS) sending->written = 0;
     const enum outcome printed = err == OK ? report_print(sending, &document) : outcome;
+    sending->saving.used = send->summary.layout;
+    if (err == OK && outcome == OUTCOME_SUCCESS && send->options.layout)
+        outcome = layout_saving_end(&sending->saving, sending->invocation);
     client_close(&client);
     buf_free(&document);
     return outcome != OUTCOME_SUCCESS ? outcome : printed;
@@ -253,6 +263,8 @@ enum outcome notify_file(const struct invocation *invocation) {
     if (outcome == OUTCOME_SUCCESS) outcome = path_send(sending);
     if (sending->out.file) outcome = private_file_finish(&sending->out, outcome);
     buf_free(&sending->line);
+    buf_free(&sending->saving.text);
+    layouts_free(&sending->layouts);
     free(sending);
     return outcome;
 }

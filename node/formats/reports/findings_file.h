@@ -34,11 +34,11 @@ struct findings_options {
 };
 
 struct findings_summary {
-    const char *source;         /* of the first row: a known format or "a table"; null: there was none */
-    const struct table_layout *layout; /* by which the first table was read; null: none */
-    uint64_t findings, skipped; /* a row gives a finding for each of its addresses, and one for its account */
-    uint64_t undetermined;      /* findings of which nothing says what is wrong; --type would */
-    struct textlabel label;     /* the strictest that the file's rows, titles and comments give: it covers all findings */
+    const char *source;                   /* of the first row: a known format or "a table"; null: there was none */
+    const struct table_layout *layout;    /* by which the first table was read; null: none */
+    uint64_t findings, skipped;           /* a row gives a finding for each of its addresses, and one for its account */
+    uint64_t undetermined;                /* findings of which nothing says what is wrong; --type would */
+    struct textlabel label;               /* the strictest that the file's rows, titles and comments give: it covers all findings */
     struct intake_place label_place;      /* of the row that has raised its TLP last; line 0: none has */
     enum tlp row_tlp;                     /* that row's */
     char withheld[FINDINGS_REASON_BYTES]; /* the columns that were left out: "password, city" */

@@ -203,7 +203,8 @@ static bool names_below_remarks(struct table *table, const struct tablerows *fro
         unsigned known;
         bool values = false;
         for (size_t i = 0; i < walk.row.field_count; i++) filled += csvrow_field(&walk.row, i).size > 0;
-        found = walk.row.field_count >= fields && names_row(&walk.row, NULL, cells, &known, &values) && known > 1 && values;
+        found = walk.row.field_count >= fields && names_row(&walk.row, NULL, cells, &known, &values) && values &&
+                (known > 1 || cells->sink);
         if (found) names_take(table, &walk, arena);
         if (filled > 2) break;
     }

@@ -25,7 +25,15 @@ export function corrections(changed) {
   const /** @type {Map<number, string>} */ kinds = new Map(),
     node = el("details", { class: "card layout", hidden: true });
   let layout = "",
+    key = "",
     drawn = "";
+  const key_choose = (/** @type {FieldEvent} */ event) => {
+    key = event.target.value.trim();
+    kinds.clear();
+    changed();
+  };
+  const key_field = () =>
+    el("label", { class: "field" }, el("span", {}, t("layout.rows")), el("input", { value: key, onchange: key_choose }));
   /** @param {number} number @param {string} kind */
   const column_choose = (number, kind) => {
     kinds.set(number, kind);
@@ -50,7 +58,6 @@ export function corrections(changed) {
     ];
     const layouts = [["", t("layout.by.header")], ...read.layouts.map((each) => [each, each])];
     return [
-      el("summary", {}, t("layout.columns")),
       read.layouts.length > 0
         ? el("label", { class: "field" }, el("span", {}, t("layout")), select(t("layout"), layouts, layout, layout_choose))
         : "",
@@ -62,20 +69,23 @@ export function corrections(changed) {
   };
   return {
     node,
-    fields: () => ({ layout, columns: [...kinds].map((pair) => pair.join("=")).join(",") }),
-    touched: () => kinds.size > 0 || layout !== "",
+    fields: () => ({ layout, rows: key, columns: [...kinds].map((pair) => pair.join("=")).join(",") }),
+    touched: () => kinds.size > 0 || layout !== "" || key !== "",
     clear() {
       kinds.clear();
-      layout = "";
+      layout = key = "";
     },
-    /** Draws the node's answer about the table; without one, nothing is shown. @param {TableRead | undefined} read */
-    show(read) {
-      node.hidden = !read;
-      if (!read || JSON.stringify([read, layout]) === drawn) return;
-      drawn = JSON.stringify([read, layout]);
+    /**
+     * Draws the node's answer about the table. Without one, only JSON has something to choose.
+     * @param {TableRead | undefined} read @param {boolean} json
+     */
+    show(read, json) {
+      node.hidden = !read && !json;
+      if (node.hidden || JSON.stringify([read, layout, json]) === drawn) return;
+      drawn = JSON.stringify([read, layout, json]);
       const focused = [...node.querySelectorAll("select")].findIndex((each) => each === document.activeElement);
-      node.replaceChildren(...parts(read));
-      if (read.refused) node.setAttribute("open", "");
+      node.replaceChildren(el("summary", {}, t("layout.columns")), json ? key_field() : "", ...(read ? parts(read) : []));
+      if (!read || read.refused) node.setAttribute("open", "");
       node.querySelectorAll("select")[focused]?.focus();
     },
   };

@@ -306,7 +306,8 @@ function reading(label, first, report, changed) {
     if (all.some((row) => row.state === "left" && !rows.includes(row) && left.delete(row.number))) return true;
     const warning = await never_block(rows, lists, toggle, running);
     if (running.aborted) return false;
-    if (answer || !columns.touched()) columns.show(answer?.table);
+    const json = answer?.format === "csv" && (/^\s*[[{]/.test(input.text()) || /\.(nd)?jsonl?$/i.test(input.name()));
+    if (answer || !columns.touched()) columns.show(answer?.table, json);
     const refused = report.wanted() ? all.filter((row) => row.state === "refused" && !rows.includes(row)) : [],
       onchange = (/** @type {FieldEvent} */ event) => anew(event.target.checked);
     const vouch = (/** @type {FieldEvent} */ event) => {

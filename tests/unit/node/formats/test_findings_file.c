@@ -56,8 +56,9 @@ static void refused(struct findings_options options, const char *text, const cha
 
 static void test_a_scan_has_its_type_in_the_name_of_its_file(void **state) {
     (void)state;
-    assert_string_equal(rows("in/2026-11-04-scan_telnet-shop-asn.csv", SCAN "\n" SCAN_ROW "\n"), AT
-                        ",203.0.113.9,23,box.shop.example,,64501,PL,vulnerable,vulnerable-system,severity=high; protocol=tcp\r\n");
+    assert_string_equal(rows("in/2026-11-04-scan_telnet-shop-asn.csv", SCAN "\n" SCAN_ROW "\n"),
+                        AT ",203.0.113.9,23,box.shop.example,,64501,PL,vulnerable,vulnerable-system,reverse_dns=box.shop.example; "
+                           "severity=high; protocol=tcp\r\n");
     assert_string_equal(summary.source, "Shadowserver");
     has(rows("Copy of 2026-11-04-scan6_ssl_poodle-x.csv", SCAN "\n" SCAN_ROW), "vulnerable,weak-crypto");
     has(rows("scan_ssl.csv", SCAN "\n" SCAN_ROW), "other,other");
@@ -146,7 +147,8 @@ static void test_a_first_row_is_no_header(void **state) {
     has(rows_of(COLUMN("1=ip"), "source.ip,malware\n192.0.2.1,x\n"), "malware=x");
     has(rows_of(COLUMN(NULL), "Contact,cert@cert.example\nip,malware\n192.0.2.1,x\n"), "malware=x");
     refused(COLUMN("1=account"), "carl,hunter2\nuser,hunter4\nb@isp.example,hunter3\n", "could be a header");
-    refused(COLUMN("1=ip"), "192.0.2.1,\"a\"b\n192.0.2.2,c\n", "could be a header");
+    assert_string_equal(rows_of(COLUMN("1=ip"), "192.0.2.1,\"a\"b\n192.0.2.2,c\n"), AT ",192.0.2.2,,,,," REST);
+    assert_int_equal(summary.skipped, 1);
     refused(COLUMN(NULL), "192.0.2.1,host,a\n192.0.2.2,b.example,c\n", "--column NAME=ip");
     refused((struct findings_options){0}, "# bots, of today\n192.0.2.1\n192.0.2.2\n", "--seen");
 }
@@ -162,6 +164,43 @@ static void test_n6_gives_each_address_its_own_finding(void **state) {
         "2001:db8::1,,a.example");
     assert_int_equal(summary.findings, 2);
     refused((struct findings_options){0}, "[{\"time\":\"" AT "\",\"ip\":\"192.0.2.1\"},{\"time\"", "");
+}
+
+static void test_a_layout_keeps_the_choices(void **state) {
+    static const char table[] = "Checked,Target,Flaw,Tester,Remark\n" AT ",192.0.2.1,old,carl,TLP:RED\n";
+    struct layouts layouts = {0};
+    struct buf saved = {0};
+    const struct column_choices choices = {.layouts = &layouts};
+    (void)state;
+    const struct findings_options chosen = {
+        .columns = (const char *[]){"Checked=seen", "Target=ip", "Flaw=send"}, .column_count = 3, .layout = &saved};
+    assert_string_equal(rows_of(chosen, table), AT ",192.0.2.1,,,,,,other,undetermined,Flaw=old\r\n");
+    refused((struct findings_options){.choices = &choices}, table, "--column");
+    assert_true(layouts_add(&layouts, "scan", "scan", bytes_of_buf(&saved)));
+    assert_string_equal(rows_of((struct findings_options){.choices = &choices}, table),
+                        AT ",192.0.2.1,,,,,,other,undetermined,Flaw=old\r\n");
+    assert_int_equal(summary.label.tlp, TLP_RED);
+    layouts_free(&layouts);
+    buf_free(&saved);
+}
+
+static enum err on_event(void *context, const struct finding *row) {
+    (void)context;
+    finding_intelmq_put(&out, row, &(struct finding_origin){"cert.example", 1793678707250, TLP_AMBER});
+    return OK;
+}
+
+static void test_intelmq_gets_its_fields_back(void **state) {
+    static const char *const fields[] = {"classification.type:blacklist",          "source.url:http://shop.example/x",
+                                         "source.reverse_dns:dsl.isp.example",     "destination.fqdn:c2.example",
+                                         "source.abuse_contact:abuse@isp.example", "source.geolocation.latitude:48.2"};
+    (void)state;
+    const char *got = rows_of((struct findings_options){.visit = on_event},
+                              "time.source,classification.type,source.ip,source.url,source.reverse_dns,destination.fqdn,"
+                              "source.abuse_contact,source.geolocation.latitude\n" AT
+                              ",blacklist,192.0.2.1,http://shop.example/x,dsl.isp.example,c2.example,abuse@isp.example,48.2\n");
+    for (size_t i = 0; i < sizeof fields / sizeof *fields; i++) has(got, fields[i]);
+    assert_null(strstr(got, "extra."));
 }
 
 static void test_files_as_people_save_them(void **state) {
@@ -182,7 +221,7 @@ static void test_files_as_people_save_them(void **state) {
     assert_int_equal(summary.skipped, 1);
     has(rows(NULL, "time,ip,threat,cve\n" AT ",192.0.2.1,\"realm=\\\"\\\"x, y\\\"\\\"\",z\n" AT ",192.0.2.2,\"x\"y,z\n"),
         "threat=realm=x, y; cve=z");
-    has(summary.reason, "text follows a field's closing quote");
+    has(summary.reason, "text follows a closing quote");
     assert_int_equal(summary.place.line, 3);
     buf_clear(&text);
     buf_put_text(&text, "time,ip,malware\n");
@@ -245,6 +284,8 @@ int main(void) {
                                        cmocka_unit_test(test_no_password_leaves),
                                        cmocka_unit_test(test_a_first_row_is_no_header),
                                        cmocka_unit_test(test_n6_gives_each_address_its_own_finding),
+                                       cmocka_unit_test(test_a_layout_keeps_the_choices),
+                                       cmocka_unit_test(test_intelmq_gets_its_fields_back),
                                        cmocka_unit_test(test_files_as_people_save_them),
                                        cmocka_unit_test(test_the_exports)};
     const int failed = cmocka_run_group_tests(tests, NULL, NULL);
