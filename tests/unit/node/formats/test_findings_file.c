@@ -147,7 +147,7 @@ static void test_a_first_row_is_no_header(void **state) {
     has(rows_of(COLUMN("1=ip"), "source.ip,malware\n192.0.2.1,x\n"), "malware=x");
     has(rows_of(COLUMN(NULL), "Contact,cert@cert.example\nip,malware\n192.0.2.1,x\n"), "malware=x");
     refused(COLUMN("1=account"), "carl,hunter2\nuser,hunter4\nb@isp.example,hunter3\n", "could be a header");
-    assert_string_equal(rows_of(COLUMN("1=ip"), "192.0.2.1,\"a\"b\n192.0.2.2,c\n"), AT ",192.0.2.2,,,,," REST);
+    assert_string_equal(rows_of(COLUMN("1=ip"), "192.0.2.9,\"a\"b\n192.0.2.1,b\n192.0.2.2,c\n"), two);
     assert_int_equal(summary.skipped, 1);
     refused(COLUMN(NULL), "192.0.2.1,host,a\n192.0.2.2,b.example,c\n", "--column NAME=ip");
     refused((struct findings_options){0}, "# bots, of today\n192.0.2.1\n192.0.2.2\n", "--seen");
@@ -233,7 +233,7 @@ static void test_files_as_people_save_them(void **state) {
     assert_int_equal(summary.findings, 20000);
     assert_int_equal(summary.skipped, 1);
     assert_int_equal(summary.place.line, 14004);
-    has(summary.reason, "64 KiB");
+    has(summary.reason, "65536 bytes");
     buf_free(&text);
 }
 
