@@ -267,6 +267,11 @@ static enum err start(struct intake *intake, bool last) {
         intake->options.refuse(intake->options.context, &surveyed->undecoded, NULL, ENCODING_REFUSAL);
         return ERR_SYNTAX;
     }
+    char shorter[INTAKE_REASON_BYTES];
+    if (surveyed && !surveyed->running && announced_missed(&surveyed->announced, shorter)) {
+        intake->options.refuse(intake->options.context, &(struct intake_place){.line = surveyed->announced.line}, NULL, shorter);
+        return ERR_SYNTAX;
+    }
     last = last || intake->head.size >= HEAD_BYTES_MAX;
     bool text = text_format(intake->options.format) || text_format(surveyed_format(&intake->options));
     struct bytes head = last ? encoding_lines(&intake->encoding, bytes_of_buf(&intake->head), true) : bytes_of_buf(&intake->head);
@@ -368,6 +373,16 @@ enum err intake_read(const struct intake_options *options, struct intake_input i
     return err;
 }
 
+enum err intake_announced(struct survey *survey, struct intake_input input) {
+    uint8_t piece[16384];
+    ssize_t got = 1;
+    for (uint64_t at = 0; got > 0 && (at == 0 || survey->announced.words < survey->announced.entries); at += (uint64_t)got) {
+        if ((got = input.read_at(input.context, at, piece, sizeof piece)) < 0) return ERR_IO;
+        announced_feed(&survey->announced, bytes_of(piece, (size_t)got));
+    }
+    return OK;
+}
+
 /* Only STIX, MISP and rules deliver objects to a survey, which then has nothing to find. */
 static enum err object_stop(void *context, const struct item *item, const struct intake_place *place) {
     (void)context;
@@ -400,6 +415,7 @@ enum err intake_survey(struct survey *survey, struct intake_options *options, st
         err = intake_read(&first, input, &format);
     }
     if (text_format(format)) survey->format = format;
+    if (text_format(format) && err == OK) err = intake_announced(survey, input);
     survey_end(survey);
     return survey->failed ? ERR_MEMORY : err == ERR_IO || err == ERR_MEMORY ? err : OK; /* the real reading reports the others */
 }

@@ -39,6 +39,9 @@ struct intake_input intake_input_of(const struct bytes *text); /* `text` is borr
    reads no more than the start. `survey` is zeroed or an earlier one. Fails with ERR_IO or ERR_MEMORY. */
 enum err intake_survey(struct survey *survey, struct intake_options *options, struct intake_input input) MUST_USE;
 
+/* The part of a survey after which an input is refused if it is shorter than it says (table/announced.h). ERR_IO. */
+enum err intake_announced(struct survey *survey, struct intake_input input) MUST_USE;
+
 /* Reads a whole input: intake_new, intake_feed and intake_finish, with their results, or ERR_IO. `format` may be null. */
 enum err intake_read(const struct intake_options *options, struct intake_input input, enum intake_format *format) MUST_USE;
 

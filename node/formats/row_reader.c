@@ -28,7 +28,8 @@ enum err row_reader_read(struct row_reader *reader, struct intake_input input) {
                                            .leave_out = on_leave_out};
     choices.sink = reader;
     choices.count = 0;
-    enum err err = intake_read(&options, input, NULL);
+    enum err err = intake_announced(&survey, input);
+    if (err == OK) err = intake_read(&options, input, NULL);
     textlabel_merge(&reader->label, &survey.label);
     if (reader->refused && (err == ERR_TRUNCATED || err == ROW_SINK_FAILED)) err = ERR_SYNTAX;
     if (err == OK) row_sink_flush(reader);

@@ -5,6 +5,7 @@
 #include "node/cmd/notify/routes.h"
 #include "node/cmd/publish/audience.h"
 #include "node/formats/reports/findings_file.h"
+#include "node/formats/reports/route_file.h"
 
 #define CHOOSING "rows, export, mark"
 
@@ -39,7 +40,8 @@ static const struct command_option options[] = {
     {"type", "TYPE", "what is wrong, for rows that do not say it: infected-system, vulnerable-system ...", "send"},
     {"type", "TYPE", "the rows of this class or type, such as vulnerable or infected-system", CHOOSING},
     {"column", "NAME=KIND", "read a column as " FINDINGS_COLUMN_WORDS, "send"},
-    {"rows", "KEY", "the key under which JSON has its list, such as data.items", "send"},
+    {"column", "NAME=KIND", "read a column as " ROUTE_FILE_WORDS, "load"},
+    {"rows", "KEY", "the key under which JSON has its list, such as data.items", "send, load"},
     {"layout", "NAME", "read by this layout of DIR/layouts, or by this file; by default by the one that fits the header", "send"},
     {"save-layout", "NAME", "save how the table is read, as a layout about victims", "send"},
     {"zone", "ZONE", "the zone of times that name none: UTC, +02:00 or Europe/Vienna", "send"},

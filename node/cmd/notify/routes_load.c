@@ -4,13 +4,12 @@
 #include "node/cmd/cli/textfile.h"
 #include "node/cmd/notify/routes.h"
 #include "node/control/requests_routing.h"
-#include "node/formats/values/route_file.h"
+#include "node/formats/reports/route_file.h"
 
 #include <errno.h>
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
-#include <sys/param.h>
 #include <unistd.h>
 
 #define FILE_BYTES_MAX (128u << 20)
@@ -34,9 +33,10 @@ static enum outcome text_read(const struct invocation *invocation, const char *p
 static enum outcome text_take(const struct invocation *invocation, const char *path, struct bytes text, struct route_file *file) {
     const size_t before = file->table.registry ? file->table.registry->count : 0;
     const enum err err = route_file_read(file, text);
+    char line[INTAKE_LINE_BYTES];
     if (err == ERR_SYNTAX)
-        return command_fail(invocation, OUTCOME_REFUSED, "%s:%zu: '%.*s': %s. Nothing was changed", path, file->line,
-                            (int)MIN(file->text.size, 80), (const char *)file->text.data, file->problem);
+        return command_fail(invocation, OUTCOME_REFUSED, "%s%s%s: %s. Nothing was changed", path, file->place.line ? ":" : "",
+                            file->place.line ? intake_line_text(line, &file->place) + strlen("line ") : "", file->problem);
     if (err != OK) return command_fail(invocation, command_outcome(err), "%s: %s", path, err_text(err));
     if (route_file_is_registry(text) && (!file->table.registry || file->table.registry->count == before))
         return command_fail(invocation, OUTCOME_REFUSED,
@@ -123,7 +123,9 @@ static enum outcome table_send(const struct invocation *invocation, const struct
 }
 
 enum outcome routes_load(const struct invocation *invocation) {
-    struct route_file file = {0};
+    const char *columns[COMMAND_GIVEN_MAX];
+    struct route_file file = {.rows = asked_text(command_value(invocation, "rows")), .columns = columns};
+    while ((columns[file.column_count] = command_value_at(invocation, "column", file.column_count)) != NULL) file.column_count++;
     enum outcome outcome = files_read(invocation, &file);
     if (outcome == OUTCOME_SUCCESS) outcome = table_send(invocation, &file);
     route_table_free(&file.table);

@@ -192,6 +192,9 @@ enum err cells_plan_make(struct cells_plan *plan, struct cells_reader *reader, c
     affected_fit(&plan->fit, header, reader->file);
     for (size_t i = 0; i < count; i++)
         if (!column_add(plan, names[i], header->keys[i])) return ERR_MEMORY;
+    for (size_t i = 0; i < count; i++) /* beside these, a zone says where the host is */
+        if (strcmp(header->keys[i], "city") == 0 || strcmp(header->keys[i], "latitude") == 0)
+            plan->fit.parts[AFFECTED_ZONE].count = 0;
     if (whole && count == 1 && names[0].size == 0) /* a plain list */
         plan->fit.parts[AFFECTED_ADDRESS] = (struct affected_fields){{0}, 1};
     sides_settle(plan, header, choices_apply(plan, reader, whole));

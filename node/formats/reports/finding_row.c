@@ -1,12 +1,12 @@
 /* Reads one row by its plan. A row that has a host and an account gives a finding for each, because they go to different members:
    only the owner can reset the account, and only the network's holder can find the host. */
-#define _GNU_SOURCE /* memmem */
 #include "node/base/fields.h"
 #include "node/base/texts.h"
 #include "node/formats/affected/credentials.h"
 #include "node/formats/reports/finding_cells.h"
 #include "node/formats/table/tablecells.h"
 #include "node/formats/text/advice.h"
+#include "node/formats/text/date_cells.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/text/fold.h"
 #include "node/formats/text/zone_words.h"
@@ -85,59 +85,71 @@ static struct zone zone_of(const struct row *row, size_t day, size_t clock) {
     const struct cells_column *columns = row->plan->columns;
     const size_t field = field_of(row, AFFECTED_ZONE);
     struct zone zone = {0};
-    if (clock != NO_FIELD && columns[clock].zone.known) return columns[clock].zone;
     if (columns[day].zone.known) return columns[day].zone;
+    if (clock != NO_FIELD && columns[clock].zone.known &&
+        (!memchr(row->cells[day].data, ':', row->cells[day].size) || bytes_ends(row->cells[day], "00:00:00")))
+        return columns[clock].zone;
     if (row->plan->fit.utc) return (struct zone){.known = true};
-    return field != NO_FIELD && zone_words_usual(&zone, row->cells[field]) ? zone : row->reader->zone;
+    if (field != NO_FIELD && zone_words_usual(&zone, row->cells[field])) return zone;
+    /* A column that is only called "zone" may be a firewall's. */
+    return field == NO_FIELD || bytes_same_any_case(columns[field].name, "zone") ? row->reader->zone : (struct zone){0};
 }
 
-static enum date_said time_read(const struct row *row, struct date_told *out, struct bytes text, size_t day, size_t clock) {
-    const struct zone zone = zone_of(row, day, clock);
-    return date_read(out, text, row->reader->options->dates, &zone);
+static bool is_clock(struct bytes cell) {
+    char whole[48];
+    uint64_t ms;
+    if (cell.size < strlen("0:00") || cell.size > 32 || !memchr(cell.data, ':', strlen("00:"))) return false;
+    snprintf(whole, sizeof whole, "2001-01-01 %.*s", (int)cell.size, (const char *)cell.data);
+    return date_parse(&ms, bytes_of_text(whole), DATE_ORDER_UNKNOWN) == DATE_GOOD;
 }
 
-/* A spreadsheet writes a day as its midnight, and an hour may stand alone. */
-static enum date_said joined_read(const struct row *row, struct date_told *out, size_t day, size_t clock) {
-    char whole[160];
-    struct bytes text = row->cells[day];
-    const struct bytes time = row->cells[clock];
-    const uint8_t *midnight = memmem(text.data, text.size, "00:00", strlen("00:00"));
-    if (midnight && midnight > text.data) text.size = (size_t)(midnight - text.data) - 1;
-    if (text.size + time.size + sizeof " 0:00" > sizeof whole) return DATE_NONE;
-    const int size = snprintf(whole, sizeof whole, "%.*s %s%.*s%s", (int)text.size, (const char *)text.data,
-                              time.size == 5 && !memchr(time.data, ':', time.size) ? "0" : "", (int)time.size,
-                              (const char *)time.data, time.size <= 2 ? ":00" : "");
-    const enum date_said said = time_read(row, out, bytes_of(whole, (size_t)size), day, clock);
-    return out->timed ? said : DATE_NONE;
-}
-
-static bool is_day(const struct date_told *told, struct bytes cell) {
-    return !told->timed || memmem(cell.data, cell.size, " 00:00:00", 9) || memmem(cell.data, cell.size, "T00:00:00", 9);
+/* A time of day under an unusual heading. *sure: the heading or the user says that it is a time, and no duration. */
+static size_t clock_find(const struct row *row, bool *sure) {
+    size_t found = NO_FIELD, times = 0;
+    char words[AFFECTED_KEY_BYTES];
+    for (size_t i = 0; i < row->plan->count; i++) {
+        const struct cells_column *column = &row->plan->columns[i];
+        if (column->use == CELLS_DROPPED || column->use == CELLS_SECRET || !is_clock(row->cells[i])) continue;
+        (void)fold(words, sizeof words, column->name, true);
+        const bool named = fold_find(words, "time") || fold_find(words, "clock") || fold_find(words, "uhrzeit") ||
+                           (fields_of(row, AFFECTED_SEEN)->count > 1 && fields_of(row, AFFECTED_SEEN)->list[1] == i);
+        if (named || found == NO_FIELD) found = i;
+        times += named;
+    }
+    *sure = times == 1;
+    return found;
 }
 
 static bool seen_read(struct row *row, uint64_t *out_ms) {
     struct findings_summary *summary = row->reader->summary;
     size_t field = field_of(row, AFFECTED_SEEN);
-    const size_t clock = field_of(row, AFFECTED_CLOCK), zone = field_of(row, AFFECTED_ZONE);
-    struct date_told told, other;
+    size_t clock = field_of(row, AFFECTED_CLOCK);
+    const size_t zone = field_of(row, AFFECTED_ZONE);
+    struct date_told told;
+    bool joined;
     if (field == NO_FIELD) {
         *out_ms = row->reader->options->seen_ms;
         if (*out_ms == 0) snprintf(row->reason, sizeof row->reason, "%s", ADVISED("the row has no time", "; --seen gives it one"));
         return *out_ms != 0;
     }
-    enum date_said said = time_read(row, &told, row->cells[field], field, NO_FIELD);
-    if (said != DATE_NONE && clock != NO_FIELD && clock != field && is_day(&told, row->cells[field])) {
-        said = joined_read(row, &other, field, clock);
-        if (said == DATE_NONE) said = time_read(row, &other, row->cells[clock], field, clock);
-        row->taken[field] = true;
-        told = other;
-        field = clock;
+    if (fields_of(row, AFFECTED_CLOCK)->count == 0 && !memchr(row->cells[field].data, ':', row->cells[field].size) &&
+        date_read(&told, row->cells[field], DATE_DAY_FIRST, &(struct zone){0}) != DATE_NONE && !told.timed) {
+        bool sure;
+        clock = clock_find(row, &sure);
+        if (clock != NO_FIELD && !sure)
+            return refuse(row, clock, ADVISED("may be the row's time of day", "; say --column NAME=clock or NAME=none"));
     }
+    const struct zone usual = zone_of(row, field, clock);
+    const struct bytes time = clock != NO_FIELD && clock != field ? row->cells[clock] : bytes_of(NULL, 0);
+    const enum date_said said = date_cells_read(&told, &joined, row->cells[field], time, row->reader->options->dates, &usual);
+    row->taken[field] = true;
+    if (joined && said != DATE_UNCLEAR) field = clock;
     summary->orders |= 1u << told.proved;
     summary->unclear |= said == DATE_UNCLEAR;
     if (said == DATE_NONE) return refuse(row, field, "is no time; write it as 2026-01-31T12:00:00Z");
     if (said == DATE_UNCLEAR)
         return refuse(row, field, ADVISED("could be two dates", "; say which with --dates day-first or --dates month-first"));
+    if (!told.zoned && zone != NO_FIELD) return refuse(row, zone, "is no time zone; write " ZONE_WORDS_FORMS);
     if (!told.zoned)
         return refuse(row, field,
                       ADVISED("has no time zone", "; say which it is, such as with --zone UTC or --zone Europe/Vienna"));
@@ -381,6 +393,17 @@ static enum err hosts_give(struct row *row, bool undetermined) {
     return err;
 }
 
+/* A spreadsheet's last row. */
+static bool is_sum(const struct row *row) {
+    char word[16];
+    size_t first = 0;
+    while (first < row->plan->count && row->cells[first].size == 0) first++;
+    if (first == row->plan->count || row->cells[first].size >= sizeof word || !isalpha(row->cells[first].data[0])) return false;
+    for (size_t i = first + 1; i < row->plan->count; i++)
+        if (bytes_trimmed_of(row->cells[i], "0123456789").size > 0) return false;
+    return fold(word, sizeof word, row->cells[first], false) && fold_find("total totals sum summe gesamt", word);
+}
+
 static bool row_read(struct row *row) {
     const size_t address = field_of(row, AFFECTED_ADDRESS), port = field_of(row, AFFECTED_PORT);
     if (address != NO_FIELD) {
@@ -424,6 +447,7 @@ enum err cells_row(struct cells_reader *reader, const struct cells_plan *plan, c
         cells_skip(reader, place, plan->fault);
         return OK;
     }
+    if (is_sum(&row)) return OK;
     row.contacted = type_read(&row);
     const bool undetermined = !row.host.type;
     if (undetermined) row.host.type = finding_type_undetermined();

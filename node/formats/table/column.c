@@ -5,6 +5,7 @@
 #include "node/formats/table/rowstatus.h"
 #include "node/base/fields.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/zone_words.h"
 #include "node/formats/text/latin.h"
 #include "node/formats/markings/scheme.h"
 
@@ -50,6 +51,9 @@ struct column column_of_name(struct bytes name) {
     const struct bytes lower = column.use == COLUMN_LEFT_OUT ? lowered(room, name) : bytes_of(NULL, 0);
     if (lower.size > 0) column = whole_name(lower);
     if (column.use != COLUMN_LEFT_OUT) return column;
+    struct bytes zone = name; /* "Expires (UTC+2)" */
+    column = bytes_ends(name, ")") ? whole_name(fields_split(&zone, '(')) : column;
+    if (column.use == COLUMN_VALID_UNTIL && zone_words_heading(zone).known) return column;
     unsigned kinds = kindwords_column(name);
     return (struct column){.use = kinds ? COLUMN_VALUE : COLUMN_LEFT_OUT, .kinds = kinds};
 }

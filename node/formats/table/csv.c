@@ -352,12 +352,17 @@ static enum err row_sink(struct csv *csv) {
     if (remark || (row->field_count <= 2 && row->field_count != csv->table.count))
         (void)textlabel_read(&csv->sink->label, row->text);
     csv->place.index += !remark;
-    if (remark || !row_sound(csv)) return OK;
+    const bool unsplit = csv->sink->plain && row->fault == CSVROW_BEHIND_QUOTE; /* it may have another delimiter */
+    if (remark || !(unsplit || row_sound(csv))) return OK;
     struct table_row sunk = csv->sunk;
     sunk.place = csv->place;
     sunk.count = fields_said(row, csv->table.count) > csv->table.count ? fields_said(row, csv->table.count) : csv->table.count;
     csv->sunk.first = false;
-    return row_sink_csv(csv->sink, &sunk, row);
+    if (!unsplit) return row_sink_csv(csv->sink, &sunk, row);
+    sunk.cells = &row->text;
+    sunk.count = 1;
+    row_sink_flush(csv->sink);
+    return csv->sink->row(csv->sink->context, &sunk);
 }
 
 /* Some of Shadowserver's reports write a quote inside a field as \". Such a line is read again, with these quotes doubled. */

@@ -1,6 +1,8 @@
 #include "node/formats/table/csvseen.h"
 
+#include "node/formats/text/date_cells.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/zone_words.h"
 
 static bool is_free(const struct table_column *column) {
     return column->column.use == COLUMN_LEFT_OUT && column->by != TABLE_BY_OPERATOR && !column->nested;
@@ -34,9 +36,17 @@ void csvseen_settle(struct table *table, const struct tablecells *cells) {
 size_t csvseen_read(const struct table *table, const struct csvrow *row, struct generate_source *source) {
     for (size_t i = 0; source->told && i < table->count; i++) {
         const struct bytes cell = csvrow_field(row, i);
-        uint64_t ms;
         if (!table->columns[i].seen || tablecells_empty(cell)) continue;
-        if (date_parse(&ms, cell, table->dates) != DATE_GOOD) return i;
+        const struct affected_fields *clocks = &table->fit.parts[AFFECTED_CLOCK];
+        const size_t clock = clocks->count > 0 && !names_an_end(table->columns[i].name) ? clocks->list[0] : i;
+        const struct bytes time =
+            clock != i && !tablecells_empty(csvrow_field(row, clock)) ? csvrow_field(row, clock) : bytes_of(NULL, 0);
+        struct zone zone = zone_words_heading(table->columns[i].name);
+        struct date_told told;
+        bool joined;
+        if (!zone.known && time.size > 0) zone = zone_words_heading(table->columns[clock].name);
+        if (date_cells_read(&told, &joined, cell, time, table->dates, &zone) != DATE_GOOD) return joined ? clock : i;
+        const uint64_t ms = told.ms;
         if (source->first_seen_ms == 0 || ms < source->first_seen_ms) source->first_seen_ms = ms;
         if (ms > source->last_seen_ms) source->last_seen_ms = ms;
     }

@@ -1,7 +1,9 @@
 #include "node/formats/table/csvsource.h"
 
+#include "crypto/units.h"
 #include "node/formats/text/blanks.h"
 #include "node/formats/text/fold.h"
+#include "node/formats/text/zone_words.h"
 #include "node/formats/text/percent.h"
 #include "node/formats/text/excerpt.h"
 #include "node/formats/table/csvseen.h"
@@ -186,7 +188,9 @@ static bool day_number(struct bytes cell) {
 
 static bool until_read(struct csvsource *reader, struct bytes cell, struct generate_source *source) {
     if (cell.size == 0 || tablecells_empty(cell)) return true;
-    switch (date_parse_until(&source->valid_until_ms, cell, reader->table->dates)) {
+    const struct zone zone = zone_words_heading(reader->table->columns[reader->fields[COLUMN_VALID_UNTIL]].name);
+    struct date_told told;
+    switch (date_read(&told, cell, reader->table->dates, &zone)) {
     case DATE_NONE:
         return refuse_use(reader, COLUMN_VALID_UNTIL, cell,
                           day_number(cell)
@@ -197,6 +201,7 @@ static bool until_read(struct csvsource *reader, struct bytes cell, struct gener
                           ADVISED("could be two dates", "; say which with --dates day-first or --dates month-first"));
     case DATE_GOOD: break;
     }
+    source->valid_until_ms = told.ms + (told.timed ? 0 : DAY_MS); /* an end includes its day */
     reader->retracted = source->valid_until_ms <= reader->options->now_ms;
     return !reader->retracted || refuse_use(reader, COLUMN_VALID_UNTIL, cell, "has passed already");
 }

@@ -4,6 +4,7 @@
 #define NODE_SURVEY_H
 
 #include "node/formats/markings/textlabel.h"
+#include "node/formats/table/announced.h"
 #include "node/formats/text/foreign.h"
 #include "node/formats/text/input.h"
 #include "node/formats/values/valueset.h"
@@ -16,6 +17,7 @@ struct survey {
     char refusal[INTAKE_REASON_BYTES]; /* why nothing is published, unless the operator names the format; may be empty */
     struct valueset cancelled;         /* names that an ad blocker's list allows again, if `cancels` */
     bool cancels;
+    struct announced announced;
     struct intake_place undecoded; /* of the first bytes that are not UTF-8 and would be stored; line 0: there are none */
 
     /* The rows of JSON that bring columns which its first rows lack (jsonrows.c). If there are any, the survey is made `again`. */

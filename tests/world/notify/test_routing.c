@@ -107,14 +107,34 @@ static void test_files(void **state) {
     assert_says(world, A, "notify routes net c", "2001:db8::/32");
     assert_says(world, A, "notify routes net c", "AS64500-AS64502");
 
-    static const char *const bad[][2] = {{"AT,c\n192.0.2.0/2,b\n", "routes.csv:2: '192.0.2.0/2,b': the address is not the first"},
-                                         {"192.0.2.300,b\n", "routes.csv:1:"},
-                                         {"AT,c\nDE,d\n", "d is no member of net"},
-                                         {"# nothing\n", "no entry"},
-                                         {"ripencc|AT|ipv4|198.51.100.0|76", "cut short"}};
+    static const char *const bad[][2] = {
+        {"AT,c\n192.0.2.0/2,b\n", "routes.csv:2: '192.0.2.0/2,b': the address is not the first"},
+        {"192.0.2.300,b\n", "routes.csv:1:"},
+        {"AT,c\nDE,d\n", "d is no member of net"},
+        {"# nothing\n", "no entry"},
+        {"ripencc|AT|ipv4|198.51.100.0|76", "cut short"},
+        {"2|nro|1|3|19830705|20260101|+0000\niana|ZZ|asn|0|1|20140311|ietf|ietf|iana\n", "after 1 of the 3 records"},
+        {"# Entries: 3\nAT,c\nDE,c\n", "announces 3 entries"},
+        {"Network,Member\n192.0.2.0/24,\n", "give an entry and a member"},
+        {"Network,ASN,Team\n192.0.2.0/24,64500,b\n", "several columns"}};
     for (size_t i = 0; i < sizeof bad / sizeof *bad; i++) {
         assert_int_equal(load(world, A, bad[i][0], ""), 3);
         if (!strstr(world_blamed(world), bad[i][1])) fail_msg("%s", world_blamed(world));
+    }
+    /* Each has these two entries, and no other. */
+    static const char *const forms[][2] = {
+        {"sep=;\nOur members 2031;;\n\nNote;Member;IP range\nsee #4;b;192.0.2.0/25\n;;\n;c;\nAT;b;AS 64499\nTotal;;\n", ""},
+        {"AS,Member\n64499.0,b\n192.0.2.0/25 b # ours, since May\n", ""},
+        {"b\t192.0.2.0/25\nb\tAS64499\n", ""},
+        {"1,192.0.2.0/25,b,head office\n2,AS64499,b,\n", ""},
+        {"CERT,First IP,Last IP,Country,ASN\nb,192.0.2.0,192.0.2.127,AT,\nb,,,AT,64499\n", ""},
+        {"Network,ASN,Team\n192.0.2.0/25,64499,b\n", "--column network=entry --column asn=entry"},
+        {"{\"routes\":[{\"member\":\"b\",\"networks\":[\"192.0.2.0/25\",\"AS64499\"]}]}", ""}};
+    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+        if (load(world, A, forms[i][0], forms[i][1]) != 0) fail_msg("%zu: %s", i, world_blamed(world));
+        assert_says(world, A, "notify routes net b", "192.0.2.0/25");
+        assert_says(world, A, "notify routes net b", "AS64499");
+        assert_silent(world, A, "notify routes net b", "AT");
     }
     assert_int_equal(load(world, A, "DE,b\nDE,c\n", "--dry-run"), 0);
     assert_non_null(strstr(world_said(world), "go nowhere: 1"));

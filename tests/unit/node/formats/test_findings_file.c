@@ -108,6 +108,27 @@ static void test_no_zone_is_assumed(void **state) {
     has(rows_of((struct findings_options){.seen_ms = 1793678706000}, "ip,role\n192.0.2.1,victim\n"), AT);
 }
 
+static void test_what_the_file_states_holds(void **state) {
+    static const char *const tables[] = {"Time (UTC+1),ip\n2026-11-03 05:05:06,192.0.2.1\nTotal,1\n",
+                                         "date,hour,ip\n3.11.2026,1:05:06 PM,192.0.2.1\n",
+                                         "date,Log time (CET),ip\n2026-11-03,05:05:06,192.0.2.1\n",
+                                         "date,time,timezone,ip\n2026-11-02 00:00:00,23:05:06,America/New_York,192.0.2.1\n",
+                                         "time,city,timezone,ip\n2026-11-03 13:05:06,Graz,Europe/Vienna,192.0.2.1\n"};
+    const struct findings_options options = {.zone = "Asia/Tokyo"};
+    (void)state;
+    for (size_t i = 0; i < sizeof tables / sizeof *tables; i++) {
+        has(rows_of(options, tables[i]), AT ",192.0.2.1,");
+        assert_int_equal(summary.skipped, 0);
+    }
+    assert_string_equal(rows_of(options, "date,length,ip\n2026-11-03,0:05:06,192.0.2.1\n"), "");
+    has(summary.reason, "NAME=clock");
+    assert_string_equal(rows_of(options, "time,timezone,ip\n2026-11-03 04:05,Mars/Base,192.0.2.1\n"), "");
+    has(summary.reason, "is no time zone");
+    has(rows(NULL, "time,ip,asn\n" AT ",192.0.2.1,AS 64501\n"), ",64501,");
+    has(rows(NULL, "time,id,source,category,ip,asn,cc\n" AT ",1,s,bots,192.0.2.1 192.0.2.2,64501 64502,PL SE\n"),
+        "192.0.2.2,,,,64502,SE");
+}
+
 static void test_no_password_leaves(void **state) {
     static const char *const inputs[] = {
         "time,email,Password,userPwd,has_password\n" AT ",a@shop.example,hunter2,hunter2,hunter2\n",
@@ -281,6 +302,7 @@ int main(void) {
     const struct CMUnitTest tests[] = {cmocka_unit_test(test_a_scan_has_its_type_in_the_name_of_its_file),
                                        cmocka_unit_test(test_the_side_of_the_victim),
                                        cmocka_unit_test(test_no_zone_is_assumed),
+                                       cmocka_unit_test(test_what_the_file_states_holds),
                                        cmocka_unit_test(test_no_password_leaves),
                                        cmocka_unit_test(test_a_first_row_is_no_header),
                                        cmocka_unit_test(test_n6_gives_each_address_its_own_finding),

@@ -46,6 +46,31 @@ static void test_labels(void **state) {
     }
 }
 
+static void test_a_list_is_as_long_as_it_says(void **state) {
+    (void)state;
+    static const struct {
+        const char *text;
+        size_t items;
+    } cases[] = {{"# Number of entries: 3\n# of today\n0.0.0.0 one.example\n0.0.0.0 two.example # new\n", 0},
+                 {"# Number of entries: 3\n0.0.0.0 one.example two.example\n0.0.0.0 three.example", 3},
+                 {"! Entries: 1,002\n||one.example^\n", 0},
+                 {"# Entries : 2 subnets, 512 unique IPs\n45.1.0.0/24\n45.2.0.0/24\n", 2},
+                 {"# Entries : 512 unique IPs\n45.1.0.0/23\n", 1},
+                 {"# Records: 3\ndomain,comment\none.example,seen in a mail\n", 0}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        publish(bytes_of_text(cases[i].text), i == 0 ? INTAKE_LIST : INTAKE_AUTO);
+        if (taking.item_count != cases[i].items || taking_refused(&taking, "cut short") != (cases[i].items == 0))
+            fail_msg("%s", cases[i].text);
+    }
+}
+
+static void test_a_heading_states_the_zone(void **state) {
+    (void)state;
+    publish(bytes_of_text("domain,valid until (UTC+2)\none.example,2090-06-01 12:00\n"), INTAKE_AUTO);
+    assert_int_equal(taking.item_count, 1);
+    assert_int_equal(taking.items[0].valid_until_ms % 86400000, 10 * 3600000);
+}
+
 /* A file of another kind publishes nothing, and the reason says what it seems to be; --format still reads it. */
 static void test_other_kinds(void **state) {
     (void)state;
@@ -124,8 +149,12 @@ static void test_cancelled(void **state) {
 }
 
 int main(void) {
-    const struct CMUnitTest tests[] = {cmocka_unit_test(test_labels), cmocka_unit_test(test_other_kinds),
-                                       cmocka_unit_test(test_error_in_json), cmocka_unit_test(test_mostly_unreadable),
+    const struct CMUnitTest tests[] = {cmocka_unit_test(test_labels),
+                                       cmocka_unit_test(test_a_list_is_as_long_as_it_says),
+                                       cmocka_unit_test(test_a_heading_states_the_zone),
+                                       cmocka_unit_test(test_other_kinds),
+                                       cmocka_unit_test(test_error_in_json),
+                                       cmocka_unit_test(test_mostly_unreadable),
                                        cmocka_unit_test(test_cancelled)};
     taking_init(&taking);
     const int failed = cmocka_run_group_tests_name("survey", tests, NULL, NULL);
