@@ -138,14 +138,14 @@ def findings(a, b, plain):
     ours, theirs = (Api(node, "desk", *ALL[2:], "--may", "query,share,findings") for node in (a, b))
     run(a, "notify", "load", "harbour", a.place.path("routes.csv", b"5.45.0.0/16,b\n"))
     report = {"group": "harbour", "type": "scanner",
-              "report": "seen,ip,tool\n" + "".join("2026-05-06T07:08:09Z,5.%s,mass\n" % at
+              "report": "seen,ip,malware\n" + "".join("2026-05-06T07:08:09Z,5.%s,mass\n" % at
                                                    for at in ("45.0.1", "45.0.2", "46.0.1"))}
     sent = ours.send_notification(**report)
     check_equal((sent["sent"], sent["unrouted"], "5.46.0.1" in sent["unsent"]), (2, 1, True), "a report is split")
     must(lambda: [each["open"] for each in theirs.list_notifications()["items"]] == [2], 30, "the member has its rows")
     rows = theirs.all("list_findings", limit=1)
     check_equal([(row["address"], row["seen"][:19], row["columns"]) for row in rows],
-                [("5.45.0.%d" % last, "2026-05-06T07:08:09", [{"name": "tool", "value": "mass"}]) for last in (1, 2)],
+                [("5.45.0.%d" % last, "2026-05-06T07:08:09", [{"name": "malware", "value": "mass"}]) for last in (1, 2)],
                 "page by page")
     check_equal(theirs.refusal("mark_findings", sent["id"], mark="handled", rows=[])[0], 400, "no rows are not all rows")
     check_equal(theirs.mark_findings(sent["id"], mark="not-ours", rows=[rows[1]["id"]])["marked"], 1, "it marks one")
